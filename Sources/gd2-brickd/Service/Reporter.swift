@@ -101,15 +101,15 @@ struct Reporter: Service {
             keys.compactMap { Self.volume(of: $0, prefix) }
         }
         let also = progress.open.flatMap { open in looked.map(open.union) }
-        let reported = await supervisor.newReports(also: also)
+        let latest = await supervisor.newReports(also: also)
         // Reports that are not written now are compared again next time.
         progress = Progress(
-            view: view.number, open: reported.isAll ? nil : Set(reported.reports.keys))
+            view: view.number, open: latest.isAll ? nil : Set(latest.reports.keys))
         var (changes, later) = ([Change](), [VolumeID]())
-        for (volume, report) in reported.reports {
+        for (volume, report) in latest.reports {
             let key = prefix + volume.description
             // At startup there may be thousands of these, and they must not delay other reports.
-            if reported.isAll, reported.states[volume] == .created {
+            if latest.isAll, latest.states[volume] == .created {
                 // The volume has no processes, so the report from an earlier run is still valid.
                 if let report, view.values[key]?.modRevision ?? 0 > report.headRevision { continue }
                 guard whatPasses else {
@@ -123,8 +123,8 @@ struct Reporter: Service {
                 guard stored != bytes else { continue }
                 var change = Change(
                     volume: volume, operation: .put(key: key, value: bytes),
-                    passes: report.passes(of: reported.states[volume]))
-                if reported.states[volume] == .started {
+                    passes: report.passes(of: latest.states[volume]))
+                if latest.states[volume] == .started {
                     change.event = try await event(stored, report, view, identity)
                 }
                 changes.append(change)
@@ -132,10 +132,10 @@ struct Reporter: Service {
                 changes.append(Change(volume: volume, operation: .delete(key: key), passes: true))
             }
         }
-        if reported.isAll {
+        if latest.isAll {
             for value in view.values.below(prefix) {
                 guard let volume = Self.volume(of: value.key, prefix),
-                    reported.reports[volume] == nil
+                    latest.reports[volume] == nil
                 else { continue }
                 changes.append(
                     Change(

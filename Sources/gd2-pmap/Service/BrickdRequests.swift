@@ -55,14 +55,14 @@ struct BrickdRequests {
         else { return 0 }
         var xdr = XDRWriter()
         xdr.put(pid)
-        let requested = clients.connections(of: spec["volume"] ?? "").filter {
+        let connections = clients.connections(of: spec["volume"] ?? "").filter {
             IPAddress(bytes: $0.peer.remote) == host
         }
-        for connection in requested {
+        for connection in connections {
             connection.callBack(
                 program: Programs.callback, version: Programs.Callback.version,
                 procedure: Programs.Callback.statedump, body: xdr.bytes)
         }
-        return Int32(requested.count)
+        return Int32(connections.count)
     }
 }

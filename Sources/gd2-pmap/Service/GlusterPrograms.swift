@@ -93,7 +93,7 @@ struct GlusterPrograms: Sendable {
     private var portmap: RPCProgram {
         let ports = ports
         /// Returns gd2-brickd's name for the requested port, or nil if the client is rejected.
-        let requested = { @Sendable (call: inout RPCCall) throws -> String? in
+        let requestedName = { @Sendable (call: inout RPCCall) throws -> String? in
             let brick = try PortmapMessage.portByBrick(&call.arguments)
             let peer = call.connection.peer
             if refuses(peer) { return nil }
@@ -112,7 +112,7 @@ struct GlusterPrograms: Sendable {
             Programs.portmap, version: Programs.Portmap.version, name: "Gluster Portmap",
             procedures: [
                 RPCProcedure(Programs.Portmap.portByBrick, "PORTBYBRICK") { call in
-                    guard let name = try requested(&call) else {
+                    guard let name = try requestedName(&call) else {
                         return .reply(PortmapMessage.portReply(nil))
                     }
                     switch ports.known(name) {
@@ -120,7 +120,7 @@ struct GlusterPrograms: Sendable {
                     case .unknownYet: return .later
                     }
                 } later: { call in
-                    let name = try requested(&call)
+                    let name = try requestedName(&call)
                     let port = name == nil ? nil : try await ports.port(of: name ?? "")
                     return reply(port, name, call.connection)
                 },

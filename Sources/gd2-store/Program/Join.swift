@@ -32,7 +32,7 @@ extension GD2Store {
             let text = try await withThrowingTaskGroup { group in
                 group.addTask { try await store.run() }
                 defer { group.cancelAll() }
-                return try await reported(by: ClusterClient(store))
+                return try await outcome(by: ClusterClient(store))
             }
             print(text)
             if dryRun { throw ExitCode(3) }

@@ -48,9 +48,9 @@ enum Limits {
     /// A node that has never responded counts as unreachable after this time.
     static let neverSeen = Duration.seconds(3)
     static let probeEvery = Duration.seconds(1)
-    /// Pulses are sent at each full second, and checked this much later.
+    /// Heartbeats are sent at each full second, and checked this much later.
     static let probeOffset = Duration.milliseconds(250)
-    /// A pulse older than this does not prove liveness.
+    /// A heartbeat older than this does not prove liveness.
     static let heartbeatLate = Duration.milliseconds(1_100)
     /// A clock that has moved by this much is measured again.
     static let heartbeatDrift = Duration.milliseconds(250)

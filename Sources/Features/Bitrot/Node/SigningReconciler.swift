@@ -43,10 +43,10 @@ final class SigningReconciler: Sendable {
     static let signing = "glfs_brssign"
     static let listening = "glfs_clogcbki"
     /// A thread that has blocked only once has not received any events yet.
-    private static let unreachableWaits = 1
+    private static let idleWaits = 1
     /// The minimum age of a bitrot daemon that is restarted. On a busy host, several daemons in a
     /// row can fail to connect, so the age doubles only after the first few restarts.
-    private static let timeout = Duration.seconds(30)
+    private static let restartAge = Duration.seconds(30)
     private static let quickRestarts = 4
     private static let doublings = 9
 
@@ -89,13 +89,13 @@ final class SigningReconciler: Sendable {
     private func needsRestart(
         _ signer: NodeProcess, of volume: Volume, _ peer: PeerID, bricks: Int
     ) async -> Bool {
-        let listeners = signer.waits[Self.listening] ?? []
+        let listenerWaits = signer.waits[Self.listening] ?? []
         let isUnresponsive =
-            listeners.count < bricks || listeners.contains { $0 <= Self.unreachableWaits }
+            listenerWaits.count < bricks || listenerWaits.contains { $0 <= Self.idleWaits }
         if !isUnresponsive { restarts.withLock { $0[volume.id] = nil } }
         let count = restartCount(of: signer, volume.id)
         let doublings = min(max(count + 1 - Self.quickRestarts, 0), Self.doublings)
-        guard signer.age >= Self.timeout * (1 << doublings) else { return false }
+        guard signer.age >= Self.restartAge * (1 << doublings) else { return false }
         let seconds = BitrotOption.settlingSeconds(of: volume) + Self.signingSeconds
         guard isTurn(.signer(volume.id), isWrong: isUnresponsive) else { return false }
         var isBehind = false

@@ -62,7 +62,8 @@ enum ImportVolumesRoute {
         }) {
             throw GD2Error(
                 .conflict,
-                "cannot import from node \(twins.name ?? ""): \(twins.why); \(twins.next) "
+                "cannot import volumes: on node \(twins.name ?? ""), \(twins.why); "
+                    + "\(twins.next) "
                     + "(\(twins.command))")
         }
         let running = cluster.nodes.records.filter(\.value.isRunning).keys.filter {

@@ -22,7 +22,7 @@ struct VolumeTop: AsyncParsableCommand {
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(
         help: ArgumentHelp(
-            "OPERATION [bs BYTES count N] [brick HOST:/PATH] [list-cnt N]", valueName: "words"))
+            "OPERATION [bs BYTES count N] [brick HOST:/PATH] [list-cnt N]", valueName: "arguments"))
     var arguments: [String]
 
     func run() async throws {

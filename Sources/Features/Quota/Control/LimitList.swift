@@ -78,8 +78,8 @@ struct LimitList {
         var known: [String: LimitCalls.Usage] = [:]
         for start in stride(from: 0, to: gfids.count, by: Self.gfidsAtOnce) {
             let part = gfids[start..<min(start + Self.gfidsAtOnce, gfids.count)]
-            let changeRequest = LimitCalls.Directories(volume: volume.id, gfids: Array(part))
-            let found = try await sendToFirst(LimitCalls.usage, changeRequest)
+            let usageQuery = LimitCalls.Directories(volume: volume.id, gfids: Array(part))
+            let found = try await sendToFirst(LimitCalls.usage, usageQuery)
             known.merge(found) { $1 }
         }
         let preset = QuotaOption.softPercent(of: volume)

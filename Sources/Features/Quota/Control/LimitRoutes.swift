@@ -128,14 +128,14 @@ enum LimitRoutes {
     ) async throws -> DryRunInfo {
         let change = try await limiting(body, call, core)
         let limits = change.limits
-        let arguments = [
+        let amounts = [
             limits.size.map { "\($0.hard.counted("byte"))" },
             limits.objects.map { "\($0.hard.counted("file"))" },
         ].compactMap(\.self).joined(separator: " and ")
         return DryRunInfo(changes: [
             PendingChange(
                 .set, "volume/\(change.volume.name)",
-                "\(limits.path) in volume \(change.volume.name) would be limited to \(arguments)")
+                "\(limits.path) in volume \(change.volume.name) would be limited to \(amounts)")
         ])
     }
 

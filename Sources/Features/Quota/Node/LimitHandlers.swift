@@ -24,8 +24,8 @@ enum LimitHandlers {
         NodeHandler(LimitCalls.apply) { spec, node throws(GD2Error) in
             try await apply(spec.limits, to: node.knownVolume(spec.volume), node)
         },
-        NodeHandler(LimitCalls.usage) { requested, node throws(GD2Error) in
-            try await usage(of: requested.gfids, in: node.knownVolume(requested.volume), node)
+        NodeHandler(LimitCalls.usage) { query, node throws(GD2Error) in
+            try await usage(of: query.gfids, in: node.knownVolume(query.volume), node)
         },
     ]
 

@@ -54,7 +54,7 @@ struct RolloutRecord: Sendable {
 
     static func versionKey(_ peer: Peer) -> String { "version/\(peer.id)" }
 
-    /// `obstacle` replaces the previous value.
+    /// `blocker` replaces the previous value.
     static func set(
         _ state: RolloutInfo.State, blocker: String? = nil, isNewAttempt: Bool = false,
         _ core: any VolumeCore

@@ -115,7 +115,7 @@ enum RolloutVerb: String {
         if let problem = problems.min() {
             throw GD2Error(
                 .conflict,
-                "cannot start the rollout: \(problem); wait for heals to finish, and stop any "
+                "the rollout was not started: \(problem); wait for heals to finish, and stop any "
                     + "volume that cannot tolerate a node outage"
             )
         }

@@ -32,7 +32,7 @@ enum UpgradeProgram {
         fi
         """#
     /// Shorter than the timeout of a node call.
-    private static let timeout = Duration.seconds(5)
+    private static let startWait = Duration.seconds(5)
     /// Killing a package manager leaves packages half installed, so this deadline is long enough
     /// that only a hung upgrade reaches it.
     private static let deadline = Duration.seconds(24 * 3_600)
@@ -82,7 +82,7 @@ enum UpgradeProgram {
                 } catch { return .failure(error) }
             }
             group.addTask {
-                try? await Task.sleep(for: timeout)
+                try? await Task.sleep(for: startWait)
                 return .success(nil)
             }
             defer { group.cancelAll() }

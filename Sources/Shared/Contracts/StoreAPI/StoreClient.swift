@@ -79,8 +79,10 @@ public struct StoreClient: KeyValueStore, Service {
     public func get(_ key: String) async throws -> KeyValue? {
         var request = Etcdserverpb_RangeRequest()
         request.key = Data(key.utf8)
-        let requested = request
-        let reply = try await Self.translating { try await kv.range(requested, options: options) }
+        let finalRequest = request
+        let reply = try await Self.translating {
+            try await kv.range(finalRequest, options: options)
+        }
         return reply.kvs.first.map(KeyValue.init)
     }
 
@@ -93,8 +95,8 @@ public struct StoreClient: KeyValueStore, Service {
         var request = Etcdserverpb_TxnRequest()
         request.compare = conditions.map(Etcdserverpb_Compare.init)
         request.success = operations.map(Etcdserverpb_RequestOp.init)
-        let requested = request
-        let reply = try await Self.translating { try await kv.txn(requested, options: options) }
+        let finalRequest = request
+        let reply = try await Self.translating { try await kv.txn(finalRequest, options: options) }
         return TxnResult(succeeded: reply.succeeded, revision: reply.header.revision)
     }
 
@@ -108,10 +110,10 @@ public struct StoreClient: KeyValueStore, Service {
         request.epoch = epoch.number
         var options = options
         options.timeout = nil
-        let (requested, given) = (request, options)
+        let (finalRequest, given) = (request, options)
         try await Self.translating {
             try await withoutActuallyEscaping(body) { body in
-                try await store.changes(requested, options: given) { response in
+                try await store.changes(finalRequest, options: given) { response in
                     for try await message in response.messages {
                         try await body(Change(message))
                     }
@@ -124,9 +126,9 @@ public struct StoreClient: KeyValueStore, Service {
     public func grantLease(ttl: Duration) async throws -> Int64 {
         var request = Etcdserverpb_LeaseGrantRequest()
         request.ttl = max(1, ttl.components.seconds)
-        let requested = request
+        let finalRequest = request
         let reply = try await Self.translating {
-            try await leases.leaseGrant(requested, options: options)
+            try await leases.leaseGrant(finalRequest, options: options)
         }
         return reply.id
     }

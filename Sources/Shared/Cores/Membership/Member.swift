@@ -32,9 +32,9 @@ public struct Member: Hashable, Sendable {
         self.isGivenUp = isGivenUp
     }
 
-    /// Whether this member may start on a node that reports running member `said` (0 for none). A
-    /// member that has run has votes and acknowledgements that only its data records. Without that
-    /// data it must not run again; it is removed and a new member is added.
+    /// Whether this member may start on a node that reports running member `reported` (0 for none).
+    /// A member that has run has votes and acknowledgements that only its data records. Without
+    /// that data it must not run again; it is removed and a new member is added.
     public func mayRun(where reported: UInt64) -> Bool { !isStarted || reported == id }
 
     /// Whether it counts towards a quorum now.

@@ -95,9 +95,9 @@ public struct OptionTable: Sendable {
 
     /// Returns this table with the options of features enabled. Each accepts its listed values or,
     /// if the list is empty, the values in the map.
-    public func owning(_ arguments: [String: [String]]) -> OptionTable {
+    public func owning(_ keywords: [String: [String]]) -> OptionTable {
         var table = self
-        table.owned = arguments.mapValues { $0.isEmpty ? nil : OptionKind(keywords: $0) }
+        table.owned = keywords.mapValues { $0.isEmpty ? nil : OptionKind(keywords: $0) }
         return table
     }
 

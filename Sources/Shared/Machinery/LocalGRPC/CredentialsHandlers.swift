@@ -54,10 +54,10 @@ final class CredentialsHeader: ChannelInboundHandler {
     static func install(on stream: any Channel) -> EventLoopFuture<Void> {
         stream.eventLoop.makeCompletedFuture {
             guard let parent = stream.parent else { throw ChannelError.operationUnsupported }
-            let controller = try parent.pipeline.syncOperations.handler(
+            let holder = try parent.pipeline.syncOperations.handler(
                 type: CredentialsHolder.self)
             try stream.pipeline.syncOperations.addHandler(
-                CredentialsHeader(controller.credentials), position: .first)
+                CredentialsHeader(holder.credentials), position: .first)
         }
     }
 }

@@ -26,11 +26,11 @@ struct NeededPorts {
 
     func list(bricks: [BrickPort]) -> [FirewallPort] {
         let servers = networks.back.map { [$0] } ?? networks.networks
-        let requested = own.clientAddresses.first.flatMap { address in
+        let configured = own.clientAddresses.first.flatMap { address in
             address.lastIndex(of: ":").flatMap { Int(address[$0...].dropFirst()) }
         }
         let fixed = [
-            port(requested ?? Self.clientPort, "gd2-pmap and gd2-rest", networks.networks),
+            port(configured ?? Self.clientPort, "gd2-pmap and gd2-rest", networks.networks),
             port(own.nodePort ?? Self.storePort, "gd2-store", servers),
             port(Self.etcdPort, "etcd", servers),
         ]

@@ -69,23 +69,23 @@ struct BrickHandlers {
 
     /// Throws if a volume has online bricks and none of them responds.
     func clients() async throws(GD2Error) -> [OpVersionInfo.Holder] {
-        var (found, requested) = (Set<OpVersionInfo.Holder>(), Set<VolumeID>())
+        var (found, queried) = (Set<OpVersionInfo.Holder>(), Set<VolumeID>())
         var online: [VolumeID: VolumeName] = [:]
         for slot in await supervisor.slots.all.values {
             // A client is connected to all bricks of its volume.
             guard case .brick(let brick, let volume) = slot.desired.program,
-                !requested.contains(volume.id)
+                !queried.contains(volume.id)
             else { continue }
             if case .online = slot.machine.phase { online[volume.id] = volume.name }
             guard let clients = try? await DaemonCall.clients(of: brick.path, at: slot.callSocket)
             else { continue }
-            requested.insert(volume.id)
+            queried.insert(volume.id)
             found.formUnion(
                 clients.map {
                     .init(name: $0.host, volume: "\(volume.name)", opVersion: $0.opVersion)
                 })
         }
-        if let name = online.first(where: { !requested.contains($0.key) })?.value {
+        if let name = online.first(where: { !queried.contains($0.key) })?.value {
             throw GD2Error(.unavailable, "cannot list the clients of volume \(name)")
         }
         return Array(found)

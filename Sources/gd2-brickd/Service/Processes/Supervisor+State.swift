@@ -66,14 +66,14 @@ extension Supervisor {
             also.map(unreportedVolumes.union)
         }
         unreportedVolumes = []
-        var reported = Reports(isAll: wanted == nil, reports: [:])
+        var result = Reports(isAll: wanted == nil, reports: [:])
         for id in wanted ?? Set(cluster.volumes.keys) {
             let volume = cluster.volumes[id]
             let hasBricks = volume?.allBricks(of: peer).isEmpty == false
-            reported.reports[id] = .some(hasBricks ? report(of: id, slots.serving(id)) : nil)
-            reported.states[id] = volume?.head.state
+            result.reports[id] = .some(hasBricks ? report(of: id, slots.serving(id)) : nil)
+            result.states[id] = volume?.head.state
         }
-        return reported
+        return result
     }
 
     private func report(of volume: VolumeID, _ own: [ProcessSlot]) -> VolumeReport {

@@ -91,7 +91,7 @@ struct TLSTunnel: Sendable {
             close(far)
             throw error
         }
-        try await inner.executeThenClose { served, requested in
+        try await inner.executeThenClose { served, outbound in
             await withTaskGroup(of: Bool.self) { group in
                 group.addTask { [caller] in
                     if first.kind == .http {
@@ -102,7 +102,7 @@ struct TLSTunnel: Sendable {
                     return false
                 }
                 // When either direction closes, both are closed.
-                group.addTask { await Self.pump(requests, requested) }
+                group.addTask { await Self.pump(requests, outbound) }
                 group.addTask { await Self.pump(served, answers) }
                 for await isEnd in group where isEnd { group.cancelAll() }
             }

@@ -137,7 +137,7 @@ final class TopologyConfirmation: Sendable {
 
     private func refused(_ topology: ViewedTopology) {
         guard let answers = state.withLock({ $0.topologies.refused(topology) }) else { return }
-        var reported = topology.others.map { peer in
+        var reasons = topology.others.map { peer in
             let name = volfiles.name(of: peer)
             guard let known = answers[peer] ?? nil else { return "\(name) is unreachable" }
             switch topology.compared(with: known) {
@@ -151,13 +151,13 @@ final class TopologyConfirmation: Sendable {
         if let known = answers[topology.own] ?? nil,
             topology.compared(with: known) == .contradicted
         {
-            reported.append("gd2-brickd on this node has a newer topology")
+            reasons.append("gd2-brickd on this node has a newer topology")
         }
         log.warning(
             "volfile withheld: topology not confirmed",
             metadata: [
                 "volume": "\(topology.name)", "generation": "\(topology.generation)",
-                "peers": "\(reported.joined(separator: ", "))",
+                "peers": "\(reasons.joined(separator: ", "))",
             ])
     }
 }

@@ -16,8 +16,8 @@ struct AuthorityRoutes: Sendable {
             },
             .change(API.exchangeAuthorities, .around) { _, _ in
                 _ = try await local.require()
-                let reported = try await local.calls.exchangeAuthorities(isDryRun: true)
-                return DryRunInfo(changes: [PendingChange(.set, "cluster", reported)])
+                let summary = try await local.calls.exchangeAuthorities(isDryRun: true)
+                return DryRunInfo(changes: [PendingChange(.set, "cluster", summary)])
             } answer: { _, _ in
                 _ = try await local.require()
                 return OutcomeInfo(

@@ -63,7 +63,7 @@ struct DoctorRoute: Sendable {
         }
         let info = summary.info
         var facts = HealthFacts(
-            now: summary.now, changeRequest: info.node.name, store: .init(summary, info),
+            now: summary.now, localNode: info.node.name, store: .init(summary, info),
             nodes: NodeFacts(summary: summary, polled: nodes).all)
         facts.volumes = await states
         facts.programs = await answering
@@ -104,20 +104,20 @@ struct DoctorRoute: Sendable {
     private func volumes(_ state: ClusterState) async -> [HealthFacts.Volume] {
         let started = state.volumes.values.filter { $0.head.state == .started }
         // Only a limited number are queried, so sort the volumes last reported healthy to the end.
-        let changeRequest = started.sorted {
+        let queried = started.sorted {
             (isHealthy($0, state) ? 1 : 0, $0.name) < (isHealthy($1, state) ? 1 : 0, $1.name)
         }.prefix(Limits.doctorVolumes)
         async let unreachable = local.unreachable(of: Set(state.peers.keys))
         async let withoutIPv4 = withoutIPv4(started, state)
         let found = await withTaskGroup(of: (VolumeID, NodeBricks.States).self) { group in
-            for volume in changeRequest {
+            for volume in queried {
                 group.addTask { (volume.id, await bricks.states(of: volume, state)) }
             }
             var found: [VolumeID: NodeBricks.States] = [:]
             for await (volume, states) in group { found[volume] = states }
             return found
         }
-        let disks = await disks(of: Array(changeRequest), found)
+        let disks = await disks(of: Array(queried), found)
         let (away, noIPv4) = (await unreachable, await withoutIPv4)
         return state.volumes.values.sorted { $0.name < $1.name }.map { volume in
             let isStarted = volume.head.state == .started

@@ -16,10 +16,10 @@ struct FeatureFindings: Sendable {
     func all() async -> Found {
         var core = core
         core.callTimeout = core.nodes.local.waits.read
-        let changeRequest = core
+        let readCore = core
         return await withTaskGroup(of: [FeatureFinding].self) { group in
             for case let examine? in features.map(\.examine) {
-                group.addTask { await examine(changeRequest) }
+                group.addTask { await examine(readCore) }
             }
             var found = Found()
             for await findings in group {

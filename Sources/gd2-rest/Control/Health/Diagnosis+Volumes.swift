@@ -157,7 +157,7 @@ extension Diagnosis {
         )
     }
 
-    /// `silence` is nil if the node is reachable.
+    /// `outage` is nil if the node is reachable.
     private func unknown(
         _ bricks: [HealthFacts.Brick], on node: String, _ volume: String,
         outage: HealthFacts.Outage?

@@ -15,8 +15,8 @@ struct RepeatedRequests: Sendable {
     let session: Session
     let unwritten = UnwrittenOutcomes()
 
-    /// Returns the response to the original request with this key, or nil if `asked` is the
-    /// original. The lookup happens only after `asked` has failed, so a successful request costs
+    /// Returns the response to the original request with this key, or nil if this one is the
+    /// original. The lookup happens only after a request has failed, so a successful request costs
     /// nothing extra.
     func answer(to changeRequest: ChangeRequest) async throws -> RouteResponse? {
         guard let key = changeRequest.key else { return nil }
@@ -92,7 +92,7 @@ struct RepeatedRequests: Sendable {
         return response
     }
 
-    /// Frees the key of `asked` if its job was undone because a node or the store was unavailable.
+    /// Frees the request's key if its job was undone because a node or the store was unavailable.
     /// Returns true if the key was freed, so that the request can run again.
     func releaseUndone(_ changeRequest: ChangeRequest) async throws -> Bool {
         guard let key = changeRequest.key else { return false }

@@ -23,7 +23,7 @@ final class InstalledOptionTable: Service {
         owned: OwnedOptions = OwnedOptions([]), log: Logger
     ) {
         self.owned = owned
-        table = Mutex(OptionTable.standard.owning(owned.arguments))
+        table = Mutex(OptionTable.standard.owning(owned.keywords))
         self.directory = directory
         self.cache = cache
         self.helper = helper
@@ -58,7 +58,7 @@ final class InstalledOptionTable: Service {
     private func read(_ directory: XlatorDirectory?, _ stamp: XlatorDirectory.Stamp?) async -> Bool
     {
         guard let directory, let stamp else {
-            table.withLock { $0 = .standard.owning(owned.arguments) }
+            table.withLock { $0 = .standard.owning(owned.keywords) }
             log.info("using the built-in option table", metadata: ["reason": "no xlators found"])
             return true
         }
@@ -95,7 +95,7 @@ final class InstalledOptionTable: Service {
 
     private func use(_ installed: XlatorTable, _ stamp: XlatorDirectory.Stamp, from source: String)
     {
-        var merged = OptionTable.standard.merging(installed.options).owning(owned.arguments)
+        var merged = OptionTable.standard.merging(installed.options).owning(owned.keywords)
         merged.release = XlatorDirectory(path: stamp.directory).release
         table.withLock { [merged] in $0 = merged }
         unread.withLock { $0 = installed.failures.map(\.xlator) }

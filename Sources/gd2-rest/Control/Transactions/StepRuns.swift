@@ -20,12 +20,12 @@ struct CleanUpTimer {
 extension TransactionRunner {
     func run(
         _ number: Int, isUndo: Bool, _ record: TransactionRecord, journaled: Int64,
-        _ timeout: inout CleanUpTimer, _ lastCause: inout Cause?
+        _ timer: inout CleanUpTimer, _ lastCause: inout Cause?
     ) async -> TransactionEvent {
         let step = record.steps[number]
         let isCleaning = isUndo || step.isAfterCommit
         // Starts the clock before the first attempt, so that its duration counts.
-        if isCleaning { _ = timeout.isOver(number, now: clock.now()) }
+        if isCleaning { _ = timer.isOver(number, now: clock.now()) }
         guard
             let failure = await failure(of: number, isUndo: isUndo, record, journaled: journaled)
         else {
@@ -34,7 +34,7 @@ extension TransactionRunner {
         let cause = Cause.failed(failure.code, failure.message, step: number)
         if isCleaning {
             let isUnresponsive = [.unavailable, .timedOut].contains(failure.code)
-            var isAway = isUnresponsive && timeout.isOver(number, now: clock.now())
+            var isAway = isUnresponsive && timer.isOver(number, now: clock.now())
             if !isAway { isAway = await bricks.isAway(step.peer) }
             if isAway {
                 lastCause = cause

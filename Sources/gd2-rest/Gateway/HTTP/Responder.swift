@@ -78,14 +78,16 @@ struct Responder: Sendable {
         let isHead = request.method == .head
         var head = request.head
         if isHead { head.method = .get }
-        let requested = Request(head: head, body: request.body)
+        let routedRequest = Request(head: head, body: request.body)
         // A read runs on its connection's event loop. A change calls other daemons, so it runs on
         // the loop of those connections to avoid a hop for each call.
         let isRead = head.method == .get
         var response =
             isRead
-            ? try await router.respond(to: requested, context: context)
-            : try await onEventLoop { try await router.respond(to: requested, context: context) }
+            ? try await router.respond(to: routedRequest, context: context)
+            : try await onEventLoop {
+                try await router.respond(to: routedRequest, context: context)
+            }
         // The router's own response for an unknown path is empty.
         if response.status == .notFound, response.headers[.contentType] == nil {
             throw GD2Error(.notFound, "path \(request.uri.path) does not exist")

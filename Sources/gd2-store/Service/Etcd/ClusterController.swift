@@ -151,8 +151,8 @@ struct ClusterController: Service {
         var request = Etcdserverpb_TxnRequest()
         request.compare = [Etcdserverpb_Compare(.createRevision(key: key, equals: 0))]
         request.success = [Etcdserverpb_RequestOp(.put(key: key, value: value))]
-        let requested = request
-        let reply = try await etcd.kv.txn(requested, options: EtcdConnection.options)
+        let finalRequest = request
+        let reply = try await etcd.kv.txn(finalRequest, options: EtcdConnection.options)
         if reply.succeeded { log.info("key created", metadata: ["key": "\(key)"]) }
     }
 
@@ -210,8 +210,8 @@ struct ClusterController: Service {
             Etcdserverpb_Compare(.modRevision(key: key, equals: old?.modRevision ?? 0))
         ]
         request.success = [Etcdserverpb_RequestOp(.put(key: key, value: bytes))]
-        let requested = request
-        guard try await etcd.kv.txn(requested, options: EtcdConnection.options).succeeded else {
+        let finalRequest = request
+        guard try await etcd.kv.txn(finalRequest, options: EtcdConnection.options).succeeded else {
             return false
         }
         log.notice(

@@ -31,9 +31,9 @@ struct Joins: Sendable {
         let key = KeyPair.newKey()
         request.publicKey = try key.publicKey.serializeAsPEM().pemString
         request.metadata = metadata
-        let requested = request
+        let finalRequest = request
         let reply = try await asking(by: secret) { node, options in
-            try await node.join(requested, options: options)
+            try await node.join(finalRequest, options: options)
         }
         return try await become(reply, key)
     }

@@ -31,7 +31,7 @@ final class MemberAssigner: Sendable {
     func converge(
         _ members: [Membership.Member], _ listed: [Etcdserverpb_Member]
     ) async throws -> Bool {
-        var reported = false
+        var didNotify = false
         let invalid = listed.filter { $0.peerUrls.contains { PeerPort(memberURL: $0) == nil } }
             .map(\.id)
         for member in members {
@@ -55,7 +55,7 @@ final class MemberAssigner: Sendable {
             }
             do {
                 try await assign(member, known, times, digest, listed)
-                reported = true
+                didNotify = true
             } catch StoreServiceError.invalidMemberURL(_, let url) {
                 // The member keeps its current URL, and the other members are not blocked.
                 guard rejected.withLock({ $0.updateValue(url, forKey: peer) }) != url else {
@@ -71,9 +71,9 @@ final class MemberAssigner: Sendable {
         where seen.isReachable && seen.member != 0 && !running.contains(peer) {
             guard let known = node.peers.peer(peer) else { continue }
             try await node.nodes.stopMember(seen.member, on: known)
-            reported = true
+            didNotify = true
         }
-        return reported
+        return didNotify
     }
 
     // MARK: Current assignments

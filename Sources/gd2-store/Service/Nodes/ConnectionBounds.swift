@@ -9,7 +9,7 @@ final class ConnectionBounds: Sendable {
     private struct State {
         var table = ConnectionTable(
             handshakesMax: Limits.handshakesMax, totalMax: Limits.nodeConnectionsMax)
-        var listeners: [Int: NIOLoopBound<ConnectionCloser>] = [:]
+        var closers: [Int: NIOLoopBound<ConnectionCloser>] = [:]
         var refusals = RefusalCount()
     }
 
@@ -28,7 +28,7 @@ final class ConnectionBounds: Sendable {
             let (number, way) = state.withLock { $0.table.accept() }
             let closer = ConnectionCloser(number: number, bounds: self)
             let bound = NIOLoopBound(closer, eventLoop: channel.eventLoop)
-            state.withLock { $0.listeners[number] = bound }
+            state.withLock { $0.closers[number] = bound }
             do {
                 try pipeline.addHandler(closer, position: .first)
                 try pipeline.addHandler(
@@ -48,7 +48,7 @@ final class ConnectionBounds: Sendable {
     fileprivate func end(_ number: Int) {
         state.withLock { state in
             state.table.end(number)
-            state.listeners[number] = nil
+            state.closers[number] = nil
         }
     }
 
@@ -58,17 +58,17 @@ final class ConnectionBounds: Sendable {
 
     private func close(_ number: Int, _ reason: RefusalCount.Reason) {
         let now = ContinuousClock.now
-        let (closer, reported) = state.withLock { state in
+        let (closer, counts) = state.withLock { state in
             (
-                state.listeners[number],
+                state.closers[number],
                 state.refusals.note(reason, now: now, every: Limits.refusalLogEvery)
             )
         }
         // Defer even on the same event loop, because a channel must not close in its initializer.
         if let closer { closer.eventLoop.execute { closer.value.close() } }
-        guard let reported else { return }
+        guard let counts else { return }
         var metadata: Logger.Metadata = [:]
-        for (reason, count) in reported { metadata[reason.rawValue] = "\(count)" }
+        for (reason, count) in counts { metadata[reason.rawValue] = "\(count)" }
         log.warning("connections refused", metadata: metadata)
     }
 }

@@ -8,7 +8,7 @@ import Synchronization
 /// Streams on which other nodes repeat their probe response every second. A stream message is much
 /// cheaper than a call.
 ///
-/// A pulse only confirms the last probe. If it differs or is late, or this node's ``ChangeSignal`` counter
+/// A heartbeat only confirms the last probe. If it differs or is late, or this node's ``ChangeSignal`` counter
 /// has changed, the peer is probed again.
 final class Heartbeats: Sendable {
     /// A probe and its response.
@@ -33,7 +33,7 @@ final class Heartbeats: Sendable {
     private struct State {
         var followed: Set<PeerID> = []
         var confirmed: [PeerID: Probe] = [:]
-        /// The run IDs of daemons whose version does not support pulses.
+        /// The run IDs of daemons whose version does not support heartbeats.
         var oldRuns: [PeerID: String] = [:]
     }
 
@@ -58,7 +58,7 @@ final class Heartbeats: Sendable {
         }
     }
 
-    /// The last probe of `peer`, if a pulse has just confirmed it.
+    /// The last probe of `peer`, if a heartbeat has just confirmed it.
     func confirmed(_ peer: PeerID) -> Probe? {
         guard let probe = state.withLock({ $0.confirmed[peer] }), probe.changes == changes.number,
             now() - probe.lastSeen < Limits.heartbeatLate

@@ -108,7 +108,7 @@ final class Liveness: Service {
         }
     }
 
-    /// Returns true if pulses confirm the known state of all peers, so that no probes are needed.
+    /// Returns true if heartbeats confirm the known state of all peers, so no probes are needed.
     func receiveHeartbeats() -> Bool {
         guard !peers.pace.isLarge, lastChange.load(ordering: .relaxed) == state.changes.number,
             peers.isCurrent
@@ -120,14 +120,14 @@ final class Liveness: Service {
         }
     }
 
-    /// Probes this round's peers concurrently, except those confirmed by a pulse.
+    /// Probes this round's peers concurrently, except those confirmed by a heartbeat.
     func look() async {
         let changeNumber = state.changes.number
         let isCalm = lastChange.exchange(changeNumber, ordering: .relaxed) == changeNumber
-        // Pulses would make a voter write to every node each second.
+        // Heartbeats would make a voter write to every node each second.
         let calm = isCalm && (!peers.pace.isLarge || peers.isMember(peers.own)) ? changeNumber : nil
         await withTaskGroup(of: Void.self) { group in
-            for peer in requested {
+            for peer in peersToProbe {
                 guard let probe = heartbeats.confirmed(peer.id) else {
                     let calm = isFollowed(peer.id) ? calm : nil
                     if of(peer.id).isSlow {
@@ -150,7 +150,7 @@ final class Liveness: Service {
         nodes.keepOnly(known)
     }
 
-    private var requested: [Peer] {
+    private var peersToProbe: [Peer] {
         guard peers.pace.isLarge else {
             followed.withLock { $0 = nil }
             return peers.peers.values.filter { $0.id != peers.own }
@@ -188,7 +188,7 @@ final class Liveness: Service {
         patientProbes.continuation.yield(peer)
     }
 
-    /// `news` is the ``ChangeSignal`` counter if it has not changed since the last round, otherwise nil.
+    /// `changeNumber` is the ``ChangeSignal`` counter, or nil if it changed since the last round.
     private func probe(_ peer: Peer, calmAt changeNumber: Int?, isPatient: Bool = false) async {
         let identity = state.identity
         let request = Gd2_Node_V1_ProbeRequest.with {

@@ -103,11 +103,11 @@ struct SchemaController: Service {
                     .modRevision(key: own, equals: found?.modRevision ?? 0),
                 ], then: changes)
             guard result.succeeded else { continue }
-            let reported = now.programs.sorted { $0.key < $1.key }.map {
+            let builds = now.programs.sorted { $0.key < $1.key }.map {
                 "\($0.key) \($0.value.version)"
             }
             return log.info(
-                "builds reported", metadata: ["builds": "\(reported.joined(separator: ", "))"])
+                "builds reported", metadata: ["builds": "\(builds.joined(separator: ", "))"])
         }
     }
 

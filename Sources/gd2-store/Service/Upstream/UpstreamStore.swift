@@ -52,10 +52,10 @@ struct UpstreamStore: KeyValueStore {
         var request = Etcdserverpb_TxnRequest()
         request.compare = conditions.map(Etcdserverpb_Compare.init)
         request.success = operations.map(Etcdserverpb_RequestOp.init)
-        let requested = request
+        let finalRequest = request
         let reply = try await Self.translating {
             try await upstream.checkLooked()
-            return try await upstream.kv.txn(requested, options: EtcdConnection.options)
+            return try await upstream.kv.txn(finalRequest, options: EtcdConnection.options)
         }
         return TxnResult(succeeded: reply.succeeded, revision: reply.header.revision)
     }

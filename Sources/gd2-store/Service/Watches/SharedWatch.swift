@@ -10,7 +10,7 @@ import Synchronization
 /// and it starts on demand. If it fails and another route leads to the store, it resumes there
 /// transparently. Otherwise all followers get the error, as with their own watches, and reconnect.
 final class SharedWatch: Service {
-    /// A follower's subscription. `news` signals new changes or the end of the watch.
+    /// A follower's subscription. `changes` signals new changes or the end of the watch.
     struct Seat {
         fileprivate let number: Int
         fileprivate let run: Int

@@ -88,8 +88,8 @@ package struct CreateArguments: Hashable, Sendable {
     private static func layout(
         _ counts: [String: Int], _ isDispersed: Bool, bricks: Int
     ) throws(GD2Error) -> SubvolumeLayout {
-        let arguments = ["disperse", "disperse-data", "redundancy"]
-        let isDisperse = isDispersed || arguments.contains { counts[$0] != nil }
+        let keywords = ["disperse", "disperse-data", "redundancy"]
+        let isDisperse = isDispersed || keywords.contains { counts[$0] != nil }
         if let replica = counts["replica"] {
             guard !isDisperse else {
                 throw GD2Error(.invalid, "replica and disperse cannot be used together")

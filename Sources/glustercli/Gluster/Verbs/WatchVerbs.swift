@@ -37,7 +37,7 @@ extension GlusterVerb {
             "volume clear-locks",
             "<VOLNAME> <path> kind {blocked|granted|all} "
                 + "{inode [range]|entry [basename]|posix [range]}", "Clear locks held on path",
-            required: ["<name>", "<path>", "<words> ..."]
+            required: ["<name>", "<path>", "<arguments> ..."]
         ) { try .clearLocks(on: $0.name, path: $0.arguments[1], arguments: $0.arguments(from: 2)) },
         quota, inodeQuota,
         bitrot,
@@ -77,7 +77,7 @@ extension GlusterVerb {
     ) { arguments, cluster in
         guard cluster.call.isXML else {
             let given = try GlusterArguments(
-                arguments, cluster.call, required: ["<name>", "<words> ..."])
+                arguments, cluster.call, required: ["<name>", "<arguments> ..."])
             return try await given.show(
                 TopArguments(given.arguments(from: 1)).operation(on: given.name))
         }
@@ -116,7 +116,7 @@ extension GlusterVerb {
         -> Reply?
     {
         let volume = try await cluster.volume(arguments[0])
-        let spec = arguments.dropFirst().joined(separator: " ")
+        let healAction = arguments.dropFirst().joined(separator: " ")
         func operation(_ given: GlusterArguments) throws -> ReportOperation {
             try HealAction(given.arguments(from: 1)).operation(
                 on: given.name, usesGlfshealStatus: true)
@@ -125,17 +125,17 @@ extension GlusterVerb {
             let given = try GlusterArguments(arguments, cluster.call)
             try await given.run(operation(given))
         }
-        switch spec {
+        switch healAction {
         case "", "full":
             try await run()
-            let kind = spec.isEmpty ? "index" : "full"
+            let kind = healAction.isEmpty ? "index" : "full"
             return Reply(
                 text: "Launching heal operation to perform \(kind) self heal on volume "
                     + "\(volume.name) has been successful \nUse heal info commands to check "
                     + "status.\n", xml: [])
         case "enable", "disable":
             try await run()
-            let verb = spec == "enable" ? "Enable" : "Disable"
+            let verb = healAction == "enable" ? "Enable" : "Disable"
             return Reply(
                 text: "\(verb) heal on volume \(volume.name) has been successful \n", xml: [])
         case "granular-entry-heal enable", "granular-entry-heal disable":
@@ -147,21 +147,22 @@ extension GlusterVerb {
         case "info", "info summary", "info split-brain":
             guard volume.type != .distribute else {
                 // Monitoring scripts match this text (GlusterFS heal/src/glfs-heal.c, `main`).
-                let types = spec == "info split-brain" ? "replicate" : "replicate/disperse"
+                let types = healAction == "info split-brain" ? "replicate" : "replicate/disperse"
                 throw Refusal("Volume \(volume.name) is not of type \(types)")
             }
             guard cluster.call.isXML else { break }
-            let isSummary = spec == "info summary"
+            let isSummary = healAction == "info summary"
             let route =
                 isSummary
-                ? API.selfHealInfoSummary : spec == "info" ? API.selfHealInfo : API.splitBrainInfo
+                ? API.selfHealInfoSummary
+                : healAction == "info" ? API.selfHealInfo : API.splitBrainInfo
             let bricks = try await cluster.get(route(volume.id))
             let all = bricks.map { $0.glusterXML(isSummary) }
             return Reply(
                 text: "", xml: [XML("healInfo", [XML("bricks", all)])], isXMLFirst: true)
         default:
             if cluster.call.isXML {
-                throw Refusal("heal \(spec) is not available as XML; use glustercli -o json")
+                throw Refusal("heal \(healAction) is not available as XML; use glustercli -o json")
             }
         }
         let given = try GlusterArguments(arguments, cluster.call)

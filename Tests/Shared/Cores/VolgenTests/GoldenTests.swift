@@ -4,8 +4,7 @@ import GlusterModel
 import Testing
 import Volgen
 
-/// Every volfile that real glusterd made of a volume is what Volgen makes of it. Accepted
-/// differences are listed, with their reasons, in docs/internals/volfiles.md.
+/// Volgen produces every volfile exactly as the real glusterd did.
 @Suite struct GoldenTests {
     @Test(arguments: try GoldenCase.all())
     func everyVolfileIsEqual(golden: GoldenCase) throws {

@@ -24,7 +24,7 @@ struct MovePlan: Sendable {
         var volume: Volume
         var brick: Brick
         var from: DeviceInventory.Entry
-        /// Nil if the brick cannot move. `obstacle` has the reason.
+        /// Nil if the brick cannot move. `blocker` has the reason.
         var to: DeviceInventory.Entry?
         var blocker: String?
         /// Whether `to` is the only acceptable target.

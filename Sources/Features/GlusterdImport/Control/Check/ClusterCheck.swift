@@ -81,8 +81,8 @@ struct ClusterCheck: Sendable {
         do throws(GD2Error) {
             let record = try await record(of: name, on: copies.kept)
             var check = VolumeCheck(name: name, copies: copies, record: record)
-            for duplicate in copies.conflicts {
-                check.conflicts.append(try await self.record(of: name, on: duplicate))
+            for conflict in copies.conflicts {
+                check.conflicts.append(try await self.record(of: name, on: conflict))
             }
             check.snapshots = nodes.records.values.compactMap { $0.snapshots[name] }.max() ?? 0
             check.moving = nodes.records.filter { $0.value.volumes[name]?.isRebalancing == true }

@@ -9,7 +9,7 @@ struct VolumeCheck: Sendable {
     let copies: VolumeCopies
     /// The copy to keep.
     let record: LegacyVolume
-    /// Other copies of the same version, in the order of `copies.rivals`.
+    /// Other copies of the same version, in the order of `copies.conflicts`.
     var conflicts: [LegacyVolume] = []
     var snapshots = 0
     /// Nodes that are migrating files.
@@ -20,9 +20,9 @@ struct VolumeCheck: Sendable {
 
     private var ofCopies: [FindingInfo] {
         var findings: [FindingInfo] = []
-        for (nodes, duplicate) in zip(copies.conflicts, conflicts) {
+        for (nodes, conflict) in zip(copies.conflicts, conflicts) {
             let (here, there) = (Self.list(copies.kept), Self.list(nodes))
-            let keys = record.differences(from: duplicate).joined(separator: ", ")
+            let keys = record.differences(from: conflict).joined(separator: ", ")
             // If both copies are on the same number of nodes, the administrator must choose.
             let isTie = nodes.count == copies.kept.count
             findings.append(

@@ -101,7 +101,7 @@ final class ScheduledSnapshots: Sendable {
 /// Reports schedules that have missed a snapshot.
 enum ScheduleHealth {
     /// The grace period in seconds, which allows for the delays between standby nodes.
-    private static let timeout = 900.0
+    private static let gracePeriod = 900.0
 
     static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
         let volumes = (try? await core.volumes()) ?? []
@@ -128,7 +128,7 @@ enum ScheduleHealth {
     static func finding(
         of schedule: SnapshotSchedule, _ volume: Volume, _ taken: some Collection<String>, now: Date
     ) -> FeatureFinding? {
-        let turn = schedule.turn(at: now - timeout)
+        let turn = schedule.turn(at: now - gracePeriod)
         let first = schedule.snapshot(of: turn)
         // A later snapshot may have replaced this one. Its name has the same length and sorts after
         // it.

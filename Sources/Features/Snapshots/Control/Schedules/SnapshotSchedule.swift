@@ -78,11 +78,11 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
 
     /// Parses an interval such as `15m`, `6 hours`, `1D` or `weekly`.
     private static func minutes(_ text: String) throws(GD2Error) -> Int {
-        let spec = text.lowercased().filter { !$0.isWhitespace }
-        let number = spec.prefix { $0.isASCII && $0.isNumber }
+        let normalized = text.lowercased().filter { !$0.isWhitespace }
+        let number = normalized.prefix { $0.isASCII && $0.isNumber }
         let names = ["", "in", "ins", "inute", "inutes", "our", "ours", "ay", "ays", "eek", "eeks"]
-        let unit = spec.dropFirst(number.count)
-        var minutes = keywords[spec]
+        let unit = normalized.dropFirst(number.count)
+        var minutes = keywords[normalized]
         if let count = Int(number), let first = unit.first, let length = units[String(first)],
             names.contains(String(unit.dropFirst()))
         {

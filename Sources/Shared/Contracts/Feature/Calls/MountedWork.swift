@@ -50,7 +50,7 @@ public struct ClientMount: Hashable, Sendable {
 }
 
 extension NodeTools {
-    /// Runs the ``MountedWork`` that handles `question`.
+    /// Runs the ``MountedWork`` that handles `call`.
     public func run<Kind, Argument, Answer>(
         _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, on mount: ClientMount
     ) async throws(GD2Error) -> Answer {

@@ -12,7 +12,7 @@ struct VolumeAttachment: Sendable {
     let changes: TopologyChanges
     private var cluster: ClusterAccess { changes.cluster }
 
-    /// If `asked` is nil, only validates the change.
+    /// If `changeRequest` is nil, only validates the change.
     func attach(
         _ wanted: Volume, on present: Set<PeerID>, fence: [String]?, _ changeRequest: ChangeRequest?
     ) async throws {

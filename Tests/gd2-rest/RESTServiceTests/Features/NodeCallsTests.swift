@@ -10,7 +10,7 @@ import Testing
 @testable import RESTControl
 
 /// Questions of a feature to other nodes.
-@Suite struct NodeQuestionsTests {
+@Suite struct NodeCallsTests {
     private static let query = NodeQuery<[String: Int], [String]>("demo.names")
     private static let near = PeerID(high: 7, low: 7)
     private static let far = PeerID(high: 8, low: 8)
