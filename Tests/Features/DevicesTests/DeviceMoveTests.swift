@@ -71,7 +71,7 @@ import Transaction
         try await order(site, "n1", "/d1")
         site.state.withLock { $0.refusal = GD2Error(.conflict, "it is not healed") }
         try await work(site, runs: 1)
-        #expect(try await moves(site)?.map(\.blocker) == ["it is not healed"])
+        #expect(try await moves(site)?.map(\.obstacle) == ["it is not healed"])
         site.state.withLock { $0.refusal = nil }
         try await work(site)
         #expect(try await moves(site) == [])
@@ -110,7 +110,7 @@ import Transaction
         for refusal in [GD2Error(.conflict, "it is locked"), nil] {
             site.state.withLock { $0.refusal = refusal }
             try await work(site, runs: 1)
-            #expect(try await moves(site)?.map(\.blocker) == [refusal?.message])
+            #expect(try await moves(site)?.map(\.obstacle) == [refusal?.message])
         }
     }
 
@@ -197,7 +197,7 @@ import Transaction
         try await work(site)
         #expect(try await bricks(site)["n1:/d1"] == 0)
         #expect(
-            try await moves(site)?.map(\.blocker) == [
+            try await moves(site)?.map(\.obstacle) == [
                 "the old brick is being moved to the trash (job \(job))"
             ])
         #expect(

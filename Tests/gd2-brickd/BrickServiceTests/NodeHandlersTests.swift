@@ -25,7 +25,7 @@ import Testing
     private static func ask(_ query: String, _ argument: String) async -> Gd2_Brick_V1_AskReply {
         await answers.reply(
             to: .with {
-                $0.query = query
+                $0.question = query
                 $0.argument = Data(argument.utf8)
             })
     }
@@ -52,7 +52,7 @@ import Testing
     @Test func unknownQuestionIsReportedAsSuch() async {
         #expect(await Self.ask("demo.other", "2").unknown)
         #expect(
-            await NodeHandlers([], tools: Tools()).reply(to: .with { $0.query = "demo.repeat" })
+            await NodeHandlers([], tools: Tools()).reply(to: .with { $0.question = "demo.repeat" })
                 .unknown)
     }
 

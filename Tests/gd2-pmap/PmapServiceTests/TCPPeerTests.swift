@@ -18,7 +18,7 @@ import Testing
     func rootIsTrustedAndNobodyElse(family: Int32) throws {
         let listener = try Door()
         let root = try listener.connect(family: family, as: 0)
-        let other = try listener.connect(family: family, as: Self.noCandidate)
+        let other = try listener.connect(family: family, as: Self.nobody)
         defer { close([root.near, root.far, other.near, other.far]) }
         #expect(peers.of(root.far).isTrusted)
         #expect(!peers.of(other.far).isTrusted)
@@ -28,7 +28,7 @@ import Testing
     @Test func rootIsFoundAmongManyConnections() throws {
         let listener = try Door()
         let crowd = try (0..<300).map { _ in
-            try listener.connect(family: AF_INET, as: Self.noCandidate)
+            try listener.connect(family: AF_INET, as: Self.nobody)
         }
         let root = try listener.connect(family: AF_INET, as: 0)
         defer { close(crowd.flatMap { [$0.near, $0.far] } + [root.near, root.far]) }
@@ -39,7 +39,7 @@ import Testing
     /// The kernel calls what waits for a closed connection's end root's.
     @Test func whoHasGoneIsNotTrusted() throws {
         let listener = try Door()
-        let pair = try listener.connect(family: AF_INET, as: Self.noCandidate)
+        let pair = try listener.connect(family: AF_INET, as: Self.nobody)
         Glibc.close(pair.near)
         #expect(!peers.of(pair.far).isTrusted)
         Glibc.shutdown(pair.far, Int32(SHUT_WR))

@@ -74,7 +74,8 @@ package enum LimitKind: Sendable {
             }
             return "\(path) \("\(limit.limit)".right(9)) "
                 + "\("\(limit.softPercent)%".right(9))(\(limit.soft)) \(files.right(10))"
-                + "\(directories.right(10)) \(Self.number(limit.available).right(11)) \(soft) \(hard)"
+                + "\(directories.right(10)) \(Self.number(limit.available).right(11)) \(soft) "
+                + "\(hard)"
         }
     }
 

@@ -25,7 +25,7 @@ struct SnapshotRestoration {
                     + "(glustercli volume stop \(volume.name))")
         }
         // The disks may have been remounted elsewhere since the snapshot was taken.
-        let offers = try await core.allCopyOffers(of: volume, or: refusal)
+        let offers = try await core.allSnapshotSupport(of: volume, or: refusal)
         input.disks = offers.disks
         for (index, old) in snapshot.disks ?? [:] { input.disks?[index]?.copy = old.copy }
         let emptied = try await bricksToEmpty(unusableCopies(offers))

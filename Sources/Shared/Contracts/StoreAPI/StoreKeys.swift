@@ -1,7 +1,7 @@
 public import GlusterModel
 
-/// The store keys of one cluster, as listed in docs/internals/store.md. Add a new key here, to the caller
-/// table (StoreService) and to docs/internals/store.md.
+/// The store keys of one cluster, as listed in docs/internals/store.md. Add a new key here, to the
+/// caller table (StoreService) and to docs/internals/store.md.
 public struct StoreKeys: Hashable, Sendable {
     /// `/gluster/<cluster-id>/`.
     public let prefix: String

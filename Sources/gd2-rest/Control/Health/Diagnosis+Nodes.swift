@@ -78,7 +78,8 @@ extension Diagnosis {
         return Finding(
             code: .clockWrong, severity: .error, object: .node(facts.localNode),
             why:
-                "the clock is at least \(((earliestValidTime - facts.now) / 86_400).counted("day")) "
+                "the clock is at least "
+                + "\(((earliestValidTime - facts.now) / 86_400).counted("day")) "
                 + "behind, so certificates are not valid yet and the store is unreachable; "
                 + "bricks and mounts keep working",
             next:
@@ -94,7 +95,8 @@ extension Diagnosis {
         return Finding(
             code: .clockSkew, severity: .warning, object: .node(name),
             why:
-                "the clock on \(name) is \(text) s \(skew < 0 ? "behind" : "ahead of") \(localNode)",
+                "the clock on \(name) is \(text) s \(skew < 0 ? "behind" : "ahead of") "
+                + "\(localNode)",
             next: "synchronize both clocks with chrony or systemd-timesyncd; on each node, run",
             command: "timedatectl status")
     }

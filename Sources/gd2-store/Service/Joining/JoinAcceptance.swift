@@ -268,7 +268,8 @@ struct JoinAcceptance: Sendable {
         throw GD2Error(
             .conflict,
             own.map {
-                "etcd-endpoints on \(request.name) points to etcd \(requested), but this cluster uses "
+                "etcd-endpoints on \(request.name) points to etcd \(requested), but this cluster "
+                    + "uses "
                     + "etcd \($0); set the same endpoints on that node, or remove the setting to "
                     + "reach the store through other nodes"
             }

@@ -57,7 +57,7 @@ extension NodeConnections: NodeCalls {
         _ each: @escaping @Sendable (Gd2_Node_V1_ProbeReply) -> Bool
     ) async throws {
         let options = Self.options(Limits.probeEvery * Limits.heartbeatsPerStream)
-        try await node(peer).heartbeat(request, options: options) { response in
+        try await node(peer).pulse(request, options: options) { response in
             for try await heartbeat in response.messages where !each(heartbeat) { return }
         }
     }

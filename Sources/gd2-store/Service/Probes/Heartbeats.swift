@@ -8,8 +8,8 @@ import Synchronization
 /// Streams on which other nodes repeat their probe response every second. A stream message is much
 /// cheaper than a call.
 ///
-/// A heartbeat only confirms the last probe. If it differs or is late, or this node's ``ChangeSignal`` counter
-/// has changed, the peer is probed again.
+/// A heartbeat only confirms the last probe. If it differs or is late, or this node's
+/// ``ChangeSignal`` counter has changed, the peer is probed again.
 final class Heartbeats: Sendable {
     /// A probe and its response.
     struct Probe: Sendable {

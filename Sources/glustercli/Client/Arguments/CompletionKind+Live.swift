@@ -22,7 +22,8 @@ extension CompletionKind {
         .custom { arguments, index, prefix async in
             let found = await withTaskGroup(of: [String].self) { group in
                 group.addTask {
-                    (try? await find(Array(arguments.prefix(index)), CommonOptions.parse([]).client))
+                    (try? await find(
+                        Array(arguments.prefix(index)), CommonOptions.parse([]).client))
                         ?? []
                 }
                 group.addTask {

@@ -43,8 +43,8 @@ extension GlusterVerb {
                 outside.st_dev != inside.st_dev
             else {
                 throw Refusal(
-                    "volume \(volume) is not mounted for \(arguments[0]) on this node; see glustercli "
-                        + "geo-replication accept --help"
+                    "volume \(volume) is not mounted for \(arguments[0]) on this node; see "
+                        + "glustercli geo-replication accept --help"
                 )
             }
             return Reply(text: "\(directory)/\(volume)\n", xml: [])

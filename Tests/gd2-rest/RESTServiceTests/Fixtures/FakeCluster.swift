@@ -237,7 +237,7 @@ actor FakeCluster: ClusterCalls {
         }
         if method == BrickMethod.ask,
             let request = try? Gd2_Brick_V1_AskRequest(serializedBytes: message),
-            let json = replies[request.query]
+            let json = replies[request.question]
         {
             let reply = Gd2_Brick_V1_AskReply.with { $0.answer = Data(json.utf8) }
             do { return try reply.serializedBytes() } catch {
@@ -245,7 +245,7 @@ actor FakeCluster: ClusterCalls {
             }
         }
         if method == BrickMethod.ask,
-            (try? Gd2_Brick_V1_AskRequest(serializedBytes: message))?.query.hasPrefix(
+            (try? Gd2_Brick_V1_AskRequest(serializedBytes: message))?.question.hasPrefix(
                 "layout.set-root") == true
         {
             rootLayouts.insert(peer)

@@ -9,7 +9,7 @@ import Testing
 @Suite struct MemberListTests {
     /// An etcd with one member more at each answer; it may be away.
     private final class Etcd: Sendable {
-        let requested = Mutex(0)
+        let requests = Mutex(0)
         let isAway = Mutex(false)
 
         func members() throws -> [Etcdserverpb_Member] {

@@ -66,8 +66,8 @@ struct SpacePlanning: Sendable {
         else {
             throw GD2Error(
                 .invalid,
-                "a volume created by size must be at most \(ByteSize.text(SizeRequest.sizeMax)) and "
-                    + "have 1 to \(SizeRequest.setsMax) sets"
+                "a volume created by size must be at most \(ByteSize.text(SizeRequest.sizeMax)) "
+                    + "and have 1 to \(SizeRequest.setsMax) sets"
             )
         }
         var filter = DeviceFilter()

@@ -38,8 +38,8 @@ struct ProjectQuota: DeviceProvider {
         guard await DirectoryFacts.of(space.directory)?.bytes == space.bytes else {
             throw GD2Error(
                 .unavailable,
-                "the quota on \(space.directory) did not take effect; check that \(space.device) is "
-                    + "mounted with prjquota\(output.isEmpty ? "" : " (\(output))")"
+                "the quota on \(space.directory) did not take effect; check that \(space.device) "
+                    + "is mounted with prjquota\(output.isEmpty ? "" : " (\(output))")"
             )
         }
     }

@@ -5,7 +5,7 @@ import GlusterModel
 
 extension VolumeCore {
     /// Returns an offer for every brick, by index.
-    func allCopyOffers(of volume: Volume, or refusal: String) async throws(GD2Error) -> [Int:
+    func allSnapshotSupport(of volume: Volume, or refusal: String) async throws(GD2Error) -> [Int:
         SnapshotSupport]
     {
         let peers = Set(volume.topology.bricks.map(\.peer))
@@ -22,11 +22,11 @@ extension VolumeCore {
         return offers
     }
 
-    /// As ``allCopyOffers(of:or:)``, but throws if a brick cannot have a snapshot now.
+    /// As ``allSnapshotSupport(of:or:)``, but throws if a brick cannot have a snapshot now.
     func copyOffers(of volume: Volume, or refusal: String) async throws(GD2Error) -> [Int:
         SnapshotSupport]
     {
-        let offers = try await allCopyOffers(of: volume, or: refusal)
+        let offers = try await allSnapshotSupport(of: volume, or: refusal)
         let problems = volume.topology.bricks.compactMap { brick in
             offers[brick.index]?.problem.map { "\(peerName(brick.peer)): \($0)" }
         }

@@ -38,7 +38,8 @@ public struct FormerVolume: Hashable, Sendable, Codable {
 
     public var id: VolumeID
     public var name: VolumeName
-    /// Nil if only some bricks were removed. Always nil in the response to ``FormerVolumeCalls/list``.
+    /// Nil if only some bricks were removed. Always nil in the response to
+    /// ``FormerVolumeCalls/list``.
     public var definition: Definition?
     /// This node's bricks in the volume's newest topology. Set only if the store was rolled back
     /// and no longer has the volume or that topology.

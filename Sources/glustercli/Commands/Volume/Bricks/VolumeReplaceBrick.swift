@@ -98,8 +98,8 @@ package struct BrickReplacement {
         default:
             throw GD2Error(
                 .invalid,
-                "unexpected argument \"\(arguments.joined(separator: " "))\"; expected \"force\" or "
-                    + "\"commit force\"")
+                "unexpected argument \"\(arguments.joined(separator: " "))\"; expected \"force\" "
+                    + "or \"commit force\"")
         }
     }
 }

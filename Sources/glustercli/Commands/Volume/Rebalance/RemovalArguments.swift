@@ -86,8 +86,8 @@ package struct RemovalArguments {
         }
     }
 
-    /// Returns the query parameter that makes gd2-rest check that the bricks in `arguments` are being
-    /// removed.
+    /// Returns the query parameter that makes gd2-rest check that the bricks in `arguments` are
+    /// being removed.
     package static func bricks(in arguments: [String]) -> String? {
         let bricks = arguments.filter { $0.contains(":/") }.joined(separator: ",")
         return bricks.isEmpty ? nil : bricks

@@ -4,7 +4,7 @@ import Testing
 
 @testable import StoreService
 
-@Suite struct PulseTests {
+@Suite struct HeartbeatTests {
     /// Runs `body` when a pulse has confirmed the probe of a peer.
     private func withPulse(_ body: @Sendable (TestNode, PeerID) async throws -> Void) async throws {
         try await TestNode.with { node in
