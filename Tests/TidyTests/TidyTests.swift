@@ -73,7 +73,7 @@ import Testing
     }
 
     /// To wake a task waits for whoever cancels it, and his handler may wait for the same lock.
-    @Test func nobodyIsWokenUnderALock() {
+    @Test func noTaskIsWokenUnderALock() {
         for file in sources {
             var depth: Int?
             var now = 0
@@ -81,7 +81,7 @@ import Testing
                 if depth == nil, line.contains("withLock") { depth = now }
                 now += line.count { $0 == "{" } - line.count { $0 == "}" }
                 let wakes = [".yield(", ".finish()", ".resume("].contains { line.contains($0) }
-                if depth != nil, wakes, !line.contains("// Nobody reads yet") {
+                if depth != nil, wakes, !line.contains("// There is no reader yet") {
                     Issue.record("\(file):\(number + 1): \(line)")
                 }
                 if depth.map({ now <= $0 }) == true { depth = nil }

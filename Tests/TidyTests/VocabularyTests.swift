@@ -26,7 +26,7 @@ import Testing
             "DeviceMoves", "DeviceText", "MoveRoutes", "RolloutCommand", "RolloutControl",
             "RolloutInfo", "RolloutRecord",
         ],
-        "pulse": ["EventStream", "EventsList", "NodeGateway"],
+        "pulse": ["EventStream", "EventsList", "NodeCalls", "NodeGateway"],
         "question": ["BrickGateway", "NodeHandlers", "Wire"],
     ]
 

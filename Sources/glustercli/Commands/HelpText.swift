@@ -1,5 +1,6 @@
 import ArgumentParser
 import CLIClient
+import Formats
 
 /// Lists the common options once, in `glustercli --help`, instead of in every command's help.
 ///
@@ -18,7 +19,7 @@ package enum HelpText {
 
     /// The lines that describe ``CommonOptions``.
     private static var commonOptions: String {
-        CommonOptions.helpMessage().split(separator: "\n")
+        CommonOptions.helpMessage().nonEmptyLines
             .drop { $0 != "OPTIONS:" }.dropFirst()
             .prefix { !$0.hasPrefix("  -h, --help") }
             .map { $0 + "\n" }.joined()

@@ -40,8 +40,8 @@ import Testing
             guard line.contains("glustercli "), let start = line.prefixMatch(of: prefix) else {
                 return nil
             }
-            // Two spaces follow the name in diagrams.
-            return line[start.range.upperBound...].wholeMatch(of: /glustercli (\S.*)/)?.1
+            // In a diagram, the name is followed by a line instead of a command.
+            return line[start.range.upperBound...].wholeMatch(of: /glustercli ([a-z-].*)/)?.1
         }
     }
 

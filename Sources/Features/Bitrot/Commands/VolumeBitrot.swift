@@ -24,7 +24,7 @@ struct VolumeBitrot: AsyncParsableCommand {
               scrub pause, scrub resume
               scrub-throttle VALUE      lazy, normal or aggressive
               scrub-frequency VALUE     hourly, daily, weekly, biweekly or monthly
-              signing-time SECONDS      how long a file must be unchanged before it is signed
+              signing-time SECONDS      delay between a file's last write and its signing
               signer-threads NUMBER
             """)
     @OptionGroup var common: CommonOptions

@@ -13,10 +13,12 @@ struct VolumeTop: AsyncParsableCommand {
               glustercli volume top gv0 read list-cnt 10
               glustercli volume top gv0 write-perf bs 65536 count 1000 brick h1:/disk1/b
             Operations:
-              open, read, write, opendir, readdir   list the files or directories with most calls
-              read-perf, write-perf                 list the files with the highest throughput, \
-            in MB/s; with bs and count, also benchmark each brick's disk with a file of that size
-              clear                                 reset the counters
+              open, read, write, opendir, readdir
+                        list the files or directories with the most calls
+              read-perf, write-perf
+                        list the files with the highest throughput, in MB/s; with bs and
+                        count, also benchmark each brick's disk with a file of that size
+              clear     reset the counters
             """)
     @OptionGroup var common: CommonOptions
     @Argument(help: "The volume's name.", completion: .volumes) var name: String

@@ -20,11 +20,11 @@ enum HealHealth {
         var reasons =
             (backlog(of: volume, bricks).map { [$0] } ?? [])
             + bricks.filter { $0.isUnfilled == true }.map {
-                "new brick \($0.name) has not finished healing"
+                "new brick \($0.shownName) has not finished healing"
             }
         // An unreachable node has its own finding.
         reasons += bricks.filter { $0.status == HealRoutes.unreadable }.map {
-            "cannot read the heal index of \($0.name)"
+            "cannot read the heal index of \($0.shownName)"
         }
         guard !reasons.isEmpty else { return nil }
         let isOn = SelfHealDaemon.isOn(volume)

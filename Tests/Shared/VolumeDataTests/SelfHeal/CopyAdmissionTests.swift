@@ -89,7 +89,7 @@ import Testing
         let error = await #expect(throws: GD2Error.self) {
             try await NewBrickAdmission.requireNoNewBrick(in: core.volume, core)
         }
-        #expect(error?.message.contains("h2:/b1 is new and has not finished healing") == true)
+        #expect(error?.message.contains("new brick h2:/b1 is still healing") == true)
         core.rounds.withLock { $0 = [[0: Self.sound, 1: Self.new]] }
         try await NewBrickAdmission.requireNoNewBrick(in: core.volume, core)
     }

@@ -202,7 +202,8 @@ import Transaction
             try await rest.put([.put(key: stored.key, value: stored.value)])
             let answer = try await rest.send(.post, "/v1/volumes/gv0/\(route)", body: body)
             #expect(answer.status == 409)
-            #expect(try answer.error().errors[0].message.contains("commit or stop that first"))
+            #expect(
+                try answer.error().errors[0].message.contains("commit or stop the removal first"))
         }
     }
 

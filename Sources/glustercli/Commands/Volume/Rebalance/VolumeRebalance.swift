@@ -13,12 +13,12 @@ struct VolumeRebalance: AsyncParsableCommand {
               glustercli volume rebalance gv0 status
             Clients stay connected. The rebalance resumes if a daemon or node restarts.
             Actions:
-              start              extend directories to all bricks, and migrate existing files
+              start              extend directories to all bricks, and migrate files
               start force        also migrate files to bricks that have less free space
               fix-layout start   extend directories to all bricks, but migrate no files
               stop               stop the rebalance, and leave files where they are
               status             show the progress on each node
-              wait               wait and show a progress bar; also works for remove-brick start
+              wait               wait with a progress bar; also works for remove-brick
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
