@@ -6,7 +6,7 @@ DESTDIR ?=
 # Where GlusterFS reads its certificates.
 SSL_DIRECTORY ?= $(firstword $(wildcard /usr/lib/ssl /etc/pki/tls) /etc/ssl)
 BUILD = $(if $(filter release,$(CONFIGURATION)),$(RELEASE) swift build,swift build $(FAST)) --configuration $(CONFIGURATION) --explicit-target-dependency-import-check error
-# One compiler for each module, without index and debug information (docs/internals/build.md). FAST= for gdb.
+# One compiler process per module, with no index or debug information (docs/internals/build.md). Set FAST= to use gdb.
 FAST ?= --disable-index-store -debug-info-format none \
 	$(addprefix -Xswiftc ,-wmo -no-emit-module-separately-wmo -num-threads 2 -use-ld=lld) \
 	-Xcxx -include-pch -Xcxx $(CURDIR)/.build/standard.pch
@@ -19,14 +19,14 @@ PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd
 PACKAGES = acl attr btrfs-progs chrpath curl dbus etcd-client etcd-server g++ glusterfs-client glusterfs-server iproute2 jq kmod \
 	libc6-dev libcap-dev libssl-dev libsystemd-dev lvm2 openssh-server openssl pkg-config procps pyflakes3 python3 \
 	rsync shellcheck systemd thin-provisioning-tools user-mode-linux util-linux xfsprogs xxd zlib1g-dev
-# Only for the scripts that `make test` leaves out.
+# Only for the scripts that `make test` skips.
 MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base locales mmdebstrap nftables prometheus python3-pexpect \
 	python3-selenium python3-yaml rpm zsh
 # zfs-fuse conflicts with OpenZFS, which apt would remove.
 MORE_PACKAGES += $(if $(wildcard /sbin/zfs),,zfs-fuse)
 export SWIFT_BACKTRACE = enable=no
-# Of the libraries that swiftc names, a release loads those that it uses (docs/internals/build.md): clang,
-# which calls the linker, puts this in front of them. Neither does C code name the folder that it was built in.
+# A release build links only the libraries that it uses (docs/internals/build.md): clang, which invokes the linker,
+# puts --as-needed before the libraries from swiftc. The prefix map keeps the build directory out of compiled C code.
 RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-prefix-map=$(CURDIR)/='
 
 .PHONY: help setup setup-all build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults bench scale check fix openapi proto man install uninstall deb rpm packages
@@ -34,27 +34,27 @@ RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-p
 help:
 	@echo 'setup      install the Debian packages for building and for make test; setup-all: for every test (root)'
 	@echo 'build      build all programs (CONFIGURATION=release for speed)'
-	@echo 'demo       run a node, make a volume, mount it, write and read a file, clean up (root)'
+	@echo 'demo       start a node, create a volume, mount it, write and read a file, clean up (root)'
 	@echo 'test       build, and run the unit tests and the scripts in Tests/gate, as CI does (root)'
 	@echo 'test-all   run every test; takes hours and resumes after an interruption; FAILED=1, FRESH=1, ONLY=e2e/* (root)'
 	@echo 'unit       build, and run the unit tests, or ONLY=VolgenTests'
-	@echo 'soak       the part of test-all with long load, random faults and every fail point (root; SEED=n)'
-	@echo 'e2e-faults the part of soak with random faults on three and on five hosts (root; SEED=n)'
+	@echo 'soak       run the sustained-load, random-fault and fail-point tests from test-all (root; SEED=n)'
+	@echo 'e2e-faults run only the random-fault tests from soak, on three and five hosts (root; SEED=n)'
 	@echo 'sim        simulate a cluster with faults: SEED=n [ROUNDS=m] (docs/internals/testing.md)'
-	@echo 'fuzz       fuzz the parsers with libFuzzer, FUZZ_SECONDS each (60)'
-	@echo 'bench      compare with the glusterd of this distribution (root)'
+	@echo 'fuzz       fuzz the parsers with libFuzzer, for FUZZ_SECONDS each (default 60)'
+	@echo 'bench      benchmark gd2 against the packaged glusterd (root)'
 	@echo 'scale      measure NODES=1000 nodes, 5,000 volumes and 1,200 bricks (root; docs/scale.md)'
-	@echo 'check      linters and house rules; lint: only the linters, without a build'
+	@echo 'check      run the linters and project convention checks; lint: only the linters, without a build'
 	@echo 'fix        format the Swift code'
 	@echo 'openapi    write docs/openapi.json from the routes, their types and doc comments'
-	@echo 'man        make the manual pages of what was built, in .build/man'
-	@echo 'install    install programs, units, manual pages and docs below DESTDIR (root)'
-	@echo 'uninstall  take them away again'
-	@echo 'deb        make the Debian packages gd2 and glustercli, in .build/deb'
-	@echo 'rpm        make the RPM package, in .build/rpm'
+	@echo 'man        generate the man pages from the built programs, in .build/man'
+	@echo 'install    install programs, units, man pages and docs under DESTDIR (root)'
+	@echo 'uninstall  remove the installed files'
+	@echo 'deb        build the Debian packages gd2 and glustercli, in .build/deb'
+	@echo 'rpm        build the RPM package, in .build/rpm'
 
-# While they are installed, the distribution's glusterd, etcd and firewalld are kept from starting, since they would
-# take or close gd2's ports. Units that this installation brings are disabled; those that were there before stay as they are.
+# Keep the distribution's glusterd, etcd and firewalld from starting during installation, because they would
+# bind or block gd2's ports. Newly installed units are disabled; existing units are left unchanged.
 setup:
 	@missing=; for p in $(PACKAGES); do dpkg -s $$p >/dev/null 2>&1 || missing="$$missing $$p"; done; \
 	if [ -n "$$missing" ]; then \
@@ -84,7 +84,7 @@ setup-all:
 .build/standard.pch: .build/standard.h
 	@$(CLANG) -x c++-header -std=c++17 -fblocks -fPIC -fpch-instantiate-templates $(abspath $<) -o $@
 
-# The compiler objects to SwiftPM's own flags once for each module.
+# Filter out the warning about SwiftPM's own flags that the compiler prints for each module.
 build build-tests: .build/standard.pch
 	set -o pipefail; $(BUILD) $(if $(filter build-tests,$@),--build-tests) 2>&1 | sed -u '/whole.module.optimization/d'
 
@@ -125,7 +125,7 @@ e2e-faults: setup build
 	FAULT_SECONDS=$(FAULT_SECONDS) LIMIT=$$(($(FAULT_SECONDS) + 2700)) SEED=$(SEED) BIN=$(BIN) \
 		Tests/soak/run Tests/soak/faults.sh Tests/soak/faults-five.sh
 
-# A debug build says nothing about speed.
+# Benchmarks need a release build.
 bench: setup
 	$(RELEASE) swift build --configuration release --explicit-target-dependency-import-check error
 	swift build --configuration release --package-path Tests/bench/bare --scratch-path .build/bare
@@ -150,8 +150,8 @@ fix:
 openapi: build-tests
 	WRITE_OPENAPI=1 $(TESTS) --filter OpenAPITests/checkedInDocumentIsTheServedOne
 
-# Needs protoc and the two generators of the packages in PATH.
-# What one contract takes of another it imports from that one's target.
+# Requires protoc and the Swift protobuf and gRPC plugins in PATH.
+# A contract that uses another contract's types imports them from that contract's target.
 OPTIONS = Visibility=Package,UseAccessLevelOnImports=true,ProtoPathModuleMappings=Sources/Shared/Contracts/modules.asciipb
 proto:
 	for from in Sources/Shared/Contracts/{EtcdAPI/proto,StoreAPI/Wire,BrickAPI,PmapAPI} Sources/gd2-store/Service/NodeAPI; do \
@@ -161,10 +161,10 @@ proto:
 	done; rm -f Sources/Shared/Contracts/EtcdAPI/mvcc.grpc.swift
 	sed -i '/^package import StoreAPI$$/d' Sources/gd2-store/Service/NodeAPI/node.pb.swift # only its service needs it
 
-# Commands, flags and settings are asked of the programs, the rest is in docs/operators.
+# Commands, flags and settings come from the programs; the remaining text comes from docs/operators.
 man:
 	rm -rf .build/man && packaging/man/generate $(BIN) .build/man
-	@echo 'read one: man -l .build/man/man8/gd2-store.8'
+	@echo 'to read a page: man -l .build/man/man8/gd2-store.8'
 
 LIBRARIES = $(PREFIX)/lib/gd2
 MAN = $(PREFIX)/share/man
@@ -176,14 +176,14 @@ install:
 		$(DESTDIR)$(PREFIX)/lib/tmpfiles.d $(DESTDIR)/etc/gd2
 	for p in $(PROGRAMS); do packaging/install-program $(BIN)/$$p $(PREFIX)/sbin $(LIBRARIES) "$(DESTDIR)" || exit 1; done
 	packaging/install-program $(BIN)/glustercli $(PREFIX)/bin $(LIBRARIES) "$(DESTDIR)"
-	# Called by this name, it takes gluster's syntax. The Debian package has it in PATH.
+	# Under this name, glustercli accepts gluster's syntax. The Debian package puts the link in PATH.
 	ln -sfn glustercli $(DESTDIR)$(LIBRARIES)/gluster
 	install -m 644 units/*.service units/*.socket units/*.path units/*.target units/*.slice $(DESTDIR)$(PREFIX)/lib/systemd/system/
 	sed -i 's|/usr/lib/ssl/|$(SSL_DIRECTORY)/|' $(DESTDIR)$(PREFIX)/lib/systemd/system/gd2-pmap{.service,-certificates.path}
 	install -D -m 644 units/gd2-etcd.conf $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d/gd2.conf
 	install -m 644 units/gd2.sysusers $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf
 	install -m 644 units/gd2.tmpfiles $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/gd2.conf
-	# Versions up to 0.1 had a rule for the files of Debian's, with which logrotate fails.
+	# Versions up to 0.1 installed a rule for the same files as Debian's rule, which makes logrotate fail.
 	rm -f $(DESTDIR)/etc/logrotate.d/gd2
 	pages=$$(mktemp -d) && packaging/man/generate $(BIN) $$pages && cd $$pages && \
 		for page in man*/*; do install -d $(DESTDIR)$(MAN)/$${page%/*}; gzip -9nc $$page >$(DESTDIR)$(MAN)/$$page.gz; done; \
@@ -193,8 +193,8 @@ install:
 	install -D -m 644 -t $(DESTDIR)$(PREFIX)/share/gd2 packaging/monitoring/*
 	for file in $(COMPLETIONS); do install -D -m 644 /dev/null $(DESTDIR)$(PREFIX)/share/$$file && \
 		$(BIN)/glustercli --generate-completion-script $${file%%[-/]*} >$(DESTDIR)$(PREFIX)/share/$$file || exit 1; done
-	@echo 'now: systemd-sysusers && systemd-tmpfiles --create && systemctl daemon-reload &&'
-	@echo '     systemctl enable --now gd2.target'
+	@echo 'next: systemd-sysusers && systemd-tmpfiles --create && systemctl daemon-reload &&'
+	@echo '      systemctl enable --now gd2.target'
 
 deb: CONFIGURATION = release
 deb: PACKAGES += debhelper
@@ -206,9 +206,9 @@ rpm: build
 	packaging/make-rpm $(BIN) .build/rpm
 
 uninstall:
-	@# It would keep port 24007, and GlusterFS's own glusterd could not start.
+	@# A running gd2 would keep port 24007 and prevent glusterd from starting.
 	@if [ -z "$(DESTDIR)" ] && systemctl list-units --plain --no-legend --state=active 'gd2-*' 2>/dev/null | grep -q .; then \
-		echo "gd2 runs on this host. Stop it first:" >&2; \
+		echo "cannot uninstall while gd2 runs on this host. Stop it first:" >&2; \
 		echo "    systemctl disable gd2.target gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest; systemctl stop 'gd2-*'" >&2; exit 1; fi
 	for p in $(PROGRAMS); do rm -f $(DESTDIR)$(PREFIX)/sbin/$$p; done
 	rm -rf $(DESTDIR)$(PREFIX)/bin/glustercli $(DESTDIR)$(LIBRARIES) $(DESTDIR)$(PREFIX)/share/gd2

@@ -1,4 +1,4 @@
-# gd2 on each node with the label gd2.gluster.org/storage=true (docs/operators/kubernetes.md).
+# Runs gd2 on each node with the label gd2.gluster.org/storage=true (docs/operators/kubernetes.md).
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -28,7 +28,7 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: gd2
-  # A pod takes its bricks with it. Replace one at a time, when the files are healed.
+  # Deleting a pod stops its bricks. Replace pods one at a time, and wait for the heal to finish after each.
   updateStrategy:
     type: OnDelete
   template:
@@ -38,7 +38,7 @@ spec:
     spec:
       nodeSelector:
         gd2.gluster.org/storage: "true"
-      # The kubelets are the clients, and must reach bricks whatever the pod network does.
+      # The kubelets are the clients, and must reach bricks regardless of the state of the pod network.
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
       automountServiceAccountToken: false
@@ -47,7 +47,7 @@ spec:
       terminationGracePeriodSeconds: 60
       containers:
         - name: gd2
-          # Built from packaging/container, and pushed to a registry of yours.
+          # Build this image from packaging/container and push it to your registry.
           image: gd2
           imagePullPolicy: IfNotPresent
           securityContext:

@@ -1,4 +1,4 @@
-# For the CSI drivers of GlusterD2 (docs/operators/kubernetes.md).
+# Storage classes for the GlusterD2 CSI drivers (docs/operators/kubernetes.md).
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
@@ -6,10 +6,10 @@ metadata:
 provisioner: org.gluster.glusterfs
 parameters:
   replicas: "3"
-  # lvm takes disks; loop takes folders, and has no snapshots.
+  # lvm uses disks. loop uses directories and does not support snapshots.
   brickType: lvm
 ---
-# XFS for one node at a time.
+# An XFS file system that one node at a time can mount.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:

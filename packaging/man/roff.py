@@ -1,8 +1,8 @@
-"""Manual pages (man(7) of groff) from text, and from the Markdown that docs/ is written in."""
+"""Renders man pages (groff man(7) format) from plain text and from the Markdown in docs/."""
 import os
 import re
 
-# Headers that a manual page does not need beside the text.
+# Column headers that are omitted from man pages.
 UNSAID = ("why", "what it does")
 SPECIAL = {"…": "...", "→": r"\(->", "–": r"\(en", "ü": r"\[:u]", "×": r"\(mu", "≥": r"\(>="}
 
@@ -18,7 +18,7 @@ def escaped(text):
 
 
 def code(text):
-    """Text to be copied: its hyphens are those of the keyboard."""
+    """Escapes literal text so that hyphens and quotes render as ASCII and can be copied."""
     text = escaped(text)
     for letter, name in {"-": r"\-", "'": r"\(aq", "`": r"\(ga", "^": r"\(ha", "~": r"\(ti"}.items():
         text = text.replace(letter, name)
@@ -26,14 +26,14 @@ def code(text):
 
 
 def prose(text):
-    """One paragraph of text, in which names of flags and pages are marked."""
+    """Formats a paragraph, marking up flag names and man page references."""
     text = re.sub(r"(?<![\w`/-])(--[a-z][a-z-]*|-[a-z]\b)", lambda m: m.group(1).replace("-", "\0"), text)
     text = escaped(text).replace("\0", r"\-")
     return re.sub(r"\b([a-z0-9.-]+)\(([1-8])\)", r"\\fB\1\\fP(\2)", text)
 
 
 def inline(text):
-    """Markdown within a paragraph."""
+    """Converts inline Markdown to roff."""
     text = re.sub(r"\[([^]]+)\]\(([^)]+)\)", lambda m: linked(m.group(1), m.group(2)), text)
     result = ""
     for index, part in enumerate(text.split("`")):
@@ -45,7 +45,7 @@ def inline(text):
 
 
 def linked(text, target):
-    """A link of docs/operators: a manual page, or a page below /usr/share/doc/gd2."""
+    """Converts a link in docs/operators to a man page reference or a path under /usr/share/doc/gd2."""
     page = re.fullmatch(r"(gd2-\w+|glustercli)\.md", target)
     if page:
         return f"{page.group(1)}(8)"
@@ -54,7 +54,7 @@ def linked(text, target):
 
 
 def markdown_sections(text):
-    """Text below each `## ` heading, by heading; what is before the first, without the title, by ''."""
+    """Maps each `## ` heading to its text. The key '' holds the introduction, without the title."""
     parts = re.split(r"^## (.+)$", text, flags=re.M)
     sections = {"": re.sub(r"^# .*\n", "", parts[0])}
     sections.update(zip(parts[1::2], parts[2::2]))
@@ -68,7 +68,7 @@ class Page:
                       rf"{code(name)} \- {prose(summary[0].lower() + summary[1:].rstrip('.'))}"]
 
     def text(self, text):
-        """A line of text is none of roff's."""
+        """Appends a line of text, escaped so that roff does not treat it as a request."""
         self.lines.append(r"\&" + text if text[:1] in (".", "'") else text)
 
     def section(self, title):
@@ -124,7 +124,7 @@ class Page:
         return [cell.strip() for cell in line.strip().strip("|").split(" | ")]
 
     def table(self, rows):
-        """Each row's first cell is a tag; of more than one other the headers are said too."""
+        """Renders each row with its first cell as the tag. With three or more columns, cells are labeled by header."""
         headers = rows[0]
         for row in rows[2:]:
             row = [cell.strip() for cell in row]

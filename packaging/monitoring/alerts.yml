@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. They expect one scrape job for each cluster.
+# Alert rules for Prometheus. They expect one scrape job per cluster.
 groups:
   - name: gd2
     rules:
@@ -21,42 +21,42 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} nodes are offline"
+          summary: "{{ $value }} nodes are unreachable"
           description: "See glustercli peer status"
       - alert: GlusterStoreLost
         expr: gd2_store_current == 0
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} does not reach the store"
+          summary: "{{ $labels.instance }} cannot reach the store"
           description: "See glustercli cluster status"
       - alert: GlusterProgramDown
         expr: gd2_program_up == 0
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.program }} on {{ $labels.instance }} does not answer"
+          summary: "{{ $labels.program }} on {{ $labels.instance }} is not responding"
           description: "See systemctl status {{ $labels.program }}"
       - alert: GlusterNotScraped
         expr: up == 0 and on (job, instance) present_over_time(gd2_store_current[1d])
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} serves no metrics"
+          summary: "{{ $labels.instance }} is not serving metrics"
           description: "See systemctl status gd2-pmap gd2-rest"
       - alert: GlusterBrickFull
         expr: gd2_brick_free_bytes / gd2_brick_size_bytes < 0.1 or gd2_brick_free_inodes / gd2_brick_inodes < 0.1 or gd2_brick_limit_used_percent > 90
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "Brick {{ $labels.brick }} on {{ $labels.instance }} is over 90 % full"
+          summary: "Brick {{ $labels.brick }} on {{ $labels.instance }} is over 90% full"
           description: "See glustercli volume status {{ $labels.volume }} detail"
       - alert: GlusterThinPoolFull
         expr: max by (job, instance, pool) (gd2_thin_pool_used_percent) >= 90
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "Thin pool {{ $labels.pool }} on {{ $labels.instance }} is {{ $value }} % full"
+          summary: "Thin pool {{ $labels.pool }} on {{ $labels.instance }} is {{ $value }}% full"
           description: "All bricks in a full pool fail. Extend the pool (lvextend), or delete snapshots."
       # The count stops at 100,000, so it shows no progress during a larger heal.
       - alert: GlusterHealBacklog
@@ -71,12 +71,12 @@ groups:
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "Files of volume {{ $labels.volume }} are not being healed"
+          summary: "Files in volume {{ $labels.volume }} are not being healed"
           description: "See glustercli volume heal {{ $labels.volume }} info"
       - alert: GlusterQuotaFull
         expr: max by (job, volume, path) (gd2_quota_used_bytes / gd2_quota_limit_bytes) > 0.9
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.path }} of volume {{ $labels.volume }} is over 90 % of its limit"
+          summary: "{{ $labels.path }} in volume {{ $labels.volume }} has used over 90% of its quota"
           description: "See glustercli volume quota {{ $labels.volume }} list"

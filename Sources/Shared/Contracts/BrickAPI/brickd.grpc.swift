@@ -1,5 +1,6 @@
-/// What gd2-brickd answers on brickd.sock. Callers: gd2-rest, gd2-pmap, gd2-store (for other nodes).
-/// A field number is never reused nor given a new meaning. Regenerate with `make proto`.
+/// The API that gd2-brickd serves on brickd.sock. Callers: gd2-rest, gd2-pmap and gd2-store (on
+/// behalf of other nodes).
+/// Never reuse a field number or change its meaning. Regenerate with `make proto`.
 
 // DO NOT EDIT.
 // swift-format-ignore-file
@@ -186,7 +187,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether directories could become bricks: RunStep's checks, and nothing is changed.
+        /// > Checks whether directories can become bricks. Runs RunStep's checks without changing anything.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Brick_V1_ExamineBricksRequest` messages.
@@ -204,7 +205,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The port table, whole at first, then again whole after each change. For gd2-pmap.
+        /// > Streams the full port table, once at the start and again after each change. Used by gd2-pmap.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Brick_V1_WatchPortsRequest` messages.
@@ -222,7 +223,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > A brick signed in or out on the root-only socket; the pid is the kernel's word (SO_PEERCRED).
+        /// > Reports that a brick signed in or out on the root-only socket. The PID comes from SO_PEERCRED.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Brick_V1_SignIn` messages.
@@ -254,7 +255,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What this node's bricks of a volume look like now, file system included.
+        /// > Returns the current status of a volume's bricks on this node, including their file systems.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Brick_V1_VolumeStatusRequest` messages.
@@ -272,8 +273,8 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The newest generation of a volume that this node knows, from its last view of the store: asked
-        /// > by a gd2-pmap of another node whose own view is not current. Needs no store.
+        /// > Returns the newest generation of a volume in this node's last view of the store. Called by
+        /// > another node's gd2-pmap when its own view is stale. Works without the store.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Brick_V1_VolumeGenerationRequest` messages.
@@ -337,7 +338,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether directories could become bricks: RunStep's checks, and nothing is changed.
+        /// > Checks whether directories can become bricks. Runs RunStep's checks without changing anything.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_ExamineBricksRequest` message.
@@ -355,7 +356,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The port table, whole at first, then again whole after each change. For gd2-pmap.
+        /// > Streams the full port table, once at the start and again after each change. Used by gd2-pmap.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_WatchPortsRequest` message.
@@ -373,7 +374,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > A brick signed in or out on the root-only socket; the pid is the kernel's word (SO_PEERCRED).
+        /// > Reports that a brick signed in or out on the root-only socket. The PID comes from SO_PEERCRED.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_SignIn` message.
@@ -405,7 +406,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What this node's bricks of a volume look like now, file system included.
+        /// > Returns the current status of a volume's bricks on this node, including their file systems.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_VolumeStatusRequest` message.
@@ -423,8 +424,8 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The newest generation of a volume that this node knows, from its last view of the store: asked
-        /// > by a gd2-pmap of another node whose own view is not current. Needs no store.
+        /// > Returns the newest generation of a volume in this node's last view of the store. Called by
+        /// > another node's gd2-pmap when its own view is stale. Works without the store.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_VolumeGenerationRequest` message.
@@ -486,7 +487,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether directories could become bricks: RunStep's checks, and nothing is changed.
+        /// > Checks whether directories can become bricks. Runs RunStep's checks without changing anything.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Brick_V1_ExamineBricksRequest` message.
@@ -504,7 +505,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The port table, whole at first, then again whole after each change. For gd2-pmap.
+        /// > Streams the full port table, once at the start and again after each change. Used by gd2-pmap.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Brick_V1_WatchPortsRequest` message.
@@ -523,7 +524,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > A brick signed in or out on the root-only socket; the pid is the kernel's word (SO_PEERCRED).
+        /// > Reports that a brick signed in or out on the root-only socket. The PID comes from SO_PEERCRED.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Brick_V1_SignIn` message.
@@ -555,7 +556,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What this node's bricks of a volume look like now, file system included.
+        /// > Returns the current status of a volume's bricks on this node, including their file systems.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Brick_V1_VolumeStatusRequest` message.
@@ -573,8 +574,8 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The newest generation of a volume that this node knows, from its last view of the store: asked
-        /// > by a gd2-pmap of another node whose own view is not current. Needs no store.
+        /// > Returns the newest generation of a volume in this node's last view of the store. Called by
+        /// > another node's gd2-pmap when its own view is stale. Works without the store.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Brick_V1_VolumeGenerationRequest` message.
@@ -944,7 +945,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether directories could become bricks: RunStep's checks, and nothing is changed.
+        /// > Checks whether directories can become bricks. Runs RunStep's checks without changing anything.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_ExamineBricksRequest` message.
@@ -967,7 +968,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The port table, whole at first, then again whole after each change. For gd2-pmap.
+        /// > Streams the full port table, once at the start and again after each change. Used by gd2-pmap.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_WatchPortsRequest` message.
@@ -990,7 +991,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > A brick signed in or out on the root-only socket; the pid is the kernel's word (SO_PEERCRED).
+        /// > Reports that a brick signed in or out on the root-only socket. The PID comes from SO_PEERCRED.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_SignIn` message.
@@ -1032,7 +1033,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What this node's bricks of a volume look like now, file system included.
+        /// > Returns the current status of a volume's bricks on this node, including their file systems.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_VolumeStatusRequest` message.
@@ -1055,8 +1056,8 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The newest generation of a volume that this node knows, from its last view of the store: asked
-        /// > by a gd2-pmap of another node whose own view is not current. Needs no store.
+        /// > Returns the newest generation of a volume in this node's last view of the store. Called by
+        /// > another node's gd2-pmap when its own view is stale. Works without the store.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_VolumeGenerationRequest` message.
@@ -1154,7 +1155,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether directories could become bricks: RunStep's checks, and nothing is changed.
+        /// > Checks whether directories can become bricks. Runs RunStep's checks without changing anything.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_ExamineBricksRequest` message.
@@ -1188,7 +1189,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The port table, whole at first, then again whole after each change. For gd2-pmap.
+        /// > Streams the full port table, once at the start and again after each change. Used by gd2-pmap.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_WatchPortsRequest` message.
@@ -1220,7 +1221,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > A brick signed in or out on the root-only socket; the pid is the kernel's word (SO_PEERCRED).
+        /// > Reports that a brick signed in or out on the root-only socket. The PID comes from SO_PEERCRED.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_SignIn` message.
@@ -1284,7 +1285,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What this node's bricks of a volume look like now, file system included.
+        /// > Returns the current status of a volume's bricks on this node, including their file systems.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_VolumeStatusRequest` message.
@@ -1318,8 +1319,8 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The newest generation of a volume that this node knows, from its last view of the store: asked
-        /// > by a gd2-pmap of another node whose own view is not current. Needs no store.
+        /// > Returns the newest generation of a volume in this node's last view of the store. Called by
+        /// > another node's gd2-pmap when its own view is stale. Works without the store.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_VolumeGenerationRequest` message.
@@ -1422,7 +1423,7 @@ extension Gd2_Brick_V1_BrickDaemon.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Whether directories could become bricks: RunStep's checks, and nothing is changed.
+    /// > Checks whether directories can become bricks. Runs RunStep's checks without changing anything.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Brick_V1_ExamineBricksRequest` message.
@@ -1451,7 +1452,7 @@ extension Gd2_Brick_V1_BrickDaemon.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The port table, whole at first, then again whole after each change. For gd2-pmap.
+    /// > Streams the full port table, once at the start and again after each change. Used by gd2-pmap.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Brick_V1_WatchPortsRequest` message.
@@ -1478,7 +1479,7 @@ extension Gd2_Brick_V1_BrickDaemon.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > A brick signed in or out on the root-only socket; the pid is the kernel's word (SO_PEERCRED).
+    /// > Reports that a brick signed in or out on the root-only socket. The PID comes from SO_PEERCRED.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Brick_V1_SignIn` message.
@@ -1532,7 +1533,7 @@ extension Gd2_Brick_V1_BrickDaemon.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > What this node's bricks of a volume look like now, file system included.
+    /// > Returns the current status of a volume's bricks on this node, including their file systems.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Brick_V1_VolumeStatusRequest` message.
@@ -1561,8 +1562,8 @@ extension Gd2_Brick_V1_BrickDaemon.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The newest generation of a volume that this node knows, from its last view of the store: asked
-    /// > by a gd2-pmap of another node whose own view is not current. Needs no store.
+    /// > Returns the newest generation of a volume in this node's last view of the store. Called by
+    /// > another node's gd2-pmap when its own view is stale. Works without the store.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Brick_V1_VolumeGenerationRequest` message.
@@ -1658,7 +1659,7 @@ extension Gd2_Brick_V1_BrickDaemon.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Whether directories could become bricks: RunStep's checks, and nothing is changed.
+    /// > Checks whether directories can become bricks. Runs RunStep's checks without changing anything.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -1691,7 +1692,7 @@ extension Gd2_Brick_V1_BrickDaemon.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The port table, whole at first, then again whole after each change. For gd2-pmap.
+    /// > Streams the full port table, once at the start and again after each change. Used by gd2-pmap.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -1722,7 +1723,7 @@ extension Gd2_Brick_V1_BrickDaemon.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > A brick signed in or out on the root-only socket; the pid is the kernel's word (SO_PEERCRED).
+    /// > Reports that a brick signed in or out on the root-only socket. The PID comes from SO_PEERCRED.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -1784,7 +1785,7 @@ extension Gd2_Brick_V1_BrickDaemon.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > What this node's bricks of a volume look like now, file system included.
+    /// > Returns the current status of a volume's bricks on this node, including their file systems.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -1817,8 +1818,8 @@ extension Gd2_Brick_V1_BrickDaemon.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The newest generation of a volume that this node knows, from its last view of the store: asked
-    /// > by a gd2-pmap of another node whose own view is not current. Needs no store.
+    /// > Returns the newest generation of a volume in this node's last view of the store. Called by
+    /// > another node's gd2-pmap when its own view is stale. Works without the store.
     ///
     /// - Parameters:
     ///   - message: request message to send.

@@ -8,8 +8,9 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// What gd2-brickd answers on brickd.sock. Callers: gd2-rest, gd2-pmap, gd2-store (for other nodes).
-/// A field number is never reused nor given a new meaning. Regenerate with `make proto`.
+/// The API that gd2-brickd serves on brickd.sock. Callers: gd2-rest, gd2-pmap and gd2-store (on
+/// behalf of other nodes).
+/// Never reuse a field number or change its meaning. Regenerate with `make proto`.
 
 #if canImport(FoundationEssentials)
 package import FoundationEssentials
@@ -43,7 +44,7 @@ package nonisolated struct Gd2_Brick_V1_RunStepRequest: Sendable {
 
   package var token: Int64 = 0
 
-  /// The store's revision with the journal's last write; 0 when the caller does not know it.
+  /// The store revision of the last journal write, or 0 if unknown.
   package var journaled: Int64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -56,7 +57,7 @@ package nonisolated struct Gd2_Brick_V1_RunStepReply: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Empty when the step is done; else a clause for the operator.
+  /// Empty if the step succeeded; otherwise an error message for the operator.
   package var error: String = String()
 
   /// GD2Error's code when error is set.
@@ -108,7 +109,7 @@ package nonisolated struct Gd2_Brick_V1_PortTable: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Raised with each change; starts anew with each incarnation.
+  /// Incremented on each change, and reset for each incarnation.
   package var version: UInt64 = 0
 
   package var incarnation: String = String()
@@ -125,7 +126,7 @@ package nonisolated struct Gd2_Brick_V1_PortEntry: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// What clients ask for: the brick's absolute path, or snapd-VOL.
+  /// The name that clients look up: the brick's absolute path, or snapd-VOL.
   package var name: String = String()
 
   package var port: UInt32 = 0
@@ -240,15 +241,16 @@ package nonisolated struct Gd2_Brick_V1_VolumeGenerationReply: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Of the view that the answer is from. The revision grows within an epoch.
+  /// The epoch and revision of the view used for this response. The revision increases within an
+  /// epoch.
   package var epoch: UInt64 = 0
 
   package var revision: Int64 = 0
 
-  /// Whether that view follows the store now.
+  /// Whether that view is in sync with the store.
   package var current: Bool = false
 
-  /// 0: the view has no such volume.
+  /// 0 if the volume is not in the view.
   package var generation: Int64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -277,7 +279,7 @@ package nonisolated struct Gd2_Brick_V1_AskReply: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// JSON; empty with an error.
+  /// JSON; empty on error.
   package var answer: Data = Data()
 
   /// As in RunStepReply.
@@ -287,7 +289,7 @@ package nonisolated struct Gd2_Brick_V1_AskReply: Sendable {
 
   package var fields: Dictionary<String,String> = [:]
 
-  /// This gd2-brickd is older than the question.
+  /// True if this gd2-brickd is too old to support the request.
   package var unknown: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()

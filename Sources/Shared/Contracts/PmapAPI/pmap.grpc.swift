@@ -1,5 +1,5 @@
-/// What gd2-pmap answers on pmap.sock. Callers: gd2-rest.
-/// A field number is never reused nor given a new meaning. Regenerate with `make proto`.
+/// The API that gd2-pmap serves on pmap.sock. Caller: gd2-rest.
+/// Never reuse a field number or change its meaning. Regenerate with `make proto`.
 
 // DO NOT EDIT.
 // swift-format-ignore-file

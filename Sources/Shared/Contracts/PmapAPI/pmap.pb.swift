@@ -8,8 +8,8 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// What gd2-pmap answers on pmap.sock. Callers: gd2-rest.
-/// A field number is never reused nor given a new meaning. Regenerate with `make proto`.
+/// The API that gd2-pmap serves on pmap.sock. Caller: gd2-rest.
+/// Never reuse a field number or change its meaning. Regenerate with `make proto`.
 
 package import SwiftProtobuf
 
@@ -28,7 +28,7 @@ package nonisolated struct Gd2_Pmap_V1_ListClientsRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Empty: of all volumes.
+  /// If empty, lists the clients of all volumes.
   package var volume: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()

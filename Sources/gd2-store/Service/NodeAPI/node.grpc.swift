@@ -1,6 +1,6 @@
-/// What gd2-store answers other nodes on TCP 24008, over mTLS. Beside it the port has etcd's own KV,
-/// Watch and Lease services, for nodes that are no members of the Raft engine.
-/// A field number is never reused nor given a new meaning. Regenerate with `make proto`.
+/// The API that gd2-store serves to other nodes on TCP 24008, over mTLS. The port also serves etcd's
+/// KV, Watch and Lease services for nodes that are not etcd members.
+/// Never reuse a field number or change its meaning. Regenerate with `make proto`.
 
 // DO NOT EDIT.
 // swift-format-ignore-file
@@ -253,7 +253,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes the caller, whose certificate's key is a join token's, into the cluster.
+        /// > Adds the caller to the cluster. The caller's certificate must use the key of a join token.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Node_V1_JoinRequest` messages.
@@ -271,7 +271,8 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Asks a node in no cluster, which shows the key of its pairing code, to join by a token.
+        /// > Invites a node that is not in a cluster to join with a token. The node presents the key of its
+        /// > pairing code.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Node_V1_InviteRequest` messages.
@@ -289,7 +290,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether Join would let the caller in; nothing is done.
+        /// > Dry run of Join: checks whether the caller would be accepted.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Node_V1_JoinRequest` messages.
@@ -307,7 +308,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether Invite would be followed: what the callee would ask to join with.
+        /// > Dry run of Invite: returns the join request that the callee would send.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Node_V1_CheckInviteRequest` messages.
@@ -343,7 +344,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The answer to Probe, each second for some minutes.
+        /// > Streams the Probe response once a second for several minutes.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Node_V1_ProbeRequest` messages.
@@ -361,7 +362,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What the callee says of itself: its member of the store, its settings, its certificates.
+        /// > Returns the status of the callee's etcd member, settings and certificates.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Node_V1_ReportRequest` messages.
@@ -379,7 +380,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What becoming a member of the Raft engine takes of the caller: its key and URL.
+        /// > Returns the key and URL that the caller needs to add the callee as an etcd member.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Node_V1_PrepareMemberRequest` messages.
@@ -397,7 +398,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the callee run a member that the cluster knows. Idempotent.
+        /// > Starts an etcd member on the callee. The member must already be registered. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Node_V1_RunMemberRequest` messages.
@@ -415,7 +416,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Starts the callee's etcd anew, so that it trusts what its files say now. Idempotent.
+        /// > Restarts the callee's etcd so that it reloads its trusted CAs. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Node_V1_RestartMemberRequest` messages.
@@ -433,7 +434,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the callee stop the member that it runs, and put its data aside. Idempotent.
+        /// > Stops the callee's etcd member and moves its data aside. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Node_V1_StopMemberRequest` messages.
@@ -451,7 +452,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The callee is no peer any more: it forms a cluster of its own.
+        /// > Notifies the callee that it has been removed. The callee then forms its own cluster.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Node_V1_LeaveRequest` messages.
@@ -469,7 +470,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > A new certificate for the caller's own name. Only voters can answer.
+        /// > Issues a new certificate for the caller's own name. Only voters serve this call.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Node_V1_RenewRequest` messages.
@@ -514,7 +515,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes the caller, whose certificate's key is a join token's, into the cluster.
+        /// > Adds the caller to the cluster. The caller's certificate must use the key of a join token.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_JoinRequest` message.
@@ -532,7 +533,8 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Asks a node in no cluster, which shows the key of its pairing code, to join by a token.
+        /// > Invites a node that is not in a cluster to join with a token. The node presents the key of its
+        /// > pairing code.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_InviteRequest` message.
@@ -550,7 +552,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether Join would let the caller in; nothing is done.
+        /// > Dry run of Join: checks whether the caller would be accepted.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_JoinRequest` message.
@@ -568,7 +570,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether Invite would be followed: what the callee would ask to join with.
+        /// > Dry run of Invite: returns the join request that the callee would send.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_CheckInviteRequest` message.
@@ -604,7 +606,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The answer to Probe, each second for some minutes.
+        /// > Streams the Probe response once a second for several minutes.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_ProbeRequest` message.
@@ -622,7 +624,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What the callee says of itself: its member of the store, its settings, its certificates.
+        /// > Returns the status of the callee's etcd member, settings and certificates.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_ReportRequest` message.
@@ -640,7 +642,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What becoming a member of the Raft engine takes of the caller: its key and URL.
+        /// > Returns the key and URL that the caller needs to add the callee as an etcd member.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_PrepareMemberRequest` message.
@@ -658,7 +660,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the callee run a member that the cluster knows. Idempotent.
+        /// > Starts an etcd member on the callee. The member must already be registered. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_RunMemberRequest` message.
@@ -676,7 +678,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Starts the callee's etcd anew, so that it trusts what its files say now. Idempotent.
+        /// > Restarts the callee's etcd so that it reloads its trusted CAs. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_RestartMemberRequest` message.
@@ -694,7 +696,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the callee stop the member that it runs, and put its data aside. Idempotent.
+        /// > Stops the callee's etcd member and moves its data aside. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_StopMemberRequest` message.
@@ -712,7 +714,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The callee is no peer any more: it forms a cluster of its own.
+        /// > Notifies the callee that it has been removed. The callee then forms its own cluster.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_LeaveRequest` message.
@@ -730,7 +732,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > A new certificate for the caller's own name. Only voters can answer.
+        /// > Issues a new certificate for the caller's own name. Only voters serve this call.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_RenewRequest` message.
@@ -773,7 +775,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes the caller, whose certificate's key is a join token's, into the cluster.
+        /// > Adds the caller to the cluster. The caller's certificate must use the key of a join token.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Node_V1_JoinRequest` message.
@@ -791,7 +793,8 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Asks a node in no cluster, which shows the key of its pairing code, to join by a token.
+        /// > Invites a node that is not in a cluster to join with a token. The node presents the key of its
+        /// > pairing code.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Node_V1_InviteRequest` message.
@@ -809,7 +812,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether Join would let the caller in; nothing is done.
+        /// > Dry run of Join: checks whether the caller would be accepted.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Node_V1_JoinRequest` message.
@@ -827,7 +830,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether Invite would be followed: what the callee would ask to join with.
+        /// > Dry run of Invite: returns the join request that the callee would send.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Node_V1_CheckInviteRequest` message.
@@ -863,7 +866,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The answer to Probe, each second for some minutes.
+        /// > Streams the Probe response once a second for several minutes.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Node_V1_ProbeRequest` message.
@@ -882,7 +885,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What the callee says of itself: its member of the store, its settings, its certificates.
+        /// > Returns the status of the callee's etcd member, settings and certificates.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Node_V1_ReportRequest` message.
@@ -900,7 +903,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What becoming a member of the Raft engine takes of the caller: its key and URL.
+        /// > Returns the key and URL that the caller needs to add the callee as an etcd member.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Node_V1_PrepareMemberRequest` message.
@@ -918,7 +921,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the callee run a member that the cluster knows. Idempotent.
+        /// > Starts an etcd member on the callee. The member must already be registered. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Node_V1_RunMemberRequest` message.
@@ -936,7 +939,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Starts the callee's etcd anew, so that it trusts what its files say now. Idempotent.
+        /// > Restarts the callee's etcd so that it reloads its trusted CAs. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Node_V1_RestartMemberRequest` message.
@@ -954,7 +957,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the callee stop the member that it runs, and put its data aside. Idempotent.
+        /// > Stops the callee's etcd member and moves its data aside. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Node_V1_StopMemberRequest` message.
@@ -972,7 +975,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The callee is no peer any more: it forms a cluster of its own.
+        /// > Notifies the callee that it has been removed. The callee then forms its own cluster.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Node_V1_LeaveRequest` message.
@@ -990,7 +993,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > A new certificate for the caller's own name. Only voters can answer.
+        /// > Issues a new certificate for the caller's own name. Only voters serve this call.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Node_V1_RenewRequest` message.
@@ -1551,7 +1554,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes the caller, whose certificate's key is a join token's, into the cluster.
+        /// > Adds the caller to the cluster. The caller's certificate must use the key of a join token.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_JoinRequest` message.
@@ -1574,7 +1577,8 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Asks a node in no cluster, which shows the key of its pairing code, to join by a token.
+        /// > Invites a node that is not in a cluster to join with a token. The node presents the key of its
+        /// > pairing code.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_InviteRequest` message.
@@ -1597,7 +1601,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether Join would let the caller in; nothing is done.
+        /// > Dry run of Join: checks whether the caller would be accepted.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_JoinRequest` message.
@@ -1620,7 +1624,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether Invite would be followed: what the callee would ask to join with.
+        /// > Dry run of Invite: returns the join request that the callee would send.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_CheckInviteRequest` message.
@@ -1666,7 +1670,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The answer to Probe, each second for some minutes.
+        /// > Streams the Probe response once a second for several minutes.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_ProbeRequest` message.
@@ -1689,7 +1693,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What the callee says of itself: its member of the store, its settings, its certificates.
+        /// > Returns the status of the callee's etcd member, settings and certificates.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_ReportRequest` message.
@@ -1712,7 +1716,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What becoming a member of the Raft engine takes of the caller: its key and URL.
+        /// > Returns the key and URL that the caller needs to add the callee as an etcd member.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_PrepareMemberRequest` message.
@@ -1735,7 +1739,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the callee run a member that the cluster knows. Idempotent.
+        /// > Starts an etcd member on the callee. The member must already be registered. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_RunMemberRequest` message.
@@ -1758,7 +1762,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Starts the callee's etcd anew, so that it trusts what its files say now. Idempotent.
+        /// > Restarts the callee's etcd so that it reloads its trusted CAs. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_RestartMemberRequest` message.
@@ -1781,7 +1785,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the callee stop the member that it runs, and put its data aside. Idempotent.
+        /// > Stops the callee's etcd member and moves its data aside. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_StopMemberRequest` message.
@@ -1804,7 +1808,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The callee is no peer any more: it forms a cluster of its own.
+        /// > Notifies the callee that it has been removed. The callee then forms its own cluster.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_LeaveRequest` message.
@@ -1827,7 +1831,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > A new certificate for the caller's own name. Only voters can answer.
+        /// > Issues a new certificate for the caller's own name. Only voters serve this call.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_RenewRequest` message.
@@ -1890,7 +1894,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes the caller, whose certificate's key is a join token's, into the cluster.
+        /// > Adds the caller to the cluster. The caller's certificate must use the key of a join token.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_JoinRequest` message.
@@ -1924,7 +1928,8 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Asks a node in no cluster, which shows the key of its pairing code, to join by a token.
+        /// > Invites a node that is not in a cluster to join with a token. The node presents the key of its
+        /// > pairing code.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_InviteRequest` message.
@@ -1958,7 +1963,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether Join would let the caller in; nothing is done.
+        /// > Dry run of Join: checks whether the caller would be accepted.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_JoinRequest` message.
@@ -1992,7 +1997,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether Invite would be followed: what the callee would ask to join with.
+        /// > Dry run of Invite: returns the join request that the callee would send.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_CheckInviteRequest` message.
@@ -2060,7 +2065,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The answer to Probe, each second for some minutes.
+        /// > Streams the Probe response once a second for several minutes.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_ProbeRequest` message.
@@ -2092,7 +2097,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What the callee says of itself: its member of the store, its settings, its certificates.
+        /// > Returns the status of the callee's etcd member, settings and certificates.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_ReportRequest` message.
@@ -2126,7 +2131,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What becoming a member of the Raft engine takes of the caller: its key and URL.
+        /// > Returns the key and URL that the caller needs to add the callee as an etcd member.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_PrepareMemberRequest` message.
@@ -2160,7 +2165,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the callee run a member that the cluster knows. Idempotent.
+        /// > Starts an etcd member on the callee. The member must already be registered. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_RunMemberRequest` message.
@@ -2194,7 +2199,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Starts the callee's etcd anew, so that it trusts what its files say now. Idempotent.
+        /// > Restarts the callee's etcd so that it reloads its trusted CAs. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_RestartMemberRequest` message.
@@ -2228,7 +2233,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the callee stop the member that it runs, and put its data aside. Idempotent.
+        /// > Stops the callee's etcd member and moves its data aside. Idempotent.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_StopMemberRequest` message.
@@ -2262,7 +2267,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The callee is no peer any more: it forms a cluster of its own.
+        /// > Notifies the callee that it has been removed. The callee then forms its own cluster.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_LeaveRequest` message.
@@ -2296,7 +2301,7 @@ extension Gd2_Node_V1_Node {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > A new certificate for the caller's own name. Only voters can answer.
+        /// > Issues a new certificate for the caller's own name. Only voters serve this call.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Node_V1_RenewRequest` message.
@@ -2367,7 +2372,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Takes the caller, whose certificate's key is a join token's, into the cluster.
+    /// > Adds the caller to the cluster. The caller's certificate must use the key of a join token.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Node_V1_JoinRequest` message.
@@ -2396,7 +2401,8 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Asks a node in no cluster, which shows the key of its pairing code, to join by a token.
+    /// > Invites a node that is not in a cluster to join with a token. The node presents the key of its
+    /// > pairing code.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Node_V1_InviteRequest` message.
@@ -2425,7 +2431,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Whether Join would let the caller in; nothing is done.
+    /// > Dry run of Join: checks whether the caller would be accepted.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Node_V1_JoinRequest` message.
@@ -2454,7 +2460,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Whether Invite would be followed: what the callee would ask to join with.
+    /// > Dry run of Invite: returns the join request that the callee would send.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Node_V1_CheckInviteRequest` message.
@@ -2512,7 +2518,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The answer to Probe, each second for some minutes.
+    /// > Streams the Probe response once a second for several minutes.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Node_V1_ProbeRequest` message.
@@ -2539,7 +2545,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > What the callee says of itself: its member of the store, its settings, its certificates.
+    /// > Returns the status of the callee's etcd member, settings and certificates.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Node_V1_ReportRequest` message.
@@ -2568,7 +2574,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > What becoming a member of the Raft engine takes of the caller: its key and URL.
+    /// > Returns the key and URL that the caller needs to add the callee as an etcd member.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Node_V1_PrepareMemberRequest` message.
@@ -2597,7 +2603,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Makes the callee run a member that the cluster knows. Idempotent.
+    /// > Starts an etcd member on the callee. The member must already be registered. Idempotent.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Node_V1_RunMemberRequest` message.
@@ -2626,7 +2632,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Starts the callee's etcd anew, so that it trusts what its files say now. Idempotent.
+    /// > Restarts the callee's etcd so that it reloads its trusted CAs. Idempotent.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Node_V1_RestartMemberRequest` message.
@@ -2655,7 +2661,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Makes the callee stop the member that it runs, and put its data aside. Idempotent.
+    /// > Stops the callee's etcd member and moves its data aside. Idempotent.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Node_V1_StopMemberRequest` message.
@@ -2684,7 +2690,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The callee is no peer any more: it forms a cluster of its own.
+    /// > Notifies the callee that it has been removed. The callee then forms its own cluster.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Node_V1_LeaveRequest` message.
@@ -2713,7 +2719,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > A new certificate for the caller's own name. Only voters can answer.
+    /// > Issues a new certificate for the caller's own name. Only voters serve this call.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Node_V1_RenewRequest` message.
@@ -2773,7 +2779,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Takes the caller, whose certificate's key is a join token's, into the cluster.
+    /// > Adds the caller to the cluster. The caller's certificate must use the key of a join token.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -2806,7 +2812,8 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Asks a node in no cluster, which shows the key of its pairing code, to join by a token.
+    /// > Invites a node that is not in a cluster to join with a token. The node presents the key of its
+    /// > pairing code.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -2839,7 +2846,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Whether Join would let the caller in; nothing is done.
+    /// > Dry run of Join: checks whether the caller would be accepted.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -2872,7 +2879,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Whether Invite would be followed: what the callee would ask to join with.
+    /// > Dry run of Invite: returns the join request that the callee would send.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -2938,7 +2945,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The answer to Probe, each second for some minutes.
+    /// > Streams the Probe response once a second for several minutes.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -2969,7 +2976,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > What the callee says of itself: its member of the store, its settings, its certificates.
+    /// > Returns the status of the callee's etcd member, settings and certificates.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -3002,7 +3009,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > What becoming a member of the Raft engine takes of the caller: its key and URL.
+    /// > Returns the key and URL that the caller needs to add the callee as an etcd member.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -3035,7 +3042,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Makes the callee run a member that the cluster knows. Idempotent.
+    /// > Starts an etcd member on the callee. The member must already be registered. Idempotent.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -3068,7 +3075,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Starts the callee's etcd anew, so that it trusts what its files say now. Idempotent.
+    /// > Restarts the callee's etcd so that it reloads its trusted CAs. Idempotent.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -3101,7 +3108,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Makes the callee stop the member that it runs, and put its data aside. Idempotent.
+    /// > Stops the callee's etcd member and moves its data aside. Idempotent.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -3134,7 +3141,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The callee is no peer any more: it forms a cluster of its own.
+    /// > Notifies the callee that it has been removed. The callee then forms its own cluster.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -3167,7 +3174,7 @@ extension Gd2_Node_V1_Node.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > A new certificate for the caller's own name. Only voters can answer.
+    /// > Issues a new certificate for the caller's own name. Only voters serve this call.
     ///
     /// - Parameters:
     ///   - message: request message to send.

@@ -8,9 +8,9 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// What gd2-store answers other nodes on TCP 24008, over mTLS. Beside it the port has etcd's own KV,
-/// Watch and Lease services, for nodes that are no members of the Raft engine.
-/// A field number is never reused nor given a new meaning. Regenerate with `make proto`.
+/// The API that gd2-store serves to other nodes on TCP 24008, over mTLS. The port also serves etcd's
+/// KV, Watch and Lease services for nodes that are not etcd members.
+/// Never reuse a field number or change its meaning. Regenerate with `make proto`.
 
 #if canImport(FoundationEssentials)
 package import FoundationEssentials
@@ -43,19 +43,19 @@ package nonisolated struct Gd2_Node_V1_JoinRequest: Sendable {
 
   package var clientAddresses: [String] = []
 
-  /// PEM of the key that the certificate is to be for.
+  /// The public key for the certificate, in PEM format.
   package var publicKey: String = String()
 
   package var version: String = String()
 
-  /// The newest schema of the store that it can read.
+  /// The newest store schema that the caller can read.
   package var schema: UInt32 = 0
 
   package var nodePort: UInt32 = 0
 
   package var metadata: Dictionary<String,String> = [:]
 
-  /// The external etcd that the caller is set to use, by etcd's own id, hexadecimal; empty: none.
+  /// The hexadecimal cluster ID of the caller's configured external etcd, or empty if there is none.
   package var externalStore: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -72,7 +72,7 @@ package nonisolated struct Gd2_Node_V1_JoinReply: Sendable {
 
   package var epoch: UInt64 = 0
 
-  /// PEM; the authorities may be two while they are exchanged.
+  /// PEM. There may be two CAs during a CA rotation.
   package var certificate: String = String()
 
   package var authorities: String = String()
@@ -80,7 +80,7 @@ package nonisolated struct Gd2_Node_V1_JoinReply: Sendable {
   /// Where the store can be reached.
   package var voters: [Gd2_Node_V1_Voter] = []
 
-  /// As in JoinRequest: where the cluster keeps its store; empty: in etcds of its own.
+  /// The cluster's external etcd, as in JoinRequest. Empty if the cluster runs its own etcd members.
   package var externalStore: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -117,7 +117,7 @@ package nonisolated struct Gd2_Node_V1_Voter: Sendable {
 
   package var peerID: String = String()
 
-  /// host:port of 24008.
+  /// HOST:PORT of the node API (TCP 24008).
   package var addresses: [String] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -162,7 +162,7 @@ package nonisolated struct Gd2_Node_V1_ProbeRequest: Sendable {
 
   package var epoch: UInt64 = 0
 
-  /// Of this run of the caller's gd2-store, hexadecimal; empty from older versions.
+  /// The hexadecimal run ID of the caller's gd2-store. Older versions leave it empty.
   package var run: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -206,25 +206,25 @@ package nonisolated struct Gd2_Node_V1_ProbeReply: @unchecked Sendable {
     set {_uniqueStorage()._schema = newValue}
   }
 
-  /// The member that it was told to run; 0: none.
+  /// The ID of the member that the callee is assigned to run, or 0 if there is none.
   package var memberID: UInt64 {
     get {_storage._memberID}
     set {_uniqueStorage()._memberID = newValue}
   }
 
-  /// Whether its etcd answers it.
+  /// Whether the callee's local etcd responds.
   package var memberRuns: Bool {
     get {_storage._memberRuns}
     set {_uniqueStorage()._memberRuns = newValue}
   }
 
-  /// Of the role as a whole; the leader sends it anew when it is another.
+  /// A digest of the whole role. The leader resends the role if the digest differs.
   package var roleDigest: String {
     get {_storage._roleDigest}
     set {_uniqueStorage()._roleDigest = newValue}
   }
 
-  /// Who is a member, and whether the callee knows that from a store that answers.
+  /// The members, and whether the callee read them from a reachable store.
   package var members: [Gd2_Node_V1_ProbeMember] {
     get {_storage._members}
     set {_uniqueStorage()._members = newValue}
@@ -235,19 +235,20 @@ package nonisolated struct Gd2_Node_V1_ProbeReply: @unchecked Sendable {
     set {_uniqueStorage()._current = newValue}
   }
 
-  /// The external etcd that has the callee's cluster, by its id, hexadecimal; empty: none.
+  /// The hexadecimal ID of the external etcd that stores the callee's cluster, or empty if there is
+  /// none.
   package var externalStore: String {
     get {_storage._externalStore}
     set {_uniqueStorage()._externalStore = newValue}
   }
 
-  /// Whether the callee is set to speak to it itself.
+  /// Whether the callee is configured to connect to the external etcd directly.
   package var externalDirect: Bool {
     get {_storage._externalDirect}
     set {_uniqueStorage()._externalDirect = newValue}
   }
 
-  /// What it has of the authorities; absent from versions that cannot exchange them.
+  /// The callee's CA certificates and keys. Absent in versions without CA rotation.
   package var inventory: Gd2_Node_V1_KeyInventory {
     get {_storage._inventory ?? Gd2_Node_V1_KeyInventory()}
     set {_uniqueStorage()._inventory = newValue}
@@ -257,14 +258,15 @@ package nonisolated struct Gd2_Node_V1_ProbeReply: @unchecked Sendable {
   /// Clears the value of `inventory`. Subsequent reads from it will return its default value.
   package mutating func clearInventory() {_uniqueStorage()._inventory = nil}
 
-  /// Of this run of the callee's gd2-store; empty from older versions.
+  /// The run ID of the callee's gd2-store. Older versions leave it empty.
   package var run: String {
     get {_storage._run}
     set {_uniqueStorage()._run = newValue}
   }
 
-  /// What the callee's own probes of the caller's peer id found last: nothing when it did not
-  /// probe it, else which run answered and at which HOST:PORT; both empty when none does.
+  /// The result of the callee's last probe of the caller's peer ID: the run that responded, and its
+  /// HOST:PORT. Both are empty if no run responded. All three fields are unset if there was no
+  /// probe.
   package var callerProbed: Bool {
     get {_storage._callerProbed}
     set {_uniqueStorage()._callerProbed = newValue}
@@ -280,15 +282,13 @@ package nonisolated struct Gd2_Node_V1_ProbeReply: @unchecked Sendable {
     set {_uniqueStorage()._callerAddress = newValue}
   }
 
-  /// The addresses that the caller registered last, as the callee knows; empty where an operator
-  /// has set them.
+  /// The caller's last registered addresses, as seen by the callee. Empty if an operator set them.
   package var callerRegistered: [String] {
     get {_storage._callerRegistered}
     set {_uniqueStorage()._callerRegistered = newValue}
   }
 
-  /// A member that the callee's etcd was and cannot be any more, since its data is of the past; 0:
-  /// none.
+  /// The ID of a member that the callee discarded because its data was stale, or 0 if there is none.
   package var memberDiscarded: UInt64 {
     get {_storage._memberDiscarded}
     set {_uniqueStorage()._memberDiscarded = newValue}
@@ -301,25 +301,26 @@ package nonisolated struct Gd2_Node_V1_ProbeReply: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// Authorities by the hexadecimal SHA-256 of their certificates.
+/// CAs, identified by the hexadecimal SHA-256 of their certificates.
 package nonisolated struct Gd2_Node_V1_KeyInventory: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// On TCP 24008: whom it trusts, and who signed what it shows.
+  /// For TCP 24008: the CAs that the node trusts, and the CA that signed the certificate it
+  /// presents.
   package var nodeTrusted: [String] = []
 
   package var nodeShown: String = String()
 
-  /// The same of the etcd that runs.
+  /// The same for the running etcd member.
   package var runsMember: Bool = false
 
   package var memberTrusted: [String] = []
 
   package var memberShown: String = String()
 
-  /// Those that it can sign with, and is to sign with next.
+  /// The CAs that the node can sign with, and those it will sign with next.
   package var keys: [String] = []
 
   package var nextKeys: [String] = []
@@ -391,12 +392,12 @@ package nonisolated struct Gd2_Node_V1_RunMemberRequest: Sendable {
   /// NAME=URL of all members.
   package var initialCluster: [String] = []
 
-  /// PEM of the certificate for other members, and of the authority behind it.
+  /// The certificate presented to other members, and the CA that issued it, in PEM format.
   package var certificate: String = String()
 
   package var authority: String = String()
 
-  /// PEM of the keys of both authorities: members can sign.
+  /// The keys of both CAs in PEM format, so that members can sign certificates.
   package var authorityKey: String = String()
 
   package var nodeAuthority: String = String()
@@ -407,10 +408,10 @@ package nonisolated struct Gd2_Node_V1_RunMemberRequest: Sendable {
 
   package var clusterToken: String = String()
 
-  /// Whether the cluster has one node: then etcd need not wait for others.
+  /// True in a single-node cluster, where etcd does not need to wait for other members.
   package var alone: Bool = false
 
-  /// PEM of the authorities that take over in an exchange, with their keys; empty: none runs.
+  /// The new CAs and their keys in PEM format. Empty unless a CA rotation is in progress.
   package var nextAuthority: String = String()
 
   package var nextAuthorityKey: String = String()
@@ -419,7 +420,7 @@ package nonisolated struct Gd2_Node_V1_RunMemberRequest: Sendable {
 
   package var nextNodeAuthorityKey: String = String()
 
-  /// Whether it has run: then it is refused by a node that does not have its data.
+  /// True if the member has run before. A node without the member's data then rejects the request.
   package var started: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -437,7 +438,7 @@ package nonisolated struct Gd2_Node_V1_RunMemberReply: Sendable {
   package init() {}
 }
 
-/// The fingerprints of the members' authorities that it is to trust then.
+/// The fingerprints of the member CAs that etcd should trust after the restart.
 package nonisolated struct Gd2_Node_V1_RestartMemberRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for

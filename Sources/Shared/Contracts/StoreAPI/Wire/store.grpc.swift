@@ -1,5 +1,5 @@
-/// What gd2-store answers on store.sock beside etcd's own KV, Watch and Lease services.
-/// A field number is never reused nor given a new meaning. Regenerate with `make proto`.
+/// The API that gd2-store serves on store.sock, alongside etcd's KV, Watch and Lease services.
+/// Never reuse a field number or change its meaning. Regenerate with `make proto`.
 
 // DO NOT EDIT.
 // swift-format-ignore-file
@@ -97,7 +97,7 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Who this node is, which cluster and epoch. Answers without etcd.
+        /// > Returns this node's identity, cluster and epoch. Works without etcd.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_IdentityRequest` messages.
@@ -115,7 +115,7 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What the operator asks first: etcd's health, size, members.
+        /// > Returns etcd's health, size and members.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_StatusRequest` messages.
@@ -133,10 +133,10 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > All changes below some prefixes after a revision, a whole revision a message. A message without
-        /// > puts and deletes says that nothing happened there up to its revision; one comes as soon as the
-        /// > stream has caught up. Ends with OUT_OF_RANGE when the revision was compacted, and with ABORTED
-        /// > when the epoch is not the caller's.
+        /// > Streams all changes under the given prefixes after a revision, one complete revision per
+        /// > message. A message with no puts or deletes means that nothing changed up to its revision; one
+        /// > is sent as soon as the stream catches up. Fails with OUT_OF_RANGE if the revision was
+        /// > compacted, and with ABORTED if the caller's epoch does not match.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_ChangesRequest` messages.
@@ -163,7 +163,7 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Who this node is, which cluster and epoch. Answers without etcd.
+        /// > Returns this node's identity, cluster and epoch. Works without etcd.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_IdentityRequest` message.
@@ -181,7 +181,7 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What the operator asks first: etcd's health, size, members.
+        /// > Returns etcd's health, size and members.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_StatusRequest` message.
@@ -199,10 +199,10 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > All changes below some prefixes after a revision, a whole revision a message. A message without
-        /// > puts and deletes says that nothing happened there up to its revision; one comes as soon as the
-        /// > stream has caught up. Ends with OUT_OF_RANGE when the revision was compacted, and with ABORTED
-        /// > when the epoch is not the caller's.
+        /// > Streams all changes under the given prefixes after a revision, one complete revision per
+        /// > message. A message with no puts or deletes means that nothing changed up to its revision; one
+        /// > is sent as soon as the stream catches up. Fails with OUT_OF_RANGE if the revision was
+        /// > compacted, and with ABORTED if the caller's epoch does not match.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_ChangesRequest` message.
@@ -227,7 +227,7 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Who this node is, which cluster and epoch. Answers without etcd.
+        /// > Returns this node's identity, cluster and epoch. Works without etcd.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_IdentityRequest` message.
@@ -245,7 +245,7 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What the operator asks first: etcd's health, size, members.
+        /// > Returns etcd's health, size and members.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_StatusRequest` message.
@@ -263,10 +263,10 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > All changes below some prefixes after a revision, a whole revision a message. A message without
-        /// > puts and deletes says that nothing happened there up to its revision; one comes as soon as the
-        /// > stream has caught up. Ends with OUT_OF_RANGE when the revision was compacted, and with ABORTED
-        /// > when the epoch is not the caller's.
+        /// > Streams all changes under the given prefixes after a revision, one complete revision per
+        /// > message. A message with no puts or deletes means that nothing changed up to its revision; one
+        /// > is sent as soon as the stream catches up. Fails with OUT_OF_RANGE if the revision was
+        /// > compacted, and with ABORTED if the caller's epoch does not match.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_ChangesRequest` message.
@@ -420,7 +420,7 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Who this node is, which cluster and epoch. Answers without etcd.
+        /// > Returns this node's identity, cluster and epoch. Works without etcd.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_IdentityRequest` message.
@@ -443,7 +443,7 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What the operator asks first: etcd's health, size, members.
+        /// > Returns etcd's health, size and members.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_StatusRequest` message.
@@ -466,10 +466,10 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > All changes below some prefixes after a revision, a whole revision a message. A message without
-        /// > puts and deletes says that nothing happened there up to its revision; one comes as soon as the
-        /// > stream has caught up. Ends with OUT_OF_RANGE when the revision was compacted, and with ABORTED
-        /// > when the epoch is not the caller's.
+        /// > Streams all changes under the given prefixes after a revision, one complete revision per
+        /// > message. A message with no puts or deletes means that nothing changed up to its revision; one
+        /// > is sent as soon as the stream catches up. Fails with OUT_OF_RANGE if the revision was
+        /// > compacted, and with ABORTED if the caller's epoch does not match.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_ChangesRequest` message.
@@ -509,7 +509,7 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Who this node is, which cluster and epoch. Answers without etcd.
+        /// > Returns this node's identity, cluster and epoch. Works without etcd.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_IdentityRequest` message.
@@ -543,7 +543,7 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What the operator asks first: etcd's health, size, members.
+        /// > Returns etcd's health, size and members.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_StatusRequest` message.
@@ -577,10 +577,10 @@ extension Gd2_Store_V1_Store {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > All changes below some prefixes after a revision, a whole revision a message. A message without
-        /// > puts and deletes says that nothing happened there up to its revision; one comes as soon as the
-        /// > stream has caught up. Ends with OUT_OF_RANGE when the revision was compacted, and with ABORTED
-        /// > when the epoch is not the caller's.
+        /// > Streams all changes under the given prefixes after a revision, one complete revision per
+        /// > message. A message with no puts or deletes means that nothing changed up to its revision; one
+        /// > is sent as soon as the stream catches up. Fails with OUT_OF_RANGE if the revision was
+        /// > compacted, and with ABORTED if the caller's epoch does not match.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_ChangesRequest` message.
@@ -617,7 +617,7 @@ extension Gd2_Store_V1_Store.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Who this node is, which cluster and epoch. Answers without etcd.
+    /// > Returns this node's identity, cluster and epoch. Works without etcd.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_IdentityRequest` message.
@@ -646,7 +646,7 @@ extension Gd2_Store_V1_Store.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > What the operator asks first: etcd's health, size, members.
+    /// > Returns etcd's health, size and members.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_StatusRequest` message.
@@ -675,10 +675,10 @@ extension Gd2_Store_V1_Store.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > All changes below some prefixes after a revision, a whole revision a message. A message without
-    /// > puts and deletes says that nothing happened there up to its revision; one comes as soon as the
-    /// > stream has caught up. Ends with OUT_OF_RANGE when the revision was compacted, and with ABORTED
-    /// > when the epoch is not the caller's.
+    /// > Streams all changes under the given prefixes after a revision, one complete revision per
+    /// > message. A message with no puts or deletes means that nothing changed up to its revision; one
+    /// > is sent as soon as the stream catches up. Fails with OUT_OF_RANGE if the revision was
+    /// > compacted, and with ABORTED if the caller's epoch does not match.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_ChangesRequest` message.
@@ -709,7 +709,7 @@ extension Gd2_Store_V1_Store.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Who this node is, which cluster and epoch. Answers without etcd.
+    /// > Returns this node's identity, cluster and epoch. Works without etcd.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -742,7 +742,7 @@ extension Gd2_Store_V1_Store.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > What the operator asks first: etcd's health, size, members.
+    /// > Returns etcd's health, size and members.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -775,10 +775,10 @@ extension Gd2_Store_V1_Store.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > All changes below some prefixes after a revision, a whole revision a message. A message without
-    /// > puts and deletes says that nothing happened there up to its revision; one comes as soon as the
-    /// > stream has caught up. Ends with OUT_OF_RANGE when the revision was compacted, and with ABORTED
-    /// > when the epoch is not the caller's.
+    /// > Streams all changes under the given prefixes after a revision, one complete revision per
+    /// > message. A message with no puts or deletes means that nothing changed up to its revision; one
+    /// > is sent as soon as the stream catches up. Fails with OUT_OF_RANGE if the revision was
+    /// > compacted, and with ABORTED if the caller's epoch does not match.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -1125,13 +1125,14 @@ extension Gd2_Store_V1_Cluster {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The cluster itself: peers, the Raft engine's members, snapshots, and the way to other nodes.
+    /// > Manages peers, etcd members and store snapshots, and forwards calls to other nodes.
     package protocol StreamingServiceProtocol: GRPCCore.RegistrableRPCService {
         /// Handle the "Peers" method.
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What this node knows of every peer: reachability, role, clock, since when. Answers without etcd.
+        /// > Returns each peer's reachability, role, clock and time in that state, as seen from this node.
+        /// > Works without etcd.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_PeersRequest` messages.
@@ -1149,7 +1150,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes a node that shows a pairing code (or that joins openly) into this cluster.
+        /// > Adds a node to this cluster, using its pairing code or open join.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_AddPeerRequest` messages.
@@ -1167,7 +1168,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes a peer out; waits until the store's engine does not need it any more.
+        /// > Removes a peer. Waits until etcd no longer needs the peer.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_RemovePeerRequest` messages.
@@ -1185,7 +1186,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Name, addresses and metadata of a peer.
+        /// > Changes a peer's name, addresses and metadata.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_EditPeerRequest` messages.
@@ -1245,7 +1246,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the code that AddPeer of another node wants; for a node in no cluster.
+        /// > Generates the pairing code that another node passes to AddPeer. This node must not be in a
+        /// > cluster.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_PairRequest` messages.
@@ -1263,7 +1265,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Joins this node, which is in no cluster, to the cluster of a token.
+        /// > Joins a cluster with a join token. This node must not be in a cluster.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_JoinRequest` messages.
@@ -1281,7 +1283,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether a change would be refused now, and what it would do; nothing is done.
+        /// > Dry run: reports whether a change would be rejected, and what it would do.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_CheckRequest` messages.
@@ -1299,7 +1301,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The members of the Raft engine, as each reports itself, and what is to be done next.
+        /// > Returns the status that each etcd member reports, and the next planned step.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_MembersRequest` messages.
@@ -1317,7 +1319,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What each peer says of itself within a part of a second, or why it says nothing.
+        /// > Returns each peer's report, or the reason it did not respond within a fraction of a second.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_NodesRequest` messages.
@@ -1363,8 +1365,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes this node the only voter, with what it has in its own database or in a snapshot, in a new
-        /// > epoch. For a cluster that has lost its quorum for good.
+        /// > Makes this node the only voter in a new epoch, using its own database or a store snapshot. For
+        /// > a cluster that has permanently lost quorum.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_RecoverRequest` messages.
@@ -1382,7 +1384,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The authorities that this node trusts, and the exchange of them that runs or was last.
+        /// > Returns the CAs that this node trusts, and the current or most recent CA rotation.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_AuthoritiesRequest` messages.
@@ -1400,7 +1402,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Replaces both authorities while the cluster serves; answers when it has begun.
+        /// > Rotates both CAs while the cluster stays online. Returns once the rotation has started.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_ExchangeAuthoritiesRequest` messages.
@@ -1418,7 +1420,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Calls a method of the gd2-brickd of a peer, by its name, with a serialized message.
+        /// > Calls a method of a peer's gd2-brickd by name, with a serialized request.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_CallBrickRequest` messages.
@@ -1436,7 +1438,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Which ports of peers this node does not reach. For gd2-brickd.
+        /// > Returns the peer ports that are unreachable from this node. Used by gd2-brickd.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_TryPortsRequest` messages.
@@ -1454,8 +1456,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Sends an event to a webhook, wherever that is, and answers the status of HTTP. For gd2-rest, and
-        /// > for gd2-brickd, which other nodes ask.
+        /// > Sends an event to a webhook at any address, and returns the HTTP status. Used by gd2-rest, and
+        /// > by gd2-brickd on behalf of other nodes.
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Store_V1_SendEventRequest` messages.
@@ -1480,13 +1482,14 @@ extension Gd2_Store_V1_Cluster {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The cluster itself: peers, the Raft engine's members, snapshots, and the way to other nodes.
+    /// > Manages peers, etcd members and store snapshots, and forwards calls to other nodes.
     package protocol ServiceProtocol: Gd2_Store_V1_Cluster.StreamingServiceProtocol {
         /// Handle the "Peers" method.
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What this node knows of every peer: reachability, role, clock, since when. Answers without etcd.
+        /// > Returns each peer's reachability, role, clock and time in that state, as seen from this node.
+        /// > Works without etcd.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_PeersRequest` message.
@@ -1504,7 +1507,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes a node that shows a pairing code (or that joins openly) into this cluster.
+        /// > Adds a node to this cluster, using its pairing code or open join.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_AddPeerRequest` message.
@@ -1522,7 +1525,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes a peer out; waits until the store's engine does not need it any more.
+        /// > Removes a peer. Waits until etcd no longer needs the peer.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_RemovePeerRequest` message.
@@ -1540,7 +1543,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Name, addresses and metadata of a peer.
+        /// > Changes a peer's name, addresses and metadata.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_EditPeerRequest` message.
@@ -1600,7 +1603,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the code that AddPeer of another node wants; for a node in no cluster.
+        /// > Generates the pairing code that another node passes to AddPeer. This node must not be in a
+        /// > cluster.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_PairRequest` message.
@@ -1618,7 +1622,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Joins this node, which is in no cluster, to the cluster of a token.
+        /// > Joins a cluster with a join token. This node must not be in a cluster.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_JoinRequest` message.
@@ -1636,7 +1640,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether a change would be refused now, and what it would do; nothing is done.
+        /// > Dry run: reports whether a change would be rejected, and what it would do.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_CheckRequest` message.
@@ -1654,7 +1658,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The members of the Raft engine, as each reports itself, and what is to be done next.
+        /// > Returns the status that each etcd member reports, and the next planned step.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_MembersRequest` message.
@@ -1672,7 +1676,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What each peer says of itself within a part of a second, or why it says nothing.
+        /// > Returns each peer's report, or the reason it did not respond within a fraction of a second.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_NodesRequest` message.
@@ -1718,8 +1722,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes this node the only voter, with what it has in its own database or in a snapshot, in a new
-        /// > epoch. For a cluster that has lost its quorum for good.
+        /// > Makes this node the only voter in a new epoch, using its own database or a store snapshot. For
+        /// > a cluster that has permanently lost quorum.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_RecoverRequest` message.
@@ -1737,7 +1741,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The authorities that this node trusts, and the exchange of them that runs or was last.
+        /// > Returns the CAs that this node trusts, and the current or most recent CA rotation.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_AuthoritiesRequest` message.
@@ -1755,7 +1759,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Replaces both authorities while the cluster serves; answers when it has begun.
+        /// > Rotates both CAs while the cluster stays online. Returns once the rotation has started.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_ExchangeAuthoritiesRequest` message.
@@ -1773,7 +1777,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Calls a method of the gd2-brickd of a peer, by its name, with a serialized message.
+        /// > Calls a method of a peer's gd2-brickd by name, with a serialized request.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_CallBrickRequest` message.
@@ -1791,7 +1795,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Which ports of peers this node does not reach. For gd2-brickd.
+        /// > Returns the peer ports that are unreachable from this node. Used by gd2-brickd.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_TryPortsRequest` message.
@@ -1809,8 +1813,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Sends an event to a webhook, wherever that is, and answers the status of HTTP. For gd2-rest, and
-        /// > for gd2-brickd, which other nodes ask.
+        /// > Sends an event to a webhook at any address, and returns the HTTP status. Used by gd2-rest, and
+        /// > by gd2-brickd on behalf of other nodes.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_SendEventRequest` message.
@@ -1833,13 +1837,14 @@ extension Gd2_Store_V1_Cluster {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The cluster itself: peers, the Raft engine's members, snapshots, and the way to other nodes.
+    /// > Manages peers, etcd members and store snapshots, and forwards calls to other nodes.
     package protocol SimpleServiceProtocol: Gd2_Store_V1_Cluster.ServiceProtocol {
         /// Handle the "Peers" method.
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What this node knows of every peer: reachability, role, clock, since when. Answers without etcd.
+        /// > Returns each peer's reachability, role, clock and time in that state, as seen from this node.
+        /// > Works without etcd.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_PeersRequest` message.
@@ -1857,7 +1862,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes a node that shows a pairing code (or that joins openly) into this cluster.
+        /// > Adds a node to this cluster, using its pairing code or open join.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_AddPeerRequest` message.
@@ -1875,7 +1880,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes a peer out; waits until the store's engine does not need it any more.
+        /// > Removes a peer. Waits until etcd no longer needs the peer.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_RemovePeerRequest` message.
@@ -1893,7 +1898,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Name, addresses and metadata of a peer.
+        /// > Changes a peer's name, addresses and metadata.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_EditPeerRequest` message.
@@ -1953,7 +1958,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the code that AddPeer of another node wants; for a node in no cluster.
+        /// > Generates the pairing code that another node passes to AddPeer. This node must not be in a
+        /// > cluster.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_PairRequest` message.
@@ -1971,7 +1977,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Joins this node, which is in no cluster, to the cluster of a token.
+        /// > Joins a cluster with a join token. This node must not be in a cluster.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_JoinRequest` message.
@@ -1989,7 +1995,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether a change would be refused now, and what it would do; nothing is done.
+        /// > Dry run: reports whether a change would be rejected, and what it would do.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_CheckRequest` message.
@@ -2007,7 +2013,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The members of the Raft engine, as each reports itself, and what is to be done next.
+        /// > Returns the status that each etcd member reports, and the next planned step.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_MembersRequest` message.
@@ -2025,7 +2031,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What each peer says of itself within a part of a second, or why it says nothing.
+        /// > Returns each peer's report, or the reason it did not respond within a fraction of a second.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_NodesRequest` message.
@@ -2071,8 +2077,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes this node the only voter, with what it has in its own database or in a snapshot, in a new
-        /// > epoch. For a cluster that has lost its quorum for good.
+        /// > Makes this node the only voter in a new epoch, using its own database or a store snapshot. For
+        /// > a cluster that has permanently lost quorum.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_RecoverRequest` message.
@@ -2090,7 +2096,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The authorities that this node trusts, and the exchange of them that runs or was last.
+        /// > Returns the CAs that this node trusts, and the current or most recent CA rotation.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_AuthoritiesRequest` message.
@@ -2108,7 +2114,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Replaces both authorities while the cluster serves; answers when it has begun.
+        /// > Rotates both CAs while the cluster stays online. Returns once the rotation has started.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_ExchangeAuthoritiesRequest` message.
@@ -2126,7 +2132,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Calls a method of the gd2-brickd of a peer, by its name, with a serialized message.
+        /// > Calls a method of a peer's gd2-brickd by name, with a serialized request.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_CallBrickRequest` message.
@@ -2145,7 +2151,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Which ports of peers this node does not reach. For gd2-brickd.
+        /// > Returns the peer ports that are unreachable from this node. Used by gd2-brickd.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_TryPortsRequest` message.
@@ -2163,8 +2169,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Sends an event to a webhook, wherever that is, and answers the status of HTTP. For gd2-rest, and
-        /// > for gd2-brickd, which other nodes ask.
+        /// > Sends an event to a webhook at any address, and returns the HTTP status. Used by gd2-rest, and
+        /// > by gd2-brickd on behalf of other nodes.
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Store_V1_SendEventRequest` message.
@@ -2910,13 +2916,14 @@ extension Gd2_Store_V1_Cluster {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The cluster itself: peers, the Raft engine's members, snapshots, and the way to other nodes.
+    /// > Manages peers, etcd members and store snapshots, and forwards calls to other nodes.
     package protocol ClientProtocol: Sendable {
         /// Call the "Peers" method.
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What this node knows of every peer: reachability, role, clock, since when. Answers without etcd.
+        /// > Returns each peer's reachability, role, clock and time in that state, as seen from this node.
+        /// > Works without etcd.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_PeersRequest` message.
@@ -2939,7 +2946,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes a node that shows a pairing code (or that joins openly) into this cluster.
+        /// > Adds a node to this cluster, using its pairing code or open join.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_AddPeerRequest` message.
@@ -2962,7 +2969,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes a peer out; waits until the store's engine does not need it any more.
+        /// > Removes a peer. Waits until etcd no longer needs the peer.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_RemovePeerRequest` message.
@@ -2985,7 +2992,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Name, addresses and metadata of a peer.
+        /// > Changes a peer's name, addresses and metadata.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_EditPeerRequest` message.
@@ -3065,7 +3072,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the code that AddPeer of another node wants; for a node in no cluster.
+        /// > Generates the pairing code that another node passes to AddPeer. This node must not be in a
+        /// > cluster.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_PairRequest` message.
@@ -3088,7 +3096,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Joins this node, which is in no cluster, to the cluster of a token.
+        /// > Joins a cluster with a join token. This node must not be in a cluster.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_JoinRequest` message.
@@ -3111,7 +3119,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether a change would be refused now, and what it would do; nothing is done.
+        /// > Dry run: reports whether a change would be rejected, and what it would do.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_CheckRequest` message.
@@ -3134,7 +3142,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The members of the Raft engine, as each reports itself, and what is to be done next.
+        /// > Returns the status that each etcd member reports, and the next planned step.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_MembersRequest` message.
@@ -3157,7 +3165,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What each peer says of itself within a part of a second, or why it says nothing.
+        /// > Returns each peer's report, or the reason it did not respond within a fraction of a second.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_NodesRequest` message.
@@ -3218,8 +3226,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes this node the only voter, with what it has in its own database or in a snapshot, in a new
-        /// > epoch. For a cluster that has lost its quorum for good.
+        /// > Makes this node the only voter in a new epoch, using its own database or a store snapshot. For
+        /// > a cluster that has permanently lost quorum.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_RecoverRequest` message.
@@ -3242,7 +3250,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The authorities that this node trusts, and the exchange of them that runs or was last.
+        /// > Returns the CAs that this node trusts, and the current or most recent CA rotation.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_AuthoritiesRequest` message.
@@ -3265,7 +3273,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Replaces both authorities while the cluster serves; answers when it has begun.
+        /// > Rotates both CAs while the cluster stays online. Returns once the rotation has started.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_ExchangeAuthoritiesRequest` message.
@@ -3288,7 +3296,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Calls a method of the gd2-brickd of a peer, by its name, with a serialized message.
+        /// > Calls a method of a peer's gd2-brickd by name, with a serialized request.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_CallBrickRequest` message.
@@ -3311,7 +3319,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Which ports of peers this node does not reach. For gd2-brickd.
+        /// > Returns the peer ports that are unreachable from this node. Used by gd2-brickd.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_TryPortsRequest` message.
@@ -3334,8 +3342,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Sends an event to a webhook, wherever that is, and answers the status of HTTP. For gd2-rest, and
-        /// > for gd2-brickd, which other nodes ask.
+        /// > Sends an event to a webhook at any address, and returns the HTTP status. Used by gd2-rest, and
+        /// > by gd2-brickd on behalf of other nodes.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_SendEventRequest` message.
@@ -3363,7 +3371,7 @@ extension Gd2_Store_V1_Cluster {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The cluster itself: peers, the Raft engine's members, snapshots, and the way to other nodes.
+    /// > Manages peers, etcd members and store snapshots, and forwards calls to other nodes.
     package struct Client<Transport>: ClientProtocol where Transport: GRPCCore.ClientTransport {
         private let client: GRPCCore.GRPCClient<Transport>
 
@@ -3379,7 +3387,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What this node knows of every peer: reachability, role, clock, since when. Answers without etcd.
+        /// > Returns each peer's reachability, role, clock and time in that state, as seen from this node.
+        /// > Works without etcd.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_PeersRequest` message.
@@ -3413,7 +3422,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes a node that shows a pairing code (or that joins openly) into this cluster.
+        /// > Adds a node to this cluster, using its pairing code or open join.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_AddPeerRequest` message.
@@ -3447,7 +3456,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Takes a peer out; waits until the store's engine does not need it any more.
+        /// > Removes a peer. Waits until etcd no longer needs the peer.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_RemovePeerRequest` message.
@@ -3481,7 +3490,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Name, addresses and metadata of a peer.
+        /// > Changes a peer's name, addresses and metadata.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_EditPeerRequest` message.
@@ -3605,7 +3614,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes the code that AddPeer of another node wants; for a node in no cluster.
+        /// > Generates the pairing code that another node passes to AddPeer. This node must not be in a
+        /// > cluster.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_PairRequest` message.
@@ -3639,7 +3649,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Joins this node, which is in no cluster, to the cluster of a token.
+        /// > Joins a cluster with a join token. This node must not be in a cluster.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_JoinRequest` message.
@@ -3673,7 +3683,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Whether a change would be refused now, and what it would do; nothing is done.
+        /// > Dry run: reports whether a change would be rejected, and what it would do.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_CheckRequest` message.
@@ -3707,7 +3717,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The members of the Raft engine, as each reports itself, and what is to be done next.
+        /// > Returns the status that each etcd member reports, and the next planned step.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_MembersRequest` message.
@@ -3741,7 +3751,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > What each peer says of itself within a part of a second, or why it says nothing.
+        /// > Returns each peer's report, or the reason it did not respond within a fraction of a second.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_NodesRequest` message.
@@ -3835,8 +3845,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Makes this node the only voter, with what it has in its own database or in a snapshot, in a new
-        /// > epoch. For a cluster that has lost its quorum for good.
+        /// > Makes this node the only voter in a new epoch, using its own database or a store snapshot. For
+        /// > a cluster that has permanently lost quorum.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_RecoverRequest` message.
@@ -3870,7 +3880,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > The authorities that this node trusts, and the exchange of them that runs or was last.
+        /// > Returns the CAs that this node trusts, and the current or most recent CA rotation.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_AuthoritiesRequest` message.
@@ -3904,7 +3914,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Replaces both authorities while the cluster serves; answers when it has begun.
+        /// > Rotates both CAs while the cluster stays online. Returns once the rotation has started.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_ExchangeAuthoritiesRequest` message.
@@ -3938,7 +3948,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Calls a method of the gd2-brickd of a peer, by its name, with a serialized message.
+        /// > Calls a method of a peer's gd2-brickd by name, with a serialized request.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_CallBrickRequest` message.
@@ -3970,7 +3980,7 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Which ports of peers this node does not reach. For gd2-brickd.
+        /// > Returns the peer ports that are unreachable from this node. Used by gd2-brickd.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_TryPortsRequest` message.
@@ -4004,8 +4014,8 @@ extension Gd2_Store_V1_Cluster {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Sends an event to a webhook, wherever that is, and answers the status of HTTP. For gd2-rest, and
-        /// > for gd2-brickd, which other nodes ask.
+        /// > Sends an event to a webhook at any address, and returns the HTTP status. Used by gd2-rest, and
+        /// > by gd2-brickd on behalf of other nodes.
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Store_V1_SendEventRequest` message.
@@ -4044,7 +4054,8 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > What this node knows of every peer: reachability, role, clock, since when. Answers without etcd.
+    /// > Returns each peer's reachability, role, clock and time in that state, as seen from this node.
+    /// > Works without etcd.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_PeersRequest` message.
@@ -4073,7 +4084,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Takes a node that shows a pairing code (or that joins openly) into this cluster.
+    /// > Adds a node to this cluster, using its pairing code or open join.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_AddPeerRequest` message.
@@ -4102,7 +4113,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Takes a peer out; waits until the store's engine does not need it any more.
+    /// > Removes a peer. Waits until etcd no longer needs the peer.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_RemovePeerRequest` message.
@@ -4131,7 +4142,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Name, addresses and metadata of a peer.
+    /// > Changes a peer's name, addresses and metadata.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_EditPeerRequest` message.
@@ -4235,7 +4246,8 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Makes the code that AddPeer of another node wants; for a node in no cluster.
+    /// > Generates the pairing code that another node passes to AddPeer. This node must not be in a
+    /// > cluster.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_PairRequest` message.
@@ -4264,7 +4276,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Joins this node, which is in no cluster, to the cluster of a token.
+    /// > Joins a cluster with a join token. This node must not be in a cluster.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_JoinRequest` message.
@@ -4293,7 +4305,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Whether a change would be refused now, and what it would do; nothing is done.
+    /// > Dry run: reports whether a change would be rejected, and what it would do.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_CheckRequest` message.
@@ -4322,7 +4334,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The members of the Raft engine, as each reports itself, and what is to be done next.
+    /// > Returns the status that each etcd member reports, and the next planned step.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_MembersRequest` message.
@@ -4351,7 +4363,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > What each peer says of itself within a part of a second, or why it says nothing.
+    /// > Returns each peer's report, or the reason it did not respond within a fraction of a second.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_NodesRequest` message.
@@ -4430,8 +4442,8 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Makes this node the only voter, with what it has in its own database or in a snapshot, in a new
-    /// > epoch. For a cluster that has lost its quorum for good.
+    /// > Makes this node the only voter in a new epoch, using its own database or a store snapshot. For
+    /// > a cluster that has permanently lost quorum.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_RecoverRequest` message.
@@ -4460,7 +4472,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The authorities that this node trusts, and the exchange of them that runs or was last.
+    /// > Returns the CAs that this node trusts, and the current or most recent CA rotation.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_AuthoritiesRequest` message.
@@ -4489,7 +4501,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Replaces both authorities while the cluster serves; answers when it has begun.
+    /// > Rotates both CAs while the cluster stays online. Returns once the rotation has started.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_ExchangeAuthoritiesRequest` message.
@@ -4518,7 +4530,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Calls a method of the gd2-brickd of a peer, by its name, with a serialized message.
+    /// > Calls a method of a peer's gd2-brickd by name, with a serialized request.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_CallBrickRequest` message.
@@ -4545,7 +4557,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Which ports of peers this node does not reach. For gd2-brickd.
+    /// > Returns the peer ports that are unreachable from this node. Used by gd2-brickd.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_TryPortsRequest` message.
@@ -4574,8 +4586,8 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Sends an event to a webhook, wherever that is, and answers the status of HTTP. For gd2-rest, and
-    /// > for gd2-brickd, which other nodes ask.
+    /// > Sends an event to a webhook at any address, and returns the HTTP status. Used by gd2-rest, and
+    /// > by gd2-brickd on behalf of other nodes.
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Store_V1_SendEventRequest` message.
@@ -4608,7 +4620,8 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > What this node knows of every peer: reachability, role, clock, since when. Answers without etcd.
+    /// > Returns each peer's reachability, role, clock and time in that state, as seen from this node.
+    /// > Works without etcd.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -4641,7 +4654,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Takes a node that shows a pairing code (or that joins openly) into this cluster.
+    /// > Adds a node to this cluster, using its pairing code or open join.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -4674,7 +4687,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Takes a peer out; waits until the store's engine does not need it any more.
+    /// > Removes a peer. Waits until etcd no longer needs the peer.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -4707,7 +4720,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Name, addresses and metadata of a peer.
+    /// > Changes a peer's name, addresses and metadata.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -4827,7 +4840,8 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Makes the code that AddPeer of another node wants; for a node in no cluster.
+    /// > Generates the pairing code that another node passes to AddPeer. This node must not be in a
+    /// > cluster.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -4860,7 +4874,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Joins this node, which is in no cluster, to the cluster of a token.
+    /// > Joins a cluster with a join token. This node must not be in a cluster.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -4893,7 +4907,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Whether a change would be refused now, and what it would do; nothing is done.
+    /// > Dry run: reports whether a change would be rejected, and what it would do.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -4926,7 +4940,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The members of the Raft engine, as each reports itself, and what is to be done next.
+    /// > Returns the status that each etcd member reports, and the next planned step.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -4959,7 +4973,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > What each peer says of itself within a part of a second, or why it says nothing.
+    /// > Returns each peer's report, or the reason it did not respond within a fraction of a second.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -5050,8 +5064,8 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Makes this node the only voter, with what it has in its own database or in a snapshot, in a new
-    /// > epoch. For a cluster that has lost its quorum for good.
+    /// > Makes this node the only voter in a new epoch, using its own database or a store snapshot. For
+    /// > a cluster that has permanently lost quorum.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -5084,7 +5098,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > The authorities that this node trusts, and the exchange of them that runs or was last.
+    /// > Returns the CAs that this node trusts, and the current or most recent CA rotation.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -5117,7 +5131,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Replaces both authorities while the cluster serves; answers when it has begun.
+    /// > Rotates both CAs while the cluster stays online. Returns once the rotation has started.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -5150,7 +5164,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Calls a method of the gd2-brickd of a peer, by its name, with a serialized message.
+    /// > Calls a method of a peer's gd2-brickd by name, with a serialized request.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -5181,7 +5195,7 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Which ports of peers this node does not reach. For gd2-brickd.
+    /// > Returns the peer ports that are unreachable from this node. Used by gd2-brickd.
     ///
     /// - Parameters:
     ///   - message: request message to send.
@@ -5214,8 +5228,8 @@ extension Gd2_Store_V1_Cluster.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Sends an event to a webhook, wherever that is, and answers the status of HTTP. For gd2-rest, and
-    /// > for gd2-brickd, which other nodes ask.
+    /// > Sends an event to a webhook at any address, and returns the HTTP status. Used by gd2-rest, and
+    /// > by gd2-brickd on behalf of other nodes.
     ///
     /// - Parameters:
     ///   - message: request message to send.

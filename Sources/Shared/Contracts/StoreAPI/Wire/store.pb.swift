@@ -8,8 +8,8 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// What gd2-store answers on store.sock beside etcd's own KV, Watch and Lease services.
-/// A field number is never reused nor given a new meaning. Regenerate with `make proto`.
+/// The API that gd2-store serves on store.sock, alongside etcd's KV, Watch and Lease services.
+/// Never reuse a field number or change its meaning. Regenerate with `make proto`.
 
 #if canImport(FoundationEssentials)
 package import FoundationEssentials
@@ -62,18 +62,18 @@ package nonisolated struct Gd2_Store_V1_PeerState: Sendable {
   /// voter, learner or client.
   package var role: String = String()
 
-  /// Its clock minus ours, as far as the round trip lets it be known.
+  /// The peer's clock minus this node's. Accuracy is limited by the round-trip time.
   package var clockSkewMs: Int64 = 0
 
-  /// Since its last answer; -1 when it never answered this run.
+  /// Time since the peer's last response, or -1 if it has not responded since gd2-store started.
   package var heardMsAgo: Int64 = 0
 
-  /// Why it does not answer.
+  /// Why the peer is unreachable.
   package var message: String = String()
 
   package var version: String = String()
 
-  /// Round trip of the last probe.
+  /// Round-trip time of the last probe.
   package var roundTripUs: Int64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -86,10 +86,10 @@ package nonisolated struct Gd2_Store_V1_AddPeerRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// HOST or HOST:PORT; the port is 24008 when left out.
+  /// HOST or HOST:PORT. The default port is 24008.
   package var address: String = String()
 
-  /// What HOST shows (`glustercli peer pair`); empty: HOST must join openly.
+  /// The pairing code from `glustercli peer pair` on HOST. If empty, HOST must allow open join.
   package var code: String = String()
 
   package var metadata: Dictionary<String,String> = [:]
@@ -118,10 +118,10 @@ package nonisolated struct Gd2_Store_V1_RemovePeerRequest: Sendable {
 
   package var peerID: String = String()
 
-  /// It is gone for ever: it is not asked to leave.
+  /// The peer is permanently gone, so no Leave request is sent.
   package var force: Bool = false
 
-  /// Only say what would be done.
+  /// Report what would happen without changing anything.
   package var dryRun: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -148,7 +148,7 @@ package nonisolated struct Gd2_Store_V1_EditPeerRequest: Sendable {
 
   package var peerID: String = String()
 
-  /// Empty: as it is.
+  /// If empty, the value is unchanged.
   package var name: String = String()
 
   package var addresses: [String] = []
@@ -200,7 +200,7 @@ package nonisolated struct Gd2_Store_V1_CreateTokenReply: Sendable {
   /// Clears the value of `token`. Subsequent reads from it will return its default value.
   package mutating func clearToken() {self._token = nil}
 
-  /// What the joining node needs; told only now.
+  /// The secret that the joining node needs. Returned only once.
   package var secret: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -394,7 +394,7 @@ package nonisolated struct Gd2_Store_V1_CheckRequest: Sendable {
   package init() {}
 }
 
-/// As a sentence.
+/// The result of the check, as a sentence.
 package nonisolated struct Gd2_Store_V1_CheckReply: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -424,12 +424,12 @@ package nonisolated struct Gd2_Store_V1_MembersReply: Sendable {
 
   package var members: [Gd2_Store_V1_Member] = []
 
-  /// What the planner does next, or waits for, in words.
+  /// A description of the planner's next step, or of what it is waiting for.
   package var plan: String = String()
 
   package var votersWanted: UInt32 = 0
 
-  /// Where the store is an etcd that others run; then there are no members.
+  /// Set if the store is an external etcd, in which case there are no members.
   package var external: Gd2_Store_V1_ExternalStore {
     get {_external ?? Gd2_Store_V1_ExternalStore()}
     set {_external = newValue}
@@ -439,7 +439,7 @@ package nonisolated struct Gd2_Store_V1_MembersReply: Sendable {
   /// Clears the value of `external`. Subsequent reads from it will return its default value.
   package mutating func clearExternal() {self._external = nil}
 
-  /// What of it could not be learned, and why.
+  /// The information that could not be retrieved, and why.
   package var missing: [String] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -547,7 +547,7 @@ package nonisolated struct Gd2_Store_V1_Node: @unchecked Sendable {
     set {_uniqueStorage()._peerID = newValue}
   }
 
-  /// Absent: it did not answer.
+  /// Absent if the node did not respond.
   package var report: Gd2_Store_V1_NodeReport {
     get {_storage._report ?? Gd2_Store_V1_NodeReport()}
     set {_uniqueStorage()._report = newValue}
@@ -557,7 +557,7 @@ package nonisolated struct Gd2_Store_V1_Node: @unchecked Sendable {
   /// Clears the value of `report`. Subsequent reads from it will return its default value.
   package mutating func clearReport() {_uniqueStorage()._report = nil}
 
-  /// Why it did not.
+  /// Why the node did not respond.
   package var message: String {
     get {_storage._message}
     set {_uniqueStorage()._message = newValue}
@@ -570,13 +570,13 @@ package nonisolated struct Gd2_Store_V1_Node: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// What a node says of itself; node.proto has it too.
+/// The status that a node reports. Also used by node.proto.
 package nonisolated struct Gd2_Store_V1_NodeReport: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Its etcd, where it runs one that answers.
+  /// The node's etcd member, if it runs one and the member responds.
   package var member: Gd2_Store_V1_NodeMember {
     get {_member ?? Gd2_Store_V1_NodeMember()}
     set {_member = newValue}
@@ -586,7 +586,7 @@ package nonisolated struct Gd2_Store_V1_NodeReport: Sendable {
   /// Clears the value of `member`. Subsequent reads from it will return its default value.
   package mutating func clearMember() {self._member = nil}
 
-  /// Only of the node whose etcd leads.
+  /// Set only by the node that runs the etcd leader.
   package var plan: Gd2_Store_V1_NodePlan {
     get {_plan ?? Gd2_Store_V1_NodePlan()}
     set {_plan = newValue}
@@ -596,21 +596,21 @@ package nonisolated struct Gd2_Store_V1_NodeReport: Sendable {
   /// Clears the value of `plan`. Subsequent reads from it will return its default value.
   package mutating func clearPlan() {self._plan = nil}
 
-  /// Its setting of that name.
+  /// The node's open-join setting.
   package var openJoin: Bool = false
 
-  /// When its newest snapshot was taken; 0: it has none.
+  /// When the node's newest store snapshot was taken, or 0 if it has none.
   package var snapshotUnix: Int64 = 0
 
-  /// Hours between two of them; 0: it takes none.
+  /// Hours between store snapshots, or 0 if they are disabled.
   package var snapshotHours: UInt32 = 0
 
   package var certificates: [Gd2_Store_V1_NodeCertificate] = []
 
-  /// Programs of the node that have not followed the store for a while.
+  /// Daemons on the node that have been out of sync with the store for some time.
   package var silentPrograms: [String] = []
 
-  /// What is free on the file system of gd2-store's state; nothing: it is not known.
+  /// Free space on the file system that holds gd2-store's state. Absent if unknown.
   package var freeBytes: UInt64 {
     get {_freeBytes ?? 0}
     set {_freeBytes = newValue}
@@ -620,7 +620,7 @@ package nonisolated struct Gd2_Store_V1_NodeReport: Sendable {
   /// Clears the value of `freeBytes`. Subsequent reads from it will return its default value.
   package mutating func clearFreeBytes() {self._freeBytes = nil}
 
-  /// How long its gd2-store has run; earlier versions do not say it.
+  /// The uptime of the node's gd2-store. Older versions do not report it.
   package var runningSeconds: UInt64 {
     get {_runningSeconds ?? 0}
     set {_runningSeconds = newValue}
@@ -647,7 +647,7 @@ package nonisolated struct Gd2_Store_V1_NodeMember: Sendable {
 
   package var memberID: UInt64 = 0
 
-  /// Of the member that leads; 0: it knows of none.
+  /// The leader's member ID, or 0 if there is no known leader.
   package var leaderID: UInt64 = 0
 
   package var version: String = String()
@@ -668,7 +668,7 @@ package nonisolated struct Gd2_Store_V1_NodePlan: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// What is done next with the members, or waited for.
+  /// The next membership change, or what the planner is waiting for.
   package var text: String = String()
 
   package var votersWanted: UInt32 = 0
@@ -683,7 +683,8 @@ package nonisolated struct Gd2_Store_V1_NodeCertificate: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// nodes: for TCP 24008; members: for other etcds; etcd: for gd2-store at its own etcd.
+  /// "nodes" for TCP 24008, "members" for connections between etcd members, or "etcd" for
+  /// gd2-store's connection to its local etcd.
   package var use: String = String()
 
   package var expiresUnix: Int64 = 0
@@ -698,7 +699,7 @@ package nonisolated struct Gd2_Store_V1_ExternalStore: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// etcd's own id, hexadecimal; empty: not known yet.
+  /// etcd's cluster ID in hexadecimal, or empty if not yet known.
   package var etcdCluster: String = String()
 
   package var endpoints: [Gd2_Store_V1_Endpoint] = []
@@ -723,10 +724,10 @@ package nonisolated struct Gd2_Store_V1_Endpoint: Sendable {
 
   package var databaseBytes: UInt64 = 0
 
-  /// Why it is not healthy, or what else is to be said.
+  /// Why it is unhealthy, or other status details.
   package var message: String = String()
 
-  /// Whether the callee asked it; else `healthy` says nothing.
+  /// Whether the callee checked it. If false, `healthy` is meaningless.
   package var asked: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -793,7 +794,7 @@ package nonisolated struct Gd2_Store_V1_SnapshotInfo: Sendable {
 
   package var damaged: Bool = false
 
-  /// What was verified of it, or why it is damaged.
+  /// What was verified, or why the snapshot is damaged.
   package var message: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -828,7 +829,7 @@ package nonisolated struct Gd2_Store_V1_RecoverRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// A snapshot's name or path; empty: this node's own database.
+  /// A store snapshot's name or path. If empty, this node's own database is used.
   package var snapshot: String = String()
 
   package var dryRun: Bool = false
@@ -869,7 +870,7 @@ package nonisolated struct Gd2_Store_V1_AuthoritiesReply: Sendable {
 
   package var authorities: [Gd2_Store_V1_Authority] = []
 
-  /// Absent: there was none.
+  /// Absent if there has been no CA rotation.
   package var exchange: Gd2_Store_V1_AuthorityExchange {
     get {_exchange ?? Gd2_Store_V1_AuthorityExchange()}
     set {_exchange = newValue}
@@ -879,7 +880,7 @@ package nonisolated struct Gd2_Store_V1_AuthoritiesReply: Sendable {
   /// Clears the value of `exchange`. Subsequent reads from it will return its default value.
   package mutating func clearExchange() {self._exchange = nil}
 
-  /// Removed peers whose keys of the authorities still open something.
+  /// Removed peers that hold CA keys that are still trusted.
   package var removed: [Gd2_Store_V1_RemovedHolder] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -900,7 +901,7 @@ package nonisolated struct Gd2_Store_V1_RemovedHolder: Sendable {
 
   package var removedUnix: Int64 = 0
 
-  /// What the end of it waits for.
+  /// What the rotation is waiting for before it can finish.
   package var message: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -913,7 +914,7 @@ package nonisolated struct Gd2_Store_V1_Authority: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// nodes: of TCP 24008; members: of etcd's members.
+  /// "nodes" for TCP 24008, or "members" for etcd members.
   package var use: String = String()
 
   /// Hexadecimal SHA-256 of the certificate.
@@ -921,7 +922,7 @@ package nonisolated struct Gd2_Store_V1_Authority: Sendable {
 
   package var expiresUnix: Int64 = 0
 
-  /// Whether this node's own certificate is signed by it.
+  /// Whether this CA signed this node's certificate.
   package var signs: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -939,7 +940,7 @@ package nonisolated struct Gd2_Store_V1_AuthorityExchange: Sendable {
 
   package var beganUnix: Int64 = 0
 
-  /// 0 while it runs.
+  /// 0 while the rotation is in progress.
   package var endedUnix: Int64 = 0
 
   package var lacking: [Gd2_Store_V1_AuthorityLack] = []
@@ -958,7 +959,7 @@ package nonisolated struct Gd2_Store_V1_AuthorityLack: Sendable {
 
   package var name: String = String()
 
-  /// What it lacks, in words.
+  /// A description of what the peer is missing.
   package var message: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1076,7 +1077,7 @@ package nonisolated struct Gd2_Store_V1_StatusReply: Sendable {
 
   package var spaceAlarm: Bool = false
 
-  /// What keeps changes off, if anything does, is expected to pass within seconds.
+  /// True if the condition that blocks changes, if any, is expected to clear within seconds.
   package var passing: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
