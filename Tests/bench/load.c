@@ -1,21 +1,21 @@
-/* Loads a server in a closed loop and prints what it can do, a line a run:
+/* Closed-loop load generator. Prints one line per run:
 
-     CALLS-A-SECOND P50-US P99-US CPU-US-A-CALL
+     CALLS-PER-SECOND P50-US P99-US CPU-US-PER-CALL
 
-     load [OPTIONS] ADDRESS getspec VOLUME         SunRPC, as a GlusterFS client asks
+     load [OPTIONS] ADDRESS getspec VOLUME         SunRPC, as sent by a GlusterFS client
      load [OPTIONS] ADDRESS portbybrick BRICK-PATH
-     load [OPTIONS] ADDRESS http PATH              HTTP/1.1, GET, connections kept
+     load [OPTIONS] ADDRESS http PATH              HTTP/1.1 GET with keep-alive
 
      ADDRESS          HOST:PORT, or the path of a Unix socket
      -c CONNECTIONS   1
-     -d DEPTH         calls under way on each connection, 1
-     -s SECONDS       of one run, 2
+     -d DEPTH         calls in flight per connection, 1
+     -s SECONDS       duration of one run, 2
      -r RUNS          3
-     -p PID           the server, for the CPU time; may stand several times
-     -w SECONDS       instead: ask every 5 ms until the first good answer, and end
+     -p PID           server process whose CPU time is measured; can be repeated
+     -w SECONDS       instead of measuring, poll every 5 ms and exit on the first valid response
 
-   CPU-US-A-CALL is the user and system time of the PIDs, "-" without. Each answer is checked: a refusal
-   ends the program with status 1. One thread and epoll: it takes less than any server that it loads. */
+   CPU-US-PER-CALL is the user and system time of the PIDs, or "-" without -p. Every response is checked, and an
+   error exits with status 1. With one thread and epoll, the generator uses less CPU than any server under test. */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <errno.h>
@@ -57,7 +57,7 @@ static size_t sample_count;
 static uint64_t done;
 static char problem[512];
 
-/* Notes why a connection is of no use; false, so that callers can pass it on. */
+/* Records why a connection failed. Returns false, so that callers can return the result. */
 static bool bad(const char *format, ...) {
     va_list list;
     va_start(list, format);
@@ -77,7 +77,7 @@ static double now(void) {
     return (double)t.tv_sec + (double)t.tv_nsec * 1e-9;
 }
 
-/* Calls. XDR is big endian; the mark of the record comes first, its top bit says "last fragment". */
+/* Calls. XDR is big-endian. The record mark comes first, and its top bit means "last fragment". */
 
 static void put(const void *bytes, size_t size) {
     memcpy(call + call_size, bytes, size);
@@ -102,7 +102,7 @@ static uint32_t word_at(const uint8_t *bytes) {
     return ntohl(value);
 }
 
-/* A dict: a count, then both lengths, the key with its NUL, the value with its own. */
+/* A dict is a count followed by entries. Each entry has both lengths, then the NUL-terminated key and value. */
 static void op_version(const char *name, const char *value) {
     word((uint32_t)strlen(name));
     word((uint32_t)strlen(value) + 1);
@@ -111,8 +111,8 @@ static void op_version(const char *name, const char *value) {
 }
 
 static void make_rpc(uint32_t program, uint32_t version, uint32_t procedure, bool has_dict) {
-    word(0); /* the mark, below */
-    word(0); /* the xid, at each call */
+    word(0); /* record mark, set below */
+    word(0); /* xid, set for each call */
     word(0);
     word(2);
     word(program);
@@ -156,12 +156,12 @@ static bool make_call(void) {
     return true;
 }
 
-/* Answers. Both give the bytes of the first whole answer, 0 when it is not whole yet, -1 when it is bad. */
+/* Responses. Both parsers return the size of the first response, 0 if it is incomplete, or -1 if it is invalid. */
 
 static ssize_t rpc_answer(const struct connection *c) {
     size_t at = 0;
     bool is_last = false;
-    while (!is_last) { /* fragments: only their lengths matter, the head is in the first */
+    while (!is_last) { /* only the fragment lengths matter; the header is in the first fragment */
         if (c->filled < at + 4) return 0;
         uint32_t mark = word_at(c->in + at);
         is_last = mark >> 31;
@@ -236,7 +236,7 @@ static bool send_call(struct connection *c) {
     return true;
 }
 
-/* Takes what there is; each whole answer is checked, counted, and followed by the next call. */
+/* Reads the available data. Each complete response is checked, counted, and followed by the next call. */
 static bool take(struct connection *c, bool goes_on) {
     if (c->room - c->filled < 65536) {
         c->room = c->room ? 2 * c->room : 1 << 18;
@@ -260,7 +260,7 @@ static bool take(struct connection *c, bool goes_on) {
     return true;
 }
 
-/* One call on a connection that may block. */
+/* Makes one blocking call. */
 static bool once(struct connection *c) {
     if (!send_call(c)) return false;
     fcntl(c->fd, F_SETFL, 0);

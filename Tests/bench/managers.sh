@@ -1,11 +1,11 @@
-# The two managers behind the same words, for Tests/bench/inside:
+# A common interface to gd2 and glusterd, for Tests/bench/inside:
 #   manager_start; manager_ready; manager_stop; volume VERB ARGS...; cli_start; manager_processes
 #   server_process WHAT; api_operations; api_calls; keep_volfile
 case $MANAGER in
 gd2)
     . Tests/e2e/node.sh
     HOST=localhost
-    # node_start waits by this: both managers are ready by the same measure.
+    # Overrides the check in node_start, so that both managers use the same definition of ready.
     node_ready() { manager_ready; }
     manager_start() { node_start; }
     manager_stop() { node_stop; }
@@ -23,7 +23,7 @@ gd2)
             echo "$name $(cat "$RUN/$name.pid")"
         done
     }
-    server_process() { # WHAT is loaded
+    server_process() { # BENCHMARK: prints the PID of the process under load
         case $1 in
         rest/*) cat "$RUN/gd2-rest.pid" ;;
         *) cat "$RUN/gd2-pmap.pid" ;;
@@ -32,7 +32,7 @@ gd2)
     keep_volfile() { :; }
     ;;
 gd1)
-    # It refuses loopback's own address for a brick.
+    # glusterd rejects a loopback address for a brick.
     HOST=10.77.0.1
     say() { printf '%s %s\n' "$(date +%H:%M:%S)" "$*"; }
     fail() { printf 'FAILED: %s\n' "$*" >&2; exit 1; }
@@ -47,10 +47,10 @@ gd1)
     cli_start() { gluster --help; }
     manager_processes() { echo "glusterd $GLUSTERD"; }
     server_process() { echo "$GLUSTERD"; }
-    # It has no other API than its own CLI's.
+    # glusterd has no API other than its CLI.
     api_operations() { :; }
     api_calls() { :; }
-    # Of what bare_brick starts.
+    # Saves the volfile for the brick that bare_brick starts.
     keep_volfile() {
         sed s,/run/bricks/base,/run/bricks/bare,g /var/lib/glusterd/vols/base/base.*.run-bricks-base.vol \
             >"$BENCH_VOLFILE"
@@ -61,8 +61,8 @@ esac
 
 [ "$MANAGER" != gd2 ] || . Tests/bench/api.sh
 
-# Ready: a client gets the volfile of $AWAITED, the CLI an answer, and a change is taken; the first
-# and the last are noted in microseconds. Without a volume an answer of the CLI is enough.
+# Waits until a client gets the volfile of $AWAITED, the CLI responds, and a change succeeds. Records the times of
+# the first and last step in microseconds. Without a volume, a CLI response is enough.
 manager_ready() {
     [ -n "${AWAITED:-}" ] || { until_done volume info; return; }
     "$LOAD" -w 60 127.0.0.1:24007 getspec "$AWAITED" || return 1
@@ -72,7 +72,7 @@ manager_ready() {
     export CHANGES_US=${EPOCHREALTIME/[.,]/}
 }
 
-until_done() { # COMMAND...: again and again, up to a minute
+until_done() { # COMMAND...: retries for up to a minute
     local end=$((SECONDS + 60))
     until "$@" >/dev/null 2>&1; do
         [ $SECONDS -lt $end ] || return 1

@@ -1,4 +1,4 @@
-# Throughput of one client through a network in the clear and one with TLS, beside the same GlusterFS under glusterd, in MiB/s.
+# Measures one client's throughput in MiB/s, with and without TLS, under gd2 and under glusterd.
 # Run it with: VERBOSE=1 Tests/e2e/run Tests/bench/networks.sh
 . Tests/e2e/nodes.sh
 . Tests/e2e/cards.sh

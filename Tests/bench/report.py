@@ -14,7 +14,7 @@ CALLS = ["getspec/1", "getspec/16", "getspec/1x32", "portbybrick/1", "portbybric
 
 
 def connections(text):
-    """What stands behind the slash of a call: connections, and calls under way on each."""
+    """Describes the part of a call name after the slash: connections, and calls in flight on each."""
     count, _, depth = text.partition("x")
     return "%s conn." % count + (", %s under way" % depth if depth else "")
 
@@ -29,7 +29,7 @@ def read(path):
 
 
 def memory(samples, manager, part, leave_out=()):
-    """Megabytes of all processes of a manager, or nothing if none was measured."""
+    """Returns the total MB of a manager's processes, or None if none was measured."""
     total = [
         statistics.median(values)
         for (of, when, what), values in samples.items()
@@ -53,7 +53,7 @@ def row(label, stock, ours, more_is_better, unit, more=""):
 
 
 def bar(label, value, unit, limit, more_is_better=False):
-    """A value and the limit that it has to keep."""
+    """Prints a value, its limit, and whether it meets the limit."""
     if value is None or limit is None:
         return
     kept = value >= limit if more_is_better else value <= limit
@@ -102,7 +102,7 @@ def report(samples, volumes):
 
 
 def cluster(samples):
-    """Three hosts: each change with all of them up, then with one dead, and what a death costs."""
+    """Prints the three-node results: each operation with all nodes up and with one down, and the slowdown."""
 
     def medians(part, what):
         values = (samples.get((manager, part, what)) for manager in ("gd1", "gd2"))
@@ -131,7 +131,7 @@ def cluster(samples):
 
 
 def bars(samples, volumes):
-    """What gd2 alone is held to."""
+    """Prints the targets that apply only to gd2."""
 
     def median(manager, part, what):
         values = samples.get((manager, part, what))
@@ -158,8 +158,8 @@ def bars(samples, volumes):
                     bar(label, ratio, "x", 3, True)
         stock, ours = median("gd1", part, "stop"), median("gd2", part, "stop")
         bar("volume stop, %s: glusterd's / 10" % title, ours, "ms", times(stock, 0.1))
-        # A brick's first start makes its directories, and three share the cores: like is compared
-        # with like.
+        # A brick's first start creates its directories, and three bricks share the cores, so each case
+        # has its own baseline.
         for (kind, count), brick in bricks.items():
             label = "API start, %d brick, %s, %s: glusterfsd's x 1.5" % (count, kind, title)
             ours = median("gd2", part, "api/start%s/%s" % ("" if count == 1 else count, kind))

@@ -1,5 +1,5 @@
-# A volume of each kind grows while a client writes: no error, no file lost, new directories use the new bricks; a
-# restart of everything changes nothing. And what is refused.
+# Adding bricks to each type of volume while a client writes causes no errors and loses no files. New directories use
+# the new bricks, also after a remount. Invalid requests are rejected.
 . Tests/e2e/node.sh
 node_start
 B=/run/bricks
@@ -9,12 +9,12 @@ bricks() { # NAME FROM TO
 }
 online() { [ "$(cli volume status "$1" -o json | jq 'map(select(.online)) | length')" = "$2" ]; }
 sums() { (cd /run/mnt && find . -type f ! -name now -print0 | sort -z | xargs -0 sha256sum); }
-write_files() { # FOLDER
+write_files() { # DIRECTORY
     mkdir -p "/run/mnt/$1" || return
     for i in $(seq 40); do echo "$1 $i" >"/run/mnt/$1/file$i" || return; done
 }
-holds() { compgen -G "$1/$2/file*" >/dev/null; } # BRICK FOLDER
-grows() { # NAME BRICKS WORDS...: to twice the bricks
+holds() { compgen -G "$1/$2/file*" >/dev/null; } # BRICK DIRECTORY
+grows() { # NAME BRICKS ARGS...: doubles the number of bricks
     local name=$1 count=$2 before writer; shift 2
     say "$name: $*"
     cli volume create "$name" "$@" $(bricks "$name" 1 "$count") force || fail "$name: create"
@@ -28,13 +28,13 @@ grows() { # NAME BRICKS WORDS...: to twice the bricks
     rm -f /run/stop /run/failed
     while [ ! -e /run/stop ]; do
         { date +%N >/run/mnt/now && cat /run/mnt/now >/dev/null && count=$(ls /run/mnt/old | wc -l); } 2>>/run/failed || break
-        # A listing that is open while the client takes the new volfile may lack files, by GlusterFS; the next is whole.
+        # GlusterFS may omit files from a listing that is open while the client switches volfiles. The next one is complete.
         [ "$count" = 40 ] || count=$(ls /run/mnt/old | wc -l)
         [ "$count" = 40 ] || { echo "$count of 40 files are listed" >>/run/failed; break; }
     done & writer=$!
     cli volume add-brick "$name" $(bricks "$name" $((count + 1)) $((2 * count))) force || fail "$name: add-brick"
     online "$name" $((2 * count)) || { cli volume status "$name"; fail "$name: not all bricks are online"; }
-    # The client has the new bricks once what it makes is on them.
+    # The client has loaded the new bricks once its new files appear on them.
     reached() { rm -rf "/run/mnt/new" && write_files new && holds "$B/$name-$((count + 1))" new; }
     wait_for 30 "new bricks" reached || fail "$name: new directories do not use the new bricks"
     touch /run/stop; wait "$writer"
@@ -52,7 +52,7 @@ short || grows arb 3 replica 3 arbiter 1
 short || grows disp 3 disperse 3 redundancy 1
 say "what is refused, and changes nothing"
 before=$(cli volume info -o json)
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said got; shift 2
     said=$(cli volume add-brick "$@" 2>&1 </dev/null); got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "add-brick $*: status $got: $said"

@@ -1,8 +1,8 @@
-# What an administrator asks: over TCP with a signed token, who has volfiles, the cluster's options,
-# what a failed creation leaves, what is shown while gd2-brickd is away, and the exit statuses.
+# Administration basics: TCP access with a signed token, the client list, cluster options, cleanup after a failed
+# create, status while gd2-brickd is down, and exit statuses.
 . Tests/e2e/node.sh
 node_start
-bad() { # STATUS PATTERN COMMAND...: fails with that status and says so
+bad() { # STATUS PATTERN COMMAND...: expects this exit status and matching output
     local status=$1 pattern=$2 output got; shift 2
     output=$("$@" 2>&1 </dev/null); got=$?
     [ $got = "$status" ] || fail "$*: status $got, not $status: $output"
@@ -67,7 +67,7 @@ umount /run/mnt
 
 say "a creation that fails leaves what was there"
 
-# b4 exists and is empty, b5 does not exist, and the third one cannot be made.
+# b4 exists and is empty, b5 does not exist, and the third brick cannot be created.
 touch /run/bricks/file
 bad 2 "file" cli volume create gv1 localhost:/run/bricks/b4 localhost:/run/bricks/b5 localhost:/run/bricks/file/x force
 [ -d /run/bricks/b4 ] || fail "the directory that was there is gone"

@@ -1,17 +1,17 @@
-# The announcement of a new brick is killed while it hangs: its client ends with it, the brick does not run before it was
-# announced, it is tried again, and the brick is healed.
+# If the helper that announces a new brick hangs and is killed, the announcement is retried and the brick heals.
+# The helper's client exits with it, and the brick does not start until it has been announced.
 . Tests/e2e/node.sh
 node_start
 B=/run/bricks
 mkdir -p $B/b1 $B/b2 $B/n /run/mnt
 cli volume create gv0 replica 2 localhost:$B/b1 localhost:$B/b2 force --mode=script || fail create
-# Two healers that meet at a directory may both take it for not healed: they look again soon, not after 600 s.
+# Two self-heal daemons that race on a directory may both leave it unhealed. Retry soon, not after 600 s.
 cli volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
 cli volume start gv0 || fail start
 mount -t glusterfs 127.0.0.1:/gv0 /run/mnt || fail mount
 for i in 1 2 3 4 5; do echo "file $i" >"/run/mnt/f$i" || fail write; done
 
-# The brick with the data does not answer for a while.
+# Suspend the brick that has the data.
 source=$(pgrep -f -- "[-]-brick-name $B/b1 ")
 kill -STOP "$source"
 cli volume replace-brick gv0 localhost:$B/b2 localhost:$B/n force --yes --timeout 100 >/run/out 2>&1 &
@@ -22,7 +22,7 @@ wait_for 20 helper helper || { cat /run/out; fail "nothing announces the brick";
 wait_for 20 client client || fail "it mounts nothing"
 first=$(client)
 kill -9 $(helper)
-# From here on the next try may have a client and a mount of its own.
+# From here on, the retry may have its own client and mount.
 gone() { ! client | grep -qxF "$first"; }
 wait_for 20 "the client's end" gone || fail "the client outlives the announcement"
 none_left() {

@@ -1,5 +1,5 @@
-# Both authorities are exchanged: on a node that is alone; on three nodes under load, with their leader killed in between; on four of
-# which one is away. Nobody with a certificate of the old ones gets in afterwards.
+# Rotates both CAs on a single node, on three nodes under load while the leader is killed, and on four nodes with one
+# unreachable. Afterwards, certificates from the old CAs are rejected.
 . Tests/e2e/nodes.sh
 STATE=/var/lib/gd2/store
 nodes_start 4
@@ -7,7 +7,7 @@ nodes_start 4
 pki() { on "$1" bash -c "echo $STATE/pki/\$(jq -r .cluster $STATE/identity.json)"; }
 phase() { cli_on "$1" cluster authority show -o json | jq -r '.exchange.phase // "none"'; }
 phase_is() { [ "$(phase "$1")" = "$2" ]; }
-# gd2-rest gives gd2-store less than a second for the answer: a busy one is asked again.
+# gd2-rest waits less than a second for gd2-store, so retry in case gd2-store is busy.
 shown() { said=$(cli_on "$1" cluster authority show -o name) && [ -n "$said" ]; }
 names() { local said; wait_for 20 names shown "$1" && echo "$said"; }
 value() { cli_on "$1" volume get gv0 "$2" -o json | jq -r '.[0].value'; } # NODE KEY
@@ -18,17 +18,17 @@ before=$(names 4)
 cli_on 4 cluster authority exchange --dry-run; [ $? = 3 ] || fail "dry run"
 [ "$(names 4)" = "$before" ] || fail "the dry run has changed something"
 cli_on 4 cluster authority exchange || fail "exchange on h4"
-# Its etcd is started anew in between.
+# etcd restarts during the rotation.
 second() { cli_on 4 cluster authority rotate 2>"$E2E_DISK/error"; status=$?; [ $status = 0 ] || grep -q "rotation is already in progress" "$E2E_DISK/error"; }
 wait_for 20 refusal second || fail "another reason: $(cat "$E2E_DISK/error")"
 [ $status != 0 ] || fail "two exchanges at once"
 
 say "joining the others"
 joined() { [ "$(cli_on 1 cluster status -o json | jq '.["peers-up"]')" = "$1" ]; }
-# The store of one node is started anew to take a second one in.
+# A single-node store restarts when the second member is added.
 member() { [ "$(cli_on 1 cluster members -o json | jq '.members | map(select(.healthy)) | length')" = "$1" ]; }
-# A change is refused for a moment while members come, are promoted or start anew.
-joins() { local line; line=$(cli_on "$2" peer token create) && cli_on "$1" ${line#glustercli }; } # NODE BY
+# Changes are briefly rejected while members join, are promoted or restart.
+joins() { local line; line=$(cli_on "$2" peer token create) && cli_on "$1" ${line#glustercli }; } # NODE TOKEN-ISSUER
 for i in 2 3; do
     wait_for 30 join joins $i 1 || { joins $i 1; fail "h$i does not join"; }
     wait_for 60 "h$i" joined $i || fail "h$i is no peer"
@@ -70,7 +70,7 @@ old=$E2E_DISK/old
 on 1 cp -r "$(pki 1)" "$old" || fail "no certificates"
 before=$(names 1)
 mkdir "$E2E_DISK/load"
-writes() { # NODE: sets one option to 1, 2, 3, …; a change that fails is tried again for 40 s
+writes() { # NODE: sets one option to 1, 2, 3, …; retries a failed change for 40 s
     local n=0 end
     while [ ! -e "$E2E_DISK/load/stop" ]; do
         n=$((n + 1)); end=$((SECONDS + 40))
@@ -101,7 +101,7 @@ for i in 1 2 3; do
     on $i reads $i & loads+=($!)
 done
 began=$SECONDS
-# Each is looked at from before it begins: it runs for some seconds.
+# Start polling each node before the rotation begins, because it lasts only a few seconds.
 says() { cli_on "$1" cluster status -o json | jq -e '.["authority-exchange"].phase'; }
 watching=()
 for i in 1 2 3; do wait_for 60 h$i says $i & watching+=($!); done
@@ -110,7 +110,7 @@ for i in 1 2 3; do wait "${watching[i - 1]}" || { show $i; fail "h$i does not sa
 begun() { case $(phase 1) in trusting | issuing | retiring) ;; *) return 1 ;; esac; }
 wait_for 20 begun begun || { show 1; fail "it does not begin"; }
 leader() { cli_on "$1" cluster members -o json | jq -r '.members[] | select(.role == "leader").name[1:]'; }
-# There is none for a moment when the lead goes from one to another.
+# There is briefly no leader during a leadership transfer.
 leads() { local i; for i in 1 2 3; do killed=$(leader $i); [ -z "$killed" ] || return 0; done; return 1; }
 wait_for 20 "a leader" leads || { cli_on 1 cluster members; fail "nobody leads"; }
 say "killing the leader, h$killed, in phase $(phase 1)"
@@ -143,7 +143,7 @@ for i in 1 2 3; do
     done
     for one in $(names $i); do ! grep -q "$one" <<<"$before" || fail "h$i still trusts $one"; done
 done
-shake() { # NODE ADDRESS CERTIFICATE: whether TLS is agreed on. With 1.2 the client hears of it in the handshake.
+shake() { # NODE ADDRESS CERTIFICATE: true if the handshake succeeds. TLS 1.2 reports a rejection during the handshake.
     on "$1" openssl s_client -brief -tls1_2 -connect "$2" -cert "$3.pem" -key "$3.key" -alpn h2 </dev/null 2>&1 | tee "$E2E_DISK/shake" | grep -q "CONNECTION ESTABLISHED"
 }
 for i in 1 2 3; do
@@ -167,7 +167,7 @@ cut 3
 away() { cli_on "$1" peer list -o json | jq -e 'any(.name == "h3" and (.online | not))'; }
 for i in 1 4; do wait_for 30 away away $i || fail "h$i does not see that h3 is away"; done
 before=$(names 1)
-# h3 may have led.
+# h3 may have been the leader.
 exchanged() { cli_on 4 cluster authority exchange >"$E2E_DISK/said" 2>&1; }
 wait_for 30 exchange exchanged || { cat "$E2E_DISK/said"; fail "exchange on h4"; }
 grep "the rotation waits for h3 to become reachable" "$E2E_DISK/said" || fail "it is not said that h3 is away"

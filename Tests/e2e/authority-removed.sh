@@ -1,6 +1,6 @@
-# A voter is removed by force, and somebody has a copy of its keys: until the authorities are exchanged, which they are by
-# themselves, the copy opens 2380, and 24008 as far as to be told that it was removed; afterwards nothing. A peer that never
-# had keys makes no exchange. Down to one node.
+# Force-removing a voter triggers a CA rotation, after which a copy of its keys grants no access. Until then, the keys
+# are accepted on port 2380, and port 24008 only responds that the node was removed. Removing a node that never had
+# the keys triggers no rotation. Finally, the cluster shrinks to one node.
 . Tests/e2e/nodes.sh
 STATE=/var/lib/gd2/store
 for i in 1 2 3 4; do mkdir -p "$E2E_DISK/h$i" && echo 'exchange-after-removal-seconds = 2' >"$E2E_DISK/h$i/settings"; done
@@ -9,14 +9,14 @@ nodes_start 4
 pki() { on "$1" bash -c "echo $STATE/pki/\$(jq -r .cluster $STATE/identity.json)"; }
 show() { local i; for i in "$@"; do say "h$i:"; cli_on "$i" cluster authority show; done; }
 phase_is() { [ "$(cli_on "$1" cluster authority show -o json | jq -r '.exchange.phase // "none"')" = "$2" ]; }
-# gd2-rest gives gd2-store less than a second for the answer: a busy one is asked again.
+# gd2-rest waits less than a second for gd2-store, so retry in case gd2-store is busy.
 shown() { said=$(cli_on "$1" cluster authority show -o name) && [ -n "$said" ]; }
 names() { local said; wait_for 20 names shown "$1" && echo "$said"; }
 none_removed() { cli_on "$1" cluster authority show -o json | jq -e '.removed == null'; }
 peers_up() { [ "$(cli_on 1 cluster status -o json | jq '.["peers-up"]')" = "$1" ]; }
 members() { [ "$(cli_on 1 cluster members -o json | jq '.members | map(select(.healthy)) | length')" = "$1" ]; }
 voters() { [ "$(cli_on 1 cluster members -o json | jq '.members | map(select(.healthy and .role != "learner")) | length')" = 3 ]; }
-# A change is refused for a moment while members come, are promoted or start anew.
+# Changes are briefly rejected while members join, are promoted or restart.
 taken_in() { local line; line=$(cli_on 1 peer token create) && cli_on "$1" ${line#glustercli }; }
 joins() { # NODE PEERS
     wait_for 30 "h$1" taken_in "$1" || { taken_in "$1"; fail "h$1 does not join"; }
@@ -43,7 +43,7 @@ copy=$E2E_DISK/copy; shown=$E2E_DISK/shown; told=$E2E_DISK/told
 mkdir "$copy" "$shown" "$told"
 cp "$(pki 3)"/* "$copy" 2>/dev/null || on 3 cp -r "$(pki 3)/." "$copy" || fail "no keys of h3"
 on 3 cp $STATE/pki/client.pem $STATE/pki/client.key "$copy" || fail "no key of h3's etcd"
-signs() { # AUTHORITY NAME: a certificate that the copy signs, in h1's name
+signs() { # CA NAME: signs a certificate for h1's identity with the copied CA key
     local name; name=$(cli_on 1 peer list -o json | jq -r '.[] | select(.name == "h1").id')
     openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout "$shown/$2.key" -subj "/CN=$name" 2>/dev/null |
         openssl x509 -req -CA "$copy/$1.pem" -CAkey "$copy/$1.key" -CAcreateserial -days 30 \
@@ -59,7 +59,7 @@ for end in pem key; do cp "$copy/node.$end" "$told/told-24008.$end"; done
 cut 3; cut 4
 away() { cli_on 1 peer list -o json | jq -e 'all(.[]; .online == (.name == "h1" or .name == "h2"))'; }
 wait_for 30 away away || { cli_on 1 peer list; fail "h1 does not see that h3 and h4 are away"; }
-# h3 may have led. By its dry run the removal is possible on h2 too.
+# h3 may have been the leader. A successful dry run shows that h2 can perform the removal too.
 says() {
     cli_on "$1" peer remove h3 --force --dry-run |
         grep "h3 would be removed from the cluster; it held the cluster's CA keys, so the CAs would be rotated automatically"
@@ -79,11 +79,11 @@ wait_for 30 doctor found || { cli_on 1 doctor; fail "doctor does not warn of h3"
 cli_on 1 doctor | grep -A3 "h3"
 
 say "before the exchange is done"
-# etcd compares the address of who calls with his certificate: who has the copy has h3's address too.
+# etcd checks the caller's address against its certificate, so use h3's address along with its keys.
 ip addr add 10.9.0.3/24 dev br0 || fail "no address of h3"
 scan() { PEER=$(cli_on 1 peer list -o json | jq -r '.[0].id') python3 Tests/hosts/scan.py "$@"; }
 scan "$told" 10.9.0.1:24008 10.9.0.2:24008 || fail "a removed peer is told more than that it was removed"
-method() { # SERVICE/METHOD: what a removed peer is answered, with h1's status
+method() { # SERVICE/METHOD: true if h1 rejects the call as coming from a removed node
     on 2 curl -sk --http2 -m 10 --cert "$copy/node.pem" --key "$copy/node.key" -D "$E2E_DISK/head" -o "$E2E_DISK/body" \
         -H 'content-type: application/grpc' -H 'te: trailers' --data-binary $'@-' "https://10.9.0.1:24008/$1" < <(printf '\0\0\0\0\0')
     grep -q 'grpc-status: 7' "$E2E_DISK/head" && grep -q 'gd2-refusal: removed' "$E2E_DISK/head" && [ ! -s "$E2E_DISK/body" ]
@@ -100,7 +100,7 @@ opens() {
     scan "$shown" 10.9.0.1:{24008,2380} >"$E2E_DISK/said" && return 1
     for name in revoked made; do grep -q ":2380 answers TLS with $name-2380" "$E2E_DISK/said" || return 1; done
 }
-# h1's etcd may just start anew, to trust the new authority too.
+# h1's etcd may be restarting to trust the new CA as well.
 wait_for 30 "a leak" opens || { cat "$E2E_DISK/said"; fail "the keys do not open 2380, so that nothing is tested"; }
 
 say "h4 is back"
@@ -123,7 +123,7 @@ for pair in "node valid-24008" "peer valid-2380"; do
     set -- $pair
     for end in pem key; do on 1 cp "$(pki 1)/$1.$end" "$new/$2.$end"; done
 done
-answers() { # PORT: who may speak to it
+answers() { # PORT: true if the port accepts a valid certificate
     on 1 python3 Tests/hosts/scan.py "$new" 10.9.0.1:{24008,2380} >"$E2E_DISK/said"; [ $? = 1 ] && grep -q ":$1 answers TLS with valid-$1" "$E2E_DISK/said"
 }
 for port in 24008 2380; do wait_for 20 $port answers $port || { cat "$E2E_DISK/said"; fail "$port does not answer who may speak to it"; }; done
@@ -131,7 +131,7 @@ for port in 24008 2380; do wait_for 20 $port answers $port || { cat "$E2E_DISK/s
 say "down to one node"
 wait_for 90 voters voters || { cli_on 1 cluster members; fail "not three voters"; }
 before=$(names 1)
-# The first removal may begin the exchange, by which members are started anew, before the second.
+# The first removal may start the rotation, which restarts members, before the second removal runs.
 removes() { cli_on 1 peer remove "h$1" --yes >"$E2E_DISK/said" 2>&1; }
 for i in 4 2; do
     wait_for 60 "h$i" removes $i && grep "h$i held the cluster's CA keys" "$E2E_DISK/said" || { cat "$E2E_DISK/said"; cli_on 1 cluster status; fail "peer remove h$i"; }

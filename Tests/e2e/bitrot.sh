@@ -1,4 +1,5 @@
-# Three nodes with the real bitd and scrubber: a file changed behind a brick's back is found, read from the other copies, and recovered from them.
+# On three nodes, the real bitd and scrubber detect a file that was modified directly on a brick. Clients read it from
+# the other replicas, and it is recovered from them.
 . Tests/e2e/nodes.sh
 cluster_start 3
 cli_on 1 volume create gv0 replica 3 h{1,2,3}:/run/bricks/a force --create-brick-dir || fail create

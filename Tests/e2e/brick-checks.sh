@@ -81,7 +81,7 @@ test_deleted_clone() {
     start; intact "$M/d"
 }
 
-keeps_root() { # COMMAND...: it gives the volume a second set
+keeps_root() { # COMMAND...: a command that adds a second set to the volume
     mkdir "$M"/{1..10} && touch "$M"/{1..10}/file && chown 0:1234 "$M" && chmod 2775 "$M" || fail "cannot write"
     must "$@"
     remount

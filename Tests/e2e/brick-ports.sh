@@ -1,5 +1,5 @@
-# Every brick has a port of its own out of port-range, also where none is to spare, and gd2-brickd knows
-# its bricks again by asking them. A range that is too small is named.
+# Every brick gets its own port from port-range, even when the range has no spare ports. After a restart, gd2-brickd
+# identifies its bricks by querying them. If the range is too small, the status reports it.
 . Tests/e2e/node.sh
 BRICKD_FLAGS="--set port-range=49152-49154"
 node_start
@@ -11,7 +11,7 @@ ports() { cli volume status gv0 -o json | jq -c '[.[] | select(.online) | .port]
 all_online() { [ "$(ports)" = "[49152,49153,49154]" ]; }
 wait_for 20 "three ports" all_online || fail "ports $(ports)"
 
-# Nobody tells gd2-brickd of sign-ins now, and young processes may still be starting.
+# Without gd2-pmap, gd2-brickd is not notified of sign-ins, and new processes may still be starting.
 node_hold gd2-pmap
 node_kill gd2-brickd
 wait_for 20 "recognised bricks" all_online || fail "after a restart of gd2-brickd alone: ports $(ports)"

@@ -1,12 +1,11 @@
-# What a node may meet: a port that is taken, programs that are missing, damaged views, disks that are full or
-# read-only, files of gd2-store that are damaged or gone. Each is named in the log of the program that meets it, the
-# other daemons go on, and when the cause is gone all is well again, without a start by hand. FAULTS are those that
-# are tried; Tests/soak/broken-node.sh tries all, on each program.
+# A node recovers automatically from local faults: a port in use, missing programs, corrupt views, full or read-only
+# disks, and corrupt or missing gd2-store files. The affected daemon logs each fault, and the other daemons keep
+# running. FAULTS selects the faults; Tests/soak/broken-node.sh injects all of them into each daemon.
 . Tests/e2e/node.sh
 mkdir -p /run/bricks/b{1,2,3} /run/mnt
 lines() { wc -l <"$RUN/$1.log" 2>/dev/null || echo 0; }
 mark() { local name; for name in gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest; do echo $(($(lines $name) + 1)) >"/run/mark-$name"; done; }
-# NAME PATTERN: the log of NAME says so since mark.
+# NAME PATTERN: waits for PATTERN in the log of NAME, after the last call to `mark`.
 says() {
     said() { tail -n +"$(cat "/run/mark-$1")" "$RUN/$1.log" | grep -q -- "$2"; }
     wait_for "${3:-40}" said said "$1" "$2" ||
@@ -25,7 +24,7 @@ well() { # WHAT
     say "$1: well"
 }
 again() { node_hold "$1"; node_release "$1"; }
-# What tries again and again may have a file open there just now.
+# A daemon that is retrying may briefly have a file open on the mount.
 uncover() { wait_for 20 umount umount "$1" || fail "umount $1"; }
 
 store=/var/lib/gd2/store
@@ -67,7 +66,7 @@ missing_glusterfsd() {
     wait_for 20 status why || fail "the status does not say why: $(cli volume status gv0)"
     wait_for 20 changes changes && echo x >/run/mnt/g || fail "others do not go on without glusterfsd"
     uncover /usr/sbin/glusterfsd
-    # As after a failed start by hand: the operator asks for another try.
+    # Retry manually, as an operator would after a failed start.
     wait_for 3 online online || cli volume start gv0 force || fail "start force"
     well "glusterfsd missing"
 }
@@ -96,14 +95,14 @@ read_only_disk() { # PROGRAM
     mark
     mount --bind $folder $folder && mount -o remount,ro,bind $folder || fail "read-only"
     again gd2-$name
-    # What it then has to write.
+    # Make a change that the daemon must write to disk.
     wait_for 20 changes changes || fail "no changes with a read-only disk under gd2-$name"
     says gd2-$name "Read-only file system"
     well "a read-only disk under gd2-$name"
     revision=$(jq -r .revision < <(tail -n +2 $folder/view))
     uncover $folder
     current() { base64 -w0 $folder/view >/dev/null; [ "$(jq -r .revision < <(tail -n +2 $folder/view))" -ge "$1" ]; }
-    # What was not written is written without another change.
+    # The failed write is retried without another change.
     wait_for 30 current current $((revision + 1)) || fail "$folder/view stays old"
 }
 
@@ -144,7 +143,7 @@ full_store_disk() {
     node_release gd2-store; node_release gd2-etcd
     wait_for 60 changes changes || fail "the store does not run on its small disk"
     cat /dev/zero >$store/filler 2>/dev/null
-    # One that is refused for another reason does not count.
+    # Ignore changes that are rejected for another reason.
     fill() { cli volume set gv0 user.n "$(head -c 60000 /dev/zero | tr '\0' x)$RANDOM" --timeout 5; ! changes && said gd2-etcd "no space left on device"; }
     wait_for 200 full fill || fail "a full disk takes changes for ever"
     reads || fail "no reads with a full disk under the store"
@@ -179,7 +178,7 @@ unreadable_identity() {
 }
 
 bricks() { pgrep -f 'glusterfsd.*run-bricks' | sort; }
-run_on() { # WHAT: gd2-brickd has looked at them since, which it does every 5 s at least
+run_on() { # WHAT: bricks survive gd2-brickd's next check, which runs at least every 5 s
     sleep 8
     [ "$(bricks)" = "$ran" ] || fail "$1: bricks were ended"
     echo x >/run/mnt/g && reads || fail "$1: no I/O, or no reads"
@@ -222,7 +221,7 @@ data() { echo "$store/$(jq -r .dataDirectory $store/member.json)"; }
 tells() { { cli cluster status; cli volume set gv0 user.n 1 --timeout 2; } 2>&1 | grep -q -- "$1"; }
 back() { cli cluster snapshot restore "$taken" --yes; }
 
-snapshot_taken() { # in $taken
+snapshot_taken() { # sets $taken
     snapshot() { cli cluster snapshot save; }
     wait_for 20 snapshot snapshot || fail "no snapshot"
     listed() { taken=$(cli cluster snapshot list -o name | head -n 1) && [ -n "$taken" ]; }
@@ -256,7 +255,7 @@ lost_data() {
     well "a snapshot after the loss of etcd's data"
 }
 
-# As where an older version wrote the files: the empty store comes up, and is nobody's.
+# Simulates state files from an older version: etcd starts with an empty store that belongs to no cluster.
 empty_store() {
     local name
     snapshot_taken

@@ -1,4 +1,4 @@
-"""Writes what passes a network interface to a file, until it is ended."""
+"""Captures the traffic of a network interface to a file until it is killed."""
 import socket
 import sys
 

@@ -1,5 +1,5 @@
-# Further networks of the nodes, and clients in them: 10.NUMBER.0.0/24, with node I at .I.
-# A further network card of node I, in the network 10.NUMBER.0.0/24.
+# Helpers for additional networks and their clients. Each network is 10.NUMBER.0.0/24, with node I at .I.
+# `plug` adds an interface in that network to node I.
 plug() { # NUMBER I
     ip link add "c$1x$2" type veth peer name "f$1x$2" && ip link set "c$1x$2" master "br$1" up && ip link set "f$1x$2" netns "${NODES[$2]}" &&
         on "$2" ip addr add "10.$1.0.$2/24" dev "f$1x$2" && on "$2" ip link set "f$1x$2" up || fail "h$2 has no card in 10.$1.0.0"
@@ -13,7 +13,7 @@ networks() { # NUMBER...
     done
 }
 
-# A host with an address in one network alone; its files are below /run/client-NUMBER.
+# Starts a client host that is in only one network. Its files are under /run/client-NUMBER.
 client_start() { # NUMBER
     mkdir -p "/run/client-$1"
     unshare -n -m --propagation private bash -c 'tail -f /dev/null & echo $! >"$0/pid"; wait' "/run/client-$1" &
@@ -27,7 +27,7 @@ client() { # NUMBER COMMAND...
     nsenter -t "$pid" -n -m --wd="$PWD" "$@"
 }
 
-connected() { # NUMBER: all bricks, each at its address there
+connected() { # NUMBER: true if the client in that network is connected to all bricks
     local i
     for i in 0 1 2; do client "$1" grep -q "connected = 1" "/run/mnt-$1/.meta/graphs/active/gv0-client-$i/private" || return 1; done
 }

@@ -1,5 +1,5 @@
-# What clients of GlusterFS are used to: a mount with transport=tcp, the other servers' names, auth.allow with networks, and a
-# new peer that can have bricks as soon as it is one.
+# Behavior that GlusterFS clients rely on: mounts with transport=tcp, backup volfile servers, and auth.allow with
+# subnets. A new node can host bricks as soon as it has joined.
 . Tests/e2e/nodes.sh
 nodes_start 2
 line=$(cli_on 1 peer token create) || fail token
@@ -15,8 +15,8 @@ on 2 mount -t glusterfs -o transport=tcp h1:/gv0 /run/mnt || fail "mount -o tran
 on 2 grep -q "available volfile servers: 10.9.0.2:24007" /var/log/glusterfs/run-mnt.log || fail "the client knows no other server"
 on 2 umount /run/mnt
 
-# mount is trusted on the nodes themselves only when it asks over the local socket, so h2 is a stranger to h1's brick.
-mounts() { # by the address of h2
+# A mount on a node is trusted only if it fetches its volfile over the local socket, so h1's brick does not trust this one.
+mounts() { # ALLOW yes|no: checks whether a mount from h2's address succeeds
     cli_on 1 volume set gv0 auth.allow "$1" >/dev/null || fail "auth.allow $1"
     allowed() { on 1 cat /proc/self/mounts >/dev/null; on 2 sh -c 'mount -t glusterfs h1:/gv0 /run/mnt && umount /run/mnt'; }
     refused() { on 2 sh -c ': >/var/log/glusterfs/run-mnt.log'; ! allowed && on 2 grep -q "Authentication failed" /var/log/glusterfs/run-mnt.log; }

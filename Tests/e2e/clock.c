@@ -1,4 +1,4 @@
-// Loaded before libc: sets a process's clock back by the seconds (8 bytes) that stand in the file CLOCK_BACK.
+// An LD_PRELOAD library that sets the clock back by the number of seconds (8 bytes) in the file CLOCK_BACK.
 #define _GNU_SOURCE
 #include <fcntl.h>
 #include <stdint.h>

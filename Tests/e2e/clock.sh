@@ -1,6 +1,6 @@
-# The clock says 1970: set back under running daemons, at a boot of a node that has volumes, and at the
-# very first start. Bricks, mounts and reads go on, gd2-store names the clock, and all is well when it is right.
-# etcd, which is Go's, keeps the right one: it reads the kernel's page by itself.
+# A node survives a clock that is set to 1970 while daemons run, at boot with existing volumes, and at the first start.
+# Bricks, mounts and reads keep working, gd2-store reports the clock, and the node recovers once the clock is corrected.
+# etcd keeps the correct time, because Go reads the kernel's vDSO page directly.
 . Tests/e2e/node.sh
 export CLOCK_BACK=/run/clock-back
 mkdir "$E2E_DISK/bin"
@@ -11,7 +11,7 @@ for name in gd2-store gd2-pmap gd2-brickd gd2-rest glustercli; do
     chmod +x "$E2E_DISK/bin/$name"
 done
 BIN=$E2E_DISK/bin
-# In place, since it is mapped.
+# Write in place, because the file is memory-mapped.
 clock_back() { python3 -c 'import struct, sys, os
 file = os.open(os.environ["CLOCK_BACK"], os.O_RDWR | os.O_CREAT)
 os.pwrite(file, struct.pack("<q", int(sys.argv[1])), 0)' "$1"; }
@@ -23,11 +23,11 @@ mkdir -p /run/bricks/b{1,2,3} /run/mnt
 changes() { cli volume set gv0 user.n "$RANDOM" --timeout 10; }
 reads() { cli volume list -o name | grep -qx gv0; }
 online() { cli volume status gv0 -o json | jq -e 'length > 0 and all(.[]; .online)'; }
-served() { # WHAT: files and new mounts; a mount whose bricks were gone connects anew within seconds
+served() { # WHAT: checks I/O and new mounts; a mount that lost its bricks reconnects within seconds
     written() { echo "$1" >/run/mnt/f && [ "$(cat /run/mnt/f)" = "$1" ]; }
     wait_for 40 mount written "$1" || fail "$1: the mount"
     mkdir -p /run/new
-    # gd2-pmap, killed without its socket unit, listens again a moment after the others.
+    # Without its socket unit, a killed gd2-pmap starts listening slightly later than the other daemons.
     new_mount() { mount -t glusterfs 127.0.0.1:/gv0 /run/new; }
     wait_for 30 "a new mount" new_mount || fail "$1: no new mount"
     same() { [ "$(cat /run/new/f)" = "$1" ]; }
@@ -76,7 +76,7 @@ clock_right
 well "right after a boot in 1970" 90
 umount /run/mnt
 node_stop
-# They were told to end, and are no children of this shell.
+# The bricks were signaled but are not children of this shell, so poll until they exit.
 no_bricks() { [ -z "$(brick_pids)" ]; }
 wait_for 30 "the bricks' end" no_bricks || fail "bricks do not end: $(brick_pids)"
 
@@ -84,7 +84,7 @@ say "the first start is in 1970: what it makes is good when the clock is put rig
 rm -rf /var/lib/gd2/* /run/gd2/* "$RUN" /run/bricks/b?
 mkdir -p /run/bricks/b{1,2,3}
 clock_1970
-# etcd has the right clock here, and would take no certificate of 1970 for one of now.
+# etcd has the correct time here, and would reject a certificate that is valid only in 1970.
 mkdir -p "$RUN" && touch "$RUN/gd2-etcd.hold"
 node_start &
 starting=$!

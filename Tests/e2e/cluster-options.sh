@@ -1,4 +1,4 @@
-# What `volume set all` sets takes effect: op-version, the daemons' log level, and server quorum where it is asked for.
+# Options set with `volume set all` take effect: op-version, the daemon log level, and server quorum where enabled.
 . Tests/e2e/nodes.sh
 cluster_start 3
 for v in guarded free; do
@@ -27,7 +27,7 @@ must volume reset all cluster.daemon-log-level
 say "server quorum"
 must volume set guarded cluster.server-quorum-type server
 must volume set all cluster.server-quorum-action stop-bricks
-# h3 has seen that when it has followed this.
+# Once h3 has applied this change, it has also applied the previous ones.
 must volume start guarded force
 runs() { on "$1" pgrep -f "^[^ ]*glusterfsd .*brick-name /run/bricks/$2 "; }
 stopped() { ! runs 3 guarded; }

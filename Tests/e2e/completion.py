@@ -25,7 +25,7 @@ for command, setup in SHELLS.items():
     shell.sendline(f"{setup}; printf '%s-%s' is ready")
     shell.expect("is-ready")
     for typed, rest in CASES:
-        # On a busy machine, glustercli rather offers nothing than make the user wait.
+        # On a busy machine, glustercli offers no completions rather than making the user wait.
         assert any(completed(shell, typed) == typed + rest for _ in range(10)), f"{command}: {completed(shell, typed)}"
         print(f"{command}: {typed}<Tab>{rest}")
     shell.close(force=True)

@@ -1,17 +1,17 @@
 # Three containers with packaging/container/gd2-node and an external etcd, without systemd. While a client writes, one is
-# stopped and started, and one is killed and comes back at another address.
+# stopped and started, and another is killed and restarted with a different address.
 . Tests/e2e/node.sh
 export PATH=$BIN:$PATH
 ip link add br0 type bridge && ip addr add 10.9.0.100/24 dev br0 && ip link set br0 up || fail "no bridge"
 etcd --data-dir "$E2E_DISK/etcd" --listen-client-urls http://10.9.0.100:2379 --advertise-client-urls http://10.9.0.100:2379 \
     >"$E2E_DISK/etcd.log" 2>&1 &
 printf 'etcd-endpoints = ["http://10.9.0.100:2379"]\netcd-insecure = true\n' >/etc/gd2/gd2-store.toml
-# In the place of the cluster's DNS.
+# Stands in for the cluster's DNS.
 echo "127.0.0.1 localhost" >/run/hosts
 mount --bind /run/hosts /etc/hosts
 trap '[ $? = 0 ] || tail -n 12 "$E2E_DISK"/h?/log' EXIT
 
-start() { # NODE ADDRESS: only its state and its bricks outlive it
+start() { # NODE ADDRESS: only the state and bricks persist across restarts
     local disk=$E2E_DISK/h$1 hosts
     mkdir -p "$disk"/{gd2,glusterd,bricks}
     hosts=$(grep -vw "h$1" /etc/hosts; echo "$2 h$1"); echo "$hosts" >/etc/hosts

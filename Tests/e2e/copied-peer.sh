@@ -1,9 +1,9 @@
-# A full copy of a running peer's state on another machine is refused; it takes the place of a peer that is off, which is refused then.
+# A clone of a running node is rejected. If the original is off, the clone replaces it, and the original is then rejected.
 . Tests/e2e/nodes.sh
 STATE=/var/lib/gd2/store
 PROGRAMS="gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest"
 nodes_start 4
-# A change is refused for a moment while members come and are promoted.
+# Changes are briefly rejected while members join and are promoted.
 joins() { local line; line=$(cli_on 1 peer token create) && cli_on "$1" ${line#glustercli }; }
 for i in 2 3; do wait_for 30 "h$i" joins $i || { joins $i; fail "h$i does not join"; }; done
 healthy() { [ "$(cli_on 1 cluster members -o json | jq '.members | map(select(.healthy and .role != "learner")) | length')" = "$1" ]; }
@@ -22,7 +22,7 @@ logged() { since "$1" "$2" | grep -q -- "$3"; }
 listens() { on "$1" bash -c '</dev/tcp/127.0.0.1/24008' 2>/dev/null; }
 hold_all() { local n; on "$1" bash -c "for n in $PROGRAMS; do touch $RUN/\$n.hold; done"; for n in $PROGRAMS; do on "$1" node_hold $n; done; }
 release_all() { local n; for n in $PROGRAMS; do on "$1" node_release $n; done; }
-refused() { # NODE ADDRESS: it says where its peer runs, and does nothing of what only its peer may do
+refused() { # NODE ADDRESS: the node reports where its identity is in use, and does not act under that identity
     wait_for 60 refused logged "$1" gd2-store "which is running at $2" || { since "$1" gd2-store; fail "h$1 is not refused"; }
     since "$1" gd2-store | grep -m 1 "which is running at $2"
     local out
@@ -58,14 +58,14 @@ wait_for 10 h2 is '[true,"10.9.0.2:24008"]' addresses || fail "h2 is somewhere e
 wait_for 20 "a change" serves 1 || fail "the cluster takes no change"
 since 2 gd2-store | grep -q "another machine is using this node's identity" && fail "h2 itself is refused"
 
-# Its store is of the past from here on.
+# From here on, the clone's store is outdated.
 for n in $(seq 20); do retry cli_on 2 volume set gv0 user.y "$n" || fail "h2 changes nothing"; done
 
 say "h2 is off: its copy takes its place"
 hold_all 2
 on 4 node_kill gd2-store
 wait_for 120 moved is '[true,"10.9.0.4:24008"]' addresses || { cli_on 1 peer status; since 4 gd2-store; fail "the copy does not take the place of h2: $(addresses)"; }
-# Not with what it remembers: the other one has voted since.
+# The clone must not reuse its Raft state, because the original has voted since the copy was taken.
 anew() { healthy 3 && [ "$(member_of)" != "$1" ]; }
 wait_for 120 voters anew "$first" || { cli_on 1 cluster members; on 4 cat $STATE/place.json $STATE/member.json; since 4 gd2-store; since 4 gd2-etcd | tail; fail "its etcd does not run as a new member"; }
 second=$(member_of)

@@ -1,10 +1,10 @@
 # Kills gd2-rest or gd2-brickd in the middle of create, delete and replace-brick: before the commit, after it, and
-# between two parts of a brick's preparation. The operation is finished or undone, once, and nothing of it is left.
-# EVERY_POINT=1 goes through all fail points (Tests/soak/crash-steps.sh).
+# between two stages of a brick's preparation. The operation is completed or rolled back exactly once, without leftovers.
+# EVERY_POINT=1 tests all fail points (Tests/soak/crash-steps.sh).
 . Tests/e2e/node.sh
 node_start
 mkdir -p /run/bricks/b1 /run/bricks/b2
-clean_marks() { # nothing of a volume on the bricks, and the directories are still there
+clean_marks() { # the brick directories exist, but have no volume metadata
     [ -d /run/bricks/b1 ] && [ -d /run/bricks/b2 ] &&
     ! getfattr -n trusted.glusterfs.volume-id /run/bricks/b1 && [ ! -e /run/bricks/b1/.glusterfs ] &&
         ! getfattr -n trusted.glusterfs.volume-id /run/bricks/b2 && [ ! -e /run/bricks/b2/.glusterfs ]
@@ -12,7 +12,7 @@ clean_marks() { # nothing of a volume on the bricks, and the directories are sti
 etcd() { ETCDCTL_API=3 etcdctl --endpoints=unix:///run/gd2/store.sock --command-timeout=5s "$@"; }
 prefix=/gluster/$(jq -r .cluster /var/lib/gd2/store/identity.json)
 left() { local keys; keys=$(etcd get --prefix "$prefix/$1" --keys-only) && grep -c . <<<"$keys"; }
-settled() { # no journal, no lock, no job that runs; the volume is either whole or gone
+settled() { # no journal, lock or running job; the volume either exists completely or not at all
     [ "$(left txns/)" = 0 ] && [ "$(left locks/)" = 0 ] || return 1
     etcd get --prefix "$prefix/jobs/" --print-value-only | grep -q '"state":"running"' && return 1
     if cli volume info gv0 --timeout 2; then
@@ -21,8 +21,9 @@ settled() { # no journal, no lock, no job that runs; the volume is either whole 
         [ "$(left volumes/)" = 0 ] && [ "$(left names/)" = 0 ] && clean_marks
     fi
 }
-reached() { [ "$(grep -c -- "-- $1 ended with 137" "$RUN/$2.log")" -gt "$3" ]; } # POINT PROGRAM ENDS: there were so many before
-# POINT PROGRAM ENDS COMMAND...: one that finds no view, or no lease, just after the start has not come to the point, and is made again.
+reached() { [ "$(grep -c -- "-- $1 ended with 137" "$RUN/$2.log")" -gt "$3" ]; } # POINT PROGRAM PREVIOUS-EXITS
+# POINT PROGRAM PREVIOUS-EXITS COMMAND...: just after a restart, the daemon may have no view or lease yet. The command then
+# fails before the fail point, and must be retried.
 change() {
     reached "$1" "$2" "$3" && return
     "${@:4}" >/run/change.out 2>&1
@@ -37,7 +38,7 @@ at() { # PROGRAM POINT create|delete
         cli volume delete gv0 --yes || fail "delete before $point"
     fi
     local ends; ends=$(grep -c -- "-- $point ended with 137" "$RUN/$program.log")
-    # The next run of the program, and only that one, ends at the point.
+    # Only the next run of the daemon exits at the fail point.
     node_hold "$program"
     echo "$point" >"$RUN/$program.point"
     node_release "$program"
@@ -66,7 +67,7 @@ at() { # PROGRAM POINT create|delete
     fi
 }
 if [ -n "${EVERY_POINT:-}" ]; then
-    # Delete's journal is written by its commit.
+    # A delete writes its journal as part of the commit.
     at gd2-rest rest-journal create
     for point in rest-step rest-step-done rest-commit rest-prepared rest-committed rest-finish; do
         at gd2-rest $point create
@@ -83,10 +84,10 @@ fi
 cli volume info gv0 >/dev/null 2>&1 && { cli volume delete gv0 --yes || fail "last delete"; }
 wait_for 20 "no debris" settled || fail "debris at the end"
 
-# A brick that is replaced: the volume has the old one or the new one, both of which are as they should be.
+# replace-brick: the volume ends up with either the old or the new brick, and both directories are consistent with that.
 settle
 cli volume create gv0 replica 2 localhost:/run/bricks/b{1,2} force --mode=script || fail create
-# A healer that gave up on a directory looks again soon, not after 600 s.
+# If the self-heal daemon skips a directory, retry soon, not after 600 s.
 cli volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
 cli volume start gv0 || fail start
 mkdir -p /run/mnt /run/bricks/b3
@@ -97,7 +98,7 @@ brick_now() { cli volume info gv0 -o json | jq -r '.[0].subvols[0].bricks[1].pat
 marked() { getfattr -n trusted.glusterfs.volume-id "/run/bricks/$1" >/dev/null 2>&1; }
 files() { (cd "/run/bricks/$1" && cat f1 f2 f3 f4 f5 2>/dev/null) | md5sum; }
 online_all() { cli volume status gv0 -o json | jq -e 'all(.[]; .online and (.stale | not))'; }
-replaced() { # no journal, lock or job that runs, one generation, and one of the two is the brick
+replaced() { # no journal, lock or running job; one generation; exactly one of the two directories is the brick
     local now other; now=$(basename "$(brick_now)"); other=$old
     [ "$now" = "$old" ] && other=$new
     [ "$(left txns/)" = 0 ] && [ "$(left locks/)" = 0 ] || return 1

@@ -1,7 +1,7 @@
-"""Makes the calls of GlusterD2's CSI drivers, and depends on the answers as they do (gluster-csi-driver at e16ae33,
+"""Makes the same calls as GlusterD2's CSI drivers, and relies on the same responses (gluster-csi-driver at e16ae33,
 controllerserver.go). Kubernetes may repeat any call, so each is made twice.
 
-Usage: csi.py HOST VERB WORDS...; the verbs are the functions below `CSI`. What a node needs to mount is printed."""
+Usage: csi.py HOST VERB ARGS...; the verbs are the functions of class `CSI`. Prints the source for a node to mount."""
 import base64, hashlib, hmac, json, sys, time, urllib.error, urllib.request
 
 OWNER = {"VolumeOwner": "org.gluster.glusterfs"}
@@ -15,7 +15,7 @@ class Refused(Exception):
 
 
 def call(method, path, status, body=None):
-    """GlusterD2's client takes only the one status for a success."""
+    """Like GlusterD2's client, treats only the expected status as success."""
     def part(data): return base64.urlsafe_b64encode(data).rstrip(b"=")
     qsh = hashlib.sha256(f"{method}&{path.split('?')[0]}".encode()).hexdigest()
     claims = {"iss": "glustercli", "iat": int(time.time()), "exp": int(time.time()) + 120, "qsh": qsh}
@@ -33,7 +33,7 @@ def call(method, path, status, body=None):
 
 
 def unless(harmless, *words):
-    """None if it is refused with one of these statuses or messages."""
+    """Returns None if the call fails with one of these statuses or messages."""
     try:
         return call(*words)
     except Refused as refusal:

@@ -1,4 +1,4 @@
-# The calls of GlusterD2's CSI drivers: volumes and block volumes are made, mounted and deleted, and nothing is left.
+# The calls of GlusterD2's CSI drivers create, mount and delete volumes and block volumes without leftovers.
 . Tests/e2e/nodes.sh
 . Tests/e2e/pools
 cluster_start 3
@@ -17,7 +17,7 @@ must block create small --size 20M --type EXT4 --hosting-volume pvc-1
 must block delete small --yes
 [ "$(on 1 ls -A /run/mnt)" = file ] || fail "the image is left"
 on 1 umount /run/mnt
-# A deletion that was cut off.
+# Simulate an interrupted deletion.
 must volume stop pvc-1 --yes
 csi delete pvc-1 || fail delete
 

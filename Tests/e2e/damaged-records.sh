@@ -1,5 +1,5 @@
-# Records of the store that cannot be read, bricks that were repaired, and a brick whose disk takes no
-# writes: nothing is taken for gone, nobody is let in, and what is wrong is said.
+# Handles unreadable store records, repaired bricks and a brick on a read-only disk. Nothing is treated as deleted,
+# access control stays in force, and each problem is reported.
 . Tests/e2e/node.sh
 node_start
 export ETCDCTL_API=3

@@ -1,5 +1,5 @@
-# Whichever program of the node is paused or gone, reads return the last known state with its age,
-# and changes are refused with the reason.
+# While any daemon is paused or down, reads return the last known state with its age. Without the store,
+# changes are rejected with the reason.
 . Tests/e2e/node.sh
 node_start
 mkdir -p /run/bricks/b1
@@ -7,7 +7,7 @@ cli volume create gv0 localhost:/run/bricks/b1 force || fail create
 cli volume start gv0 || fail start
 READS="peers peers/localhost cluster volumes volumes/gv0 volumes/gv0/bricks volumes/gv0/status
     volumes/gv0/options volumes/gv0/options/performance.cache-size volumes/options-group cluster/options"
-# These have nothing to show without the program that they ask: they say so as fast.
+# These endpoints have no data without the daemon that they query, but must fail just as quickly.
 ASKING="volumes/gv0/clients cluster/members cluster/snapshots peers/tokens"
 
 get() { # PATH: HTTP status in $code, headers in $RUN/headers

@@ -1,4 +1,4 @@
-# Metrics show a btrfs brick at its limit, a device keeps the copies of snapshots, and a volume whose
+# Metrics show a btrfs brick at its limit, a device that holds snapshots cannot be removed, and a volume whose
 # nodes are all offline still has metrics. CASES selects some of the cases.
 . Tests/e2e/nodes.sh
 . Tests/e2e/pools

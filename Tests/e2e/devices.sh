@@ -1,4 +1,4 @@
-# Volumes by size on btrfs and in loop files: they keep to their size, grow, come back after a reboot, move off a device while a
+# Sized volumes on btrfs and in loop files enforce their size, grow, survive a reboot, move off a device while a
 # client reads, and leave nothing behind.
 . Tests/e2e/nodes.sh
 . Tests/e2e/pools
@@ -34,7 +34,7 @@ if ! short; then
     must volume delete copy --yes
     must trash empty copy --yes
     must snapshot delete s1 --yes
-    # A snapshot has its brick's limit until Linux has freed it, which may take a minute unless it is asked to.
+    # A snapshot keeps its brick's limit until Linux frees it, which can take a minute without an explicit sync.
     for i in 1 2 3; do on $i bash -c 'btrfs filesystem sync /run/a && btrfs subvolume sync /run/a >/dev/null' || fail "no sync on h$i"; done
     must device limit set 'gv*' --size 1200M
     must_not "of 1.2 GiB used" volume create gv1 --size 800M

@@ -1,10 +1,10 @@
-# doctor: each thing that can be made wrong in a few seconds is found, and is gone when it is mended. It
-# responds whichever node is unreachable.
+# doctor reports each fault that can be injected in a few seconds, and stops reporting it once it is fixed. It
+# responds no matter which node is unreachable.
 . Tests/e2e/nodes.sh
 mkdir -p "$E2E_DISK/h2" && echo 'open-join = true' >"$E2E_DISK/h2/settings"
 nodes_start 3
 
-# FINDING is "CODE" or "CODE NAME"; either way doctor has to have answered.
+# FINDING is "CODE" or "CODE NAME". Both `found` and `gone` fail if doctor itself fails.
 findings() { cli_on "$1" doctor -o json | jq -r '.findings[] | .code, "\(.code) \(.name)"'; [ "${PIPESTATUS[0]}" -le 1 ]; }
 found() { local all; all=$(findings "$1") && grep -qxF "$2" <<<"$all"; } # NODE FINDING
 gone() { local all; all=$(findings "$1") && ! grep -qxF "$2" <<<"$all"; }
@@ -15,10 +15,10 @@ all_well() { wait_for 120 "$1" well "$1" || { cli_on "$1" doctor; fail "h$1: $2"
 
 say "one node"
 first() { on 1 sh -c 'ls /var/lib/gd2/store/snapshots/*.db'; }
-# It is looked for after 5 s, and then each minute.
+# gd2-store checks for a snapshot after 5 s, and then every minute.
 wait_for 100 first first || fail "no snapshot of a new cluster"
 all_well 1 "a new node is not well"
-# gd2-store may take another one in any moment.
+# gd2-store may take another snapshot at any time.
 old() {
     on 1 sh -c 'rm -f /var/lib/gd2/store/snapshots/*.db'
     cli_on 1 doctor >"$E2E_DISK/out"; [ $? = 1 ] && grep -A 1 -F " SNAPSHOT_OLD " "$E2E_DISK/out"

@@ -1,7 +1,7 @@
-"""COUNT puts over one HTTP/2 connection, as grpc-go makes them: a PING before each call.
+"""Sends COUNT puts over one HTTP/2 connection, with a PING before each call as grpc-go does.
 
-Speaks just enough HTTP/2 and protobuf by itself, so that the connection and its PINGs are under
-control. Usage: etcdputs.py SOCKET KEY-PREFIX COUNT
+Implements just enough HTTP/2 and protobuf to control the connection and its PINGs.
+Usage: etcdputs.py SOCKET KEY-PREFIX COUNT
 """
 import socket
 import struct

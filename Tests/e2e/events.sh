@@ -1,5 +1,5 @@
-# Events: a stream that follows a volume's life, goes on over a restart of gd2-rest and loses nothing, and
-# the same events on every node.
+# An event stream follows a volume's lifecycle and loses nothing across a restart of gd2-rest. Every node lists
+# the same events.
 . Tests/e2e/nodes.sh
 cluster_start 3
 
@@ -8,7 +8,7 @@ on 2 timeout 300 "$BIN/glustercli" events --follow -o json >/run/stream 2>/run/s
 follower=$!
 names() { jq -r .name /run/stream; }
 seen() { names | grep -qx "$1"; }
-# It begins with what happens after it has connected.
+# The stream includes only events that occur after it has connected.
 touch_volume() { cli_on 1 volume set all cluster.server-quorum-ratio "5$((n++ % 10))%" >/dev/null; seen volume.options.set; }
 n=0
 wait_for 30 "the first event" touch_volume || fail "no event arrives: $(cat /run/stream.err)"

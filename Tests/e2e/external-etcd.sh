@@ -1,18 +1,18 @@
-# The store in an etcd that others run (docs/operators/external-etcd.md): three members with client
-# certificates on a host of its own in the network, fail-over between them, their loss, a wrong
-# authority, a wrong etcd, two nodes and a third that is a client, and moving a store there.
+# Runs the store in an external three-member etcd with client certificates, on a separate host
+# (docs/operators/external-etcd.md). Covers failover, loss of the members, a wrong CA, a wrong etcd, two nodes that
+# connect directly and a third that connects through them, and migrating an existing store.
 . Tests/e2e/nodes.sh
 export ETCDCTL_API=3
 pki=$E2E_DISK/pki
 mkdir -p "$pki"
 
-# authority NAME: pki/NAME.pem and .key
+# Creates the CA $1 as pki/$1.pem and pki/$1.key.
 authority() {
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj "/CN=$1" \
         -addext "basicConstraints=critical,CA:true" -addext "keyUsage=critical,keyCertSign,cRLSign" \
         -keyout "$pki/$1.key" -out "$pki/$1.pem" 2>/dev/null || fail "authority $1"
 }
-# leaf AUTHORITY NAME ALTERNATIVE-NAMES
+# leaf CA NAME ALTERNATIVE-NAMES
 leaf() {
     openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "/CN=$2" -keyout "$pki/$2.key" \
         -out "$pki/$2.csr" 2>/dev/null || fail "key $2"
@@ -46,7 +46,7 @@ x() {
 for n in 1 2 3; do etcd_start $n; done
 wait_for 60 etcd x endpoint health || { tail -n 5 "$E2E_DISK"/etcd*.log; fail "the external etcd does not start"; }
 
-settings() { # AUTHORITY
+settings() { # CA
     printf 'etcd-endpoints = ["https://10.9.0.100:2401", "https://10.9.0.100:2402", "https://10.9.0.100:2403"]\n'
     printf 'etcd-ca = "%s"\netcd-certificate = "%s"\netcd-key = "%s"\n' "$pki/$1.pem" "$pki/client.pem" "$pki/client.key"
 }
@@ -130,7 +130,7 @@ wait_for 60 "a change after it is back" again || { again; cli_on 1 cluster statu
 
 say "two nodes that speak to it, and a client"
 joined() { cli_on "$1" peer list -o json | jq -e "length == $2"; }
-# h2 has just lost the etcd too.
+# h2 also lost its connection to etcd, and may still be reconnecting.
 adds() { local line; line=$(cli_on "$1" peer pair) && cli_on 1 ${line#glustercli }; }
 for n in 2 3; do
     wait_for 40 "h$n" adds $n || { adds $n; fail "peer add h$n"; }

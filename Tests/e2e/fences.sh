@@ -1,9 +1,9 @@
-# Five nodes. Two with bricks of a volume are off and are fenced together while a brick is replaced. Started alone each
-# gives clients nothing; started together they confirm each other the old topology, which is what their fences say of
-# them; with one that saw the change, none of them does. A peer that was removed stops serving when it learns of it, and
-# remembers.
+# Two of five nodes are off and are fenced together while a brick of their volume is replaced. Started alone, neither
+# serves a volfile. Started together, they confirm each other's old topology, as the fence warning predicts. Once they
+# reach a node that has the change, neither serves the old topology. A removed node stops serving when it detects its
+# removal, and stays that way after a restart.
 . Tests/e2e/nodes.sh
-# h1, h2 and h3 vote, and go on doing so: what h4 and h5 know without them is what they knew.
+# h1, h2 and h3 stay the only voters, so without them h4 and h5 have only their cached state.
 for i in 1 2 3 4 5; do mkdir -p "$E2E_DISK/h$i" && echo 'voters-max = 3' >"$E2E_DISK/h$i/settings"; done
 cluster_start 5
 [ "$(cli_on 1 cluster status -o json | jq -r '.quorum.voters | sort | join(" ")')" = "h1 h2 h3" ] || fail "$(cli_on 1 cluster members)"
@@ -13,12 +13,12 @@ gives() { spec "$1" | grep -q "remote-host \(h$2\|10.9.0.$2\)\$"; }
 gives_none() { ! spec "$1" | grep -q remote-host; }
 brick_runs() { [ -n "$(on "$1" brick_pids)" ]; }
 B=/run/bricks
-# What a node knows without the store is what is in the views on its disk.
-kept() { # JQ NODE PROGRAM...: this holds for the views there
+# Without the store, a node's state comes from the views on its disk.
+kept() { # JQ NODE PROGRAM...: true if JQ holds for these programs' views on the node
     local want=$1 i=$2 name; shift 2
     for name in "$@"; do on "$i" tail -n +2 "/var/lib/gd2/$name/view" | jq -e "$want" || return 1; done
 }
-heads() { # JQ NODE...: this holds for the head of gv0 that gd2-pmap and gd2-brickd there keep
+heads() { # JQ NODE...: true if JQ holds for gv0's head record in the views of gd2-pmap and gd2-brickd
     local want=$1 i; shift
     for i in "$@"; do kept ".values[] | select(.key | endswith(\"/head\")).value | @base64d | fromjson | $want" "$i" pmap brickd || return 1; done
 }
@@ -33,7 +33,7 @@ wait_for 20 silence sees_all 3 || fail "h1 does not see that they are gone"
 settle 1 2 3
 said=$(cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --yes --fence h4 2>&1) && fail "replaced without the fence of h5"
 grep -q -- "retry with --fence h5" <<<"$said" || fail "refused with: $said"
-# Together they could have taken writes that h1 has never seen.
+# Together, h4 and h5 could have accepted writes that h1 does not have.
 must_not "10.9.0.4:$B/a cannot be examined" volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --yes
 cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --discard-data --dry-run | grep "h4, h5 would accept the old topology" || fail "the dry run does not warn"
 cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --discard-data --yes || fail replace

@@ -1,4 +1,4 @@
-# Servers behind firewalld that drops everything: gd2-brickd opens the ports in use, for the networks that need
+# Nodes run firewalld with a default of drop: gd2-brickd opens the ports in use for the networks that need
 # them, closes those of bricks that moved, and opens them again after a reload.
 . Tests/e2e/nodes.sh
 . Tests/e2e/cards.sh
@@ -15,7 +15,7 @@ for i in 1 2 3; do
 done
 running() { on $1 timeout 10 firewall-cmd --state >/dev/null 2>&1; }
 for i in 1 2 3; do wait_for 60 "firewalld of h$i" running $i || fail "$(on $i cat /run/firewalld.log)"; done
-# Each network in a zone of its own.
+# Put each network in its own zone.
 for i in 1 2 3; do
     on $i bash -c "for z in block:f20x$i dmz:f30x$i; do firewall-cmd --permanent --zone=\${z%:*} --change-interface=\${z#*:} >/dev/null || exit 1; done; firewall-cmd --reload >/dev/null" || fail "no zones on h$i"
 done
@@ -63,9 +63,9 @@ moved() { local new; new=$(port); [ "$new" != "$old" ] && [ "$new" -gt 0 ] && is
 wait_for 60 "the new port instead of the old" moved || fail "port $(port) after $old: $(ports block)"
 
 say "a port that nothing opens"
-# Beside firewalld, which knows nothing of this rule.
+# Add a rule that firewalld does not manage.
 on 2 nft -f - <<<'table inet other { chain input { type filter hook input priority -10; tcp dport 24007 ip daddr 10.20.0.2 drop; }; }' || fail "nft"
-# A host that answers late is left out of the check.
+# The check skips a node that responds too slowly.
 blocked() { ! cli_on 1 doctor >/run/doctor && grep "PORT_BLOCKED node h2: .*10.20.0.2:24007" /run/doctor; }
 wait_for 30 "the finding" blocked || fail "the blocked port is not named: $(cat /run/doctor)"
 on 2 nft delete table inet other
@@ -89,6 +89,6 @@ cli_on 1 firewall h2 --nft >/run/rules || fail "no rules"
 { echo 'table inet test { chain input { type filter hook input priority 10;'; cat /run/rules; echo '}'; echo '}'; } | on 2 nft -c -f - || fail "nft does not take them: $(cat /run/rules)"
 for v in d r e; do client 20 umount -l /run/mnt-$v; done
 kill "$(cat /run/client-20/pid)"
-# firewalld ends by itself once its bus is gone.
+# firewalld exits when its bus is gone.
 for i in 1 2 3; do on $i pkill -x "dbus-daemo[n]"; done
 say "done"

@@ -1,11 +1,11 @@
-# A restored store neither deletes nor hides files, and a deleted volume by size comes back from the trash.
+# Restoring the store neither deletes nor hides files, and a deleted sized volume can be restored from the trash.
 . Tests/e2e/node.sh
 export REST_FLAGS="--set convergence-seconds=40"
 node_start
 B=/run/bricks H=localhost:/run/bricks
 mkdir -p /run/mnt $B/pool
 must() { cli "$@" || fail "$*"; }
-refused() { # WORDS ARGS...
+refused() { # PATTERN ARGS...
     local words=$1 said; shift
     said=$(cli "$@" 2>&1 </dev/null) && fail "accepted: $*"
     grep -q -- "$words" <<<"$said" || fail "$*: $said"

@@ -1,5 +1,5 @@
-# Two nodes copy a volume to another cluster by GlusterFS's gsyncd: the files that were there and
-# those that come, renames, links and removals, also after a pause, a killed worker and lost bricks.
+# Two nodes replicate a volume to another cluster with GlusterFS's gsyncd. Existing and new files, renames, links and
+# deletions are all copied, including after a pause, a killed worker and lost bricks.
 . Tests/e2e/nodes.sh
 . Tests/e2e/sites
 nodes_start 3
@@ -9,7 +9,7 @@ cli_on 1 volume create gv0 replica 2 h{1,2}:$B/a h{1,2}:$B/b force --create-bric
 settle 3
 cli_on 3 volume create copy h3:$B/a h3:$B/b force --create-brick-dir || fail copy
 geo() { cli_on 1 geo-replication "$@"; }
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said; shift 2
     said=$(geo "$@" 2>&1); local got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "geo-replication $*: $got: $said"

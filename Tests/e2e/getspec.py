@@ -1,4 +1,4 @@
-"""Prints the volfile of an id as root of this node gets it: getspec.py ID [OP-VERSION]."""
+"""Prints a volfile as served to root on this node. Usage: getspec.py ID [OP-VERSION]."""
 import socket, struct, sys
 
 

@@ -1,8 +1,8 @@
-# glustercli, called as gluster, beside glusterd's own program: the same commands in the same order,
-# on a node of gd2 and on one of glusterd, print the same but for ids, ports and pids.
+# When invoked as gluster, glustercli prints the same output as glusterd's CLI, except for IDs, ports and PIDs.
+# The same commands run in the same order on a gd2 node and on a glusterd node.
 . Tests/e2e/nodes.sh
 . Tests/e2e/beside-glusterd
-# t: as text, x: as XML, sorted: without the order of the options. fields: without the calls that happened to be made.
+# t: text output; x: XML output; sorted: ignores the order of options; fields: ignores which file operations occurred.
 commands=$(cat <<'WORDS'
 t volume list
 x volume list
@@ -120,7 +120,7 @@ online() { wait_for 60 "$1" is_online "$1" || echo "not online: $1"; }
 is_completed() { run --xml "$@" | grep "<statusStr>completed"; }
 completed() { wait_for 60 "$1" is_completed "$@" || echo "not completed: $*"; }
 '
-# What differs from run to run.
+# Masks the values that differ between runs.
 same() {
     sed -E -e 's/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/ID/g' -e 's/>[4-6][0-9]{4}</>PORT</g' -e 's/<pid>[0-9]+/<pid>PID/' \
         -e 's/^((Brick|Self-heal).*) [4-6]?[0-9]{4,5} (.*Y) *[0-9]+ *$/\1 PORT \3 PID/' -e 's/ Y +[0-9]+ *$/ Y PID/' \

@@ -1,4 +1,4 @@
-# One node becomes two while it is changed: no change is refused. GROW_TO=3: one becomes three, which takes a
+# No change is rejected while a cluster grows from one node to two. With GROW_TO=3 it grows to three, which requires a
 # restart of the first node's etcd (Tests/soak/growth.sh).
 . Tests/e2e/nodes.sh
 GROW_TO=${GROW_TO:-2}
@@ -18,8 +18,8 @@ changes() {
 voters() { [ "$(cli_on 1 cluster members -o json | jq '.members | map(select(.healthy and (.role == "voter" or .role == "leader"))) | length')" = "$1" ]; }
 learner() { [ "$(cli_on 1 cluster members -o json | jq '.members | map(select(.healthy)) | length')" = 2 ]; }
 is_busy() { [ "$(awk '{ print $4 + 0 }' /proc/loadavg)" -ge $((4 * $(nproc))) ]; }
-# Whether an etcd that led stood still for a second or more, as its log has it, or the machine is too busy to judge: then
-# others elect, and that is no fault of ours.
+# True if the log shows that an etcd leader stalled for a second or more, or if the machine is too busy to tell.
+# An election is then expected, and is not a gd2 bug.
 stood_still() {
     local i
     ! is_busy || return 0

@@ -1,4 +1,4 @@
-# Heal info counts every file whose copies may differ, and never shows 0 for a brick that is offline.
+# Heal info counts every file whose replicas may differ, and never shows 0 for a brick that is offline.
 . Tests/e2e/node.sh
 . Tests/e2e/cases
 export REST_FLAGS="--set convergence-seconds=40"

@@ -1,4 +1,4 @@
-# Hook scripts get the same arguments as from glusterd, in the same order, and find the same in the volume's files.
+# Hook scripts get the same arguments as under glusterd, run in the same order, and see the same volume files.
 . Tests/e2e/nodes.sh
 . Tests/e2e/beside-glusterd
 both "$(cat <<'WORDS'

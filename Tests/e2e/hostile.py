@@ -58,7 +58,7 @@ def client_hello():
 
 
 HELLO = client_hello()
-# Wrong on purpose: what is bent and still JSON must not make a volume.
+# Deliberately invalid, so that a mutation that is still valid JSON cannot create a volume.
 CREATE = json.dumps({
     "name": "gv9", "transport": "tcp", "force": False, "options": {"performance.cache-size": "1MB"},
     "subvols": [{"type": "replicate", "replica": 3, "bricks": [
@@ -92,11 +92,11 @@ def rpc(r):
         return record(bend(r, getspec()))
     if kind == 1:
         return bend(r, record(getspec()))
-    if kind == 2:  # A name of any length, which may not be UTF-8, or one of this node's.
+    if kind == 2:  # A volfile name of any length, possibly invalid UTF-8, or a name that exists on this node.
         key = r.choice([r.randbytes(r.randint(0, 6000)), b"x" * (1 << 20), b"/gv0", b"gv0.\xff", b"",
                         b"../../etc/passwd", b"gluster/glustershd", b"shd/gv0", b"gv0." + b"a." * 1500])
         return record(getspec(key, r.randrange(1 << 40)))
-    if kind == 3:  # Another op-version each time: the cache of volfiles must not grow with it.
+    if kind == 3:  # A different op-version each time, which must not grow the volfile cache.
         return b"".join(record(getspec(version=r.randint(30000, 200000))) for _ in range(20))
     if kind == 4:
         return record(call(PORTMAP, r.choice([1, 4, 5]), opaque(r.randbytes(r.randint(0, 5000)))
@@ -236,7 +236,7 @@ def whole(got):
 
 
 def watch(stop):
-    """What goes on meanwhile: each answer is right and comes, however busy the machine is."""
+    """Sends valid requests in the background. Each must get a correct response, however busy the machine is."""
     count, slowest = 0, 0.0
     while not os.path.exists(stop):
         for where, data, end, expected in [

@@ -1,5 +1,5 @@
-# Random and bent connections to the running daemons, idle, slow and half-open ones: no daemon ends, answers and
-# files go on, descriptors and memory come back. SEED=7 repeats a run. Tests/soak/hostile.sh has 20 times as many.
+# The daemons survive random, malformed, idle, slow and half-open connections. Requests and file I/O keep working, and
+# descriptors and memory are released. SEED=7 repeats a run. Tests/soak/hostile.sh opens 20 times as many connections.
 . Tests/e2e/node.sh
 SEED=${SEED:-$RANDOM} COUNT=${COUNT:-500} IDLE=${IDLE:-250}
 say "seed $SEED, $COUNT connections, $IDLE idle"
@@ -16,7 +16,7 @@ open_files() { ls "/proc/$(cat "$RUN/$1.pid")/fd" | wc -l; }
 pss() { awk '/^Pss:/ { print int($2 / 1024) }' "/proc/$(cat "$RUN/$1.pid")/smaps_rollup"; }
 ticks() { awk '{ print $14 + $15 }' "/proc/$(cat "$RUN/$1.pid")/stat"; }
 
-# What is allocated once is no growth.
+# Warm up, so that one-time allocations do not count as growth.
 hostile storm "$((SEED + 1))" 300 || fail "connections are refused"
 sleep 1
 before=$(pids)
@@ -48,13 +48,13 @@ say "held: $(for name in $daemons; do echo "$name $(open_files $name) files,"; d
 wait $idle $rest $slow
 well "idle and slow"
 
-# A megabyte where a name is due is answered in words, whoever of gd2-rest notices it.
+# An oversized name gets a readable error, whichever layer of gd2-rest detects it.
 said() { # PATTERN COMMAND...
     local pattern=$1 answer; shift
     answer=$("$@" 2>&1)
     [ "${#answer}" -lt 4000 ] && grep -q -- "$pattern" <<<"$answer" || fail "${*:0:4}: ${answer:0:500}, not $pattern"
 }
-raw() { # LINES...: the answer to them alone
+raw() { # LINES...: sends only these lines and prints the response
     python3 -c 'import socket, sys
 s = socket.socket(socket.AF_UNIX)
 s.settimeout(10)
@@ -77,7 +77,7 @@ said "maximum 220" rest --data-binary @/run/name.json http://x/v1/volumes
 said "the limit is 8388608" raw "POST /v1/volumes HTTP/1.1" "Host: x" "Content-Length: 99999999"
 well "long names"
 
-# A connection that says half a word and no more costs no processor time.
+# A connection that sends a partial request and then stops must not use CPU time.
 hostile hold half 50 4 >/run/half & half=$!
 wait_for 30 held grep -q held /run/half || fail "not held"
 from=$(ticks gd2-pmap); sleep 2; spent=$(($(ticks gd2-pmap) - from))
@@ -85,14 +85,14 @@ from=$(ticks gd2-pmap); sleep 2; spent=$(($(ticks gd2-pmap) - from))
 wait $half
 well "half-open"
 
-# Records that never end are kept up to 64 MiB in all.
+# Incomplete records are buffered up to a total of 64 MiB.
 hostile hold partial 400 2 >/run/partial & partial=$!
 wait_for 60 held grep -q held /run/partial || fail "not held"
 [ $(($(pss gd2-pmap) - memory[gd2-pmap])) -lt 200 ] || fail "gd2-pmap keeps $(pss gd2-pmap) MB of half records"
 wait $partial
 well "half records"
 
-# No descriptor is left for one more connection: that is said, and nobody ends.
+# A daemon that runs out of file descriptors logs the error and keeps running.
 for pair in gd2-rest:rest gd2-pmap:idle; do
     name=${pair%:*} pid=$(cat "$RUN/${pair%:*}.pid")
     from=$(wc -l <"$RUN/$name.log")
@@ -118,7 +118,7 @@ for name in $daemons; do
     say "$name: $(open_files $name) files (${files[$name]} before), $(pss $name) MB (${memory[$name]} before)"
 done
 
-# gd2-pmap's connection takes the last descriptor, and the client's that it brings waits for another one.
+# The connection from gd2-pmap uses the last descriptor, so the client connection that it hands over must wait for one.
 pid=$(cat "$RUN/gd2-rest.pid") free=0
 while [ -e "/proc/$pid/fd/$free" ]; do free=$((free + 1)); done
 prlimit --pid "$pid" --nofile=$((free + 1)):16000

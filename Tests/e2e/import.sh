@@ -1,5 +1,5 @@
-# Volumes of three glusterds that run beside gd2: what stands in the way of their import, and the import,
-# after which clients go on with their old mounts and find their files.
+# Imports volumes from three glusterd nodes that run alongside gd2. The check reports what blocks the import.
+# After the import, existing mounts keep working and have all their files.
 . Tests/e2e/nodes.sh
 cluster_start 3
 check() { cli_on 1 import check "$@"; }
@@ -66,7 +66,7 @@ on 2 find $b/added -maxdepth 1 -name 'f*' -size +0 | grep -c . || fail "no file 
 cli_on 1 volume stop gv2 --yes || fail "stop gv2"
 
 say "back to glusterd"
-# glusterd would reject h3 for its other copy.
+# glusterd would reject h3 because its copy of the volume configuration differs.
 on 3 sed -i s/32MB/64MB/ /var/lib/glusterd/vols/gv0/info
 on 3 umount /run/again
 cli_on 1 volume stop gv0 --yes || fail stop

@@ -1,4 +1,4 @@
-# A host that has no IPv4 address: a new volume uses IPv6 by itself, a stock client mounts it and bricks heal.
+# On a node without an IPv4 address, a new volume uses IPv6 automatically, a stock client mounts it, and bricks heal.
 . Tests/e2e/node.sh
 ip link add d0 type veth peer name d1 && ip link set d1 up && ip link set d0 up && ip addr add fd00:9::1/64 dev d0 nodad || fail "no IPv6 here"
 { echo "127.0.0.1 localhost"; echo "fd00:9::1 $(hostname)"; } >/run/hosts

@@ -1,20 +1,19 @@
-# Changes that are only tried, jobs (not waited for, waited for, cancelled), and requests that are sent
-# twice.
+# Dry runs, jobs (asynchronous, awaited and cancelled), and repeated requests.
 . Tests/e2e/node.sh
 node_start
 mkdir -p /run/bricks/b{1,2}
 etcd() { ETCDCTL_API=3 etcdctl --endpoints=unix:///run/gd2/store.sock --command-timeout=5s "$@"; }
 prefix=/gluster/$(jq -r .cluster /var/lib/gd2/store/identity.json)
-# All that a change writes, with its revisions; what nodes say of their volumes comes when it comes.
+# Prints every key that a change writes, with its revision. Node reports are excluded because they arrive asynchronously.
 state() {
     etcd get --prefix "$prefix/" -w json | jq -r '.kvs[] | [(.key | @base64d), .mod_revision] | @tsv' |
         grep -v '/reported/' | grep -E '/(volumes|names|options|txns|locks|jobs|requests)/'
 }
-settled() { # no journal, no lock, no job that runs
+settled() { # no journal, lock or running job
     [ -z "$(etcd get --prefix "$prefix/txns/" --keys-only)$(etcd get --prefix "$prefix/locks/" --keys-only)" ] &&
         [ "$(cli job list -o json | jq '[.[] | select(.state == "running" or .state == "undoing")] | length')" = 0 ]
 }
-dry() { # STATUS PATTERN COMMAND...: a dry run that ends so, says so, and changes nothing
+dry() { # STATUS PATTERN COMMAND...: expects a dry run with this status and output that changes nothing
     local status=$1 pattern=$2 before output got; shift 2
     before=$(state)
     output=$("$@" --dry-run 2>&1 </dev/null); got=$?
@@ -48,7 +47,7 @@ dry 3 "server-quorum-ratio" cli volume set all cluster.server-quorum-ratio 51
 dry 0 "nothing" cli volume reset all
 dry 3 "group mine would be created" cli volume group create mine performance.cache-size 64MB
 cli volume start gv0 || fail start
-# The record of its end follows the answer.
+# The job's completion is recorded after the response is sent.
 wait_for 10 "the end of the start" settled || fail "not settled: $(cli job list)"
 dry 6 "is already started" cli volume start gv0
 dry 0 "nothing would change" cli volume start gv0 force
@@ -129,7 +128,7 @@ wait "$asking"; [ $? = 7 ] && grep -q "that ran it stopped; try again" /run/out 
 settled || fail "not settled after a death"
 
 say "on a terminal: progress, and Ctrl-C"
-terminal() { # SIGNAL COMMAND...: the command on a terminal, which gets the signal when progress is shown
+terminal() { # SIGNAL COMMAND...: runs the command on a terminal, and sends the signal once it shows progress
     python3 - "$@" <<'EOF'
 import os, pty, signal, sys, time
 pid, fd = pty.fork()
@@ -165,13 +164,13 @@ grep -q "volume gv0 deleted" /run/out || fail "delete on a terminal: $(cat /run/
 say "the same request twice"
 rest() { curl -s -o /run/body -w '%{http_code}' --unix-socket /run/gd2/rest.sock "$@"; }
 body='{"name":"gv2","force":true,"subvols":[{"type":"distribute","bricks":[{"peerid":"localhost","path":"/run/bricks/b1"}]}]}'
-# Who comes while the first has not begun may be told to try again.
+# A duplicate that arrives before the first request has started may get a 503.
 sends() { rest http://x/v1/volumes -H 'Idempotency-Key: once' -d "$body" >"/run/code.$1"; [ "$(cat "/run/code.$1")" != 503 ]; }
 for n in 1 2 3; do wait_for 20 answer sends $n & pids[$n]=$!; done
 wait "${pids[1]}" "${pids[2]}" "${pids[3]}"
 cat /run/code.* | grep -q 201201201 || fail "answers: $(cat /run/code.*)"
 first=$(jq -r .id /run/body)
-# Changes are taken when its view of the store is current again.
+# gd2-rest accepts changes once its view of the store is current again.
 fresh() { [ -z "$(cli volume list 2>&1 >/dev/null)" ]; }
 again() { node_kill gd2-rest; sleep 0.2; node_ready && wait_for 20 fresh fresh || fail "not ready"; }
 again
@@ -183,7 +182,7 @@ again
 [ "$(rest -X DELETE http://x/v1/volumes/gv2 -H 'Idempotency-Key: twice')" = 204 ] || fail "delete: $(cat /run/body)"
 [ "$(rest -X DELETE http://x/v1/volumes/gv2 -H 'Idempotency-Key: twice')" = 204 ] || fail "delete again: $(cat /run/body)"
 [ "$(rest -X DELETE http://x/v1/volumes/gv2)" = 404 ] || fail "delete without a key: $(cat /run/body)"
-# Of a change that gd2-store makes the answer is kept, too: the second request finds it, and changes nothing.
+# Responses are also saved for changes that gd2-store makes. A repeated request gets the saved response and changes nothing.
 own=$(cli peer list -o json | jq -r '.[0].id')
 zone() { rest "http://x/v1/peers/$own" -H "Idempotency-Key: $1" -d "{\"zone\":\"$2\"}"; }
 [ "$(zone edited z1)" = 200 ] || fail "edit: $(cat /run/body)"

@@ -1,10 +1,10 @@
-# Five nodes join in one moment by a token that is good for four: four are in, one is told why not, and
-# that one is in no cluster.
+# Five nodes join concurrently with a token that allows four uses. Four succeed; the fifth gets the reason and stays
+# outside the cluster.
 . Tests/e2e/nodes.sh
 nodes_start 6
 line=$(cli_on 1 peer token create --uses 4) || fail "peer token create"
 pids=()
-joins() { # NODE: until it is in or may not; where voters are being promoted it may have to try again
+joins() { # NODE: retries until the node has joined or is denied, because a join can fail during voter promotion
     local status=1
     for _ in 1 2 3 4 5 6 7 8 9 10; do
         cli_on "$1" ${line#glustercli } >"$E2E_DISK/said$1" 2>&1; status=$?
@@ -27,12 +27,12 @@ wait_for 20 "no token" none || { cli_on 1 peer token list; fail "the token is st
 all() { [ "$(cli_on 1 peer list -o json | jq 'map(select(.online)) | length')" = 5 ]; }
 wait_for 60 "five peers" all || { cli_on 1 peer status; fail "not five peers"; }
 [ "$(cli_on $out peer list -o json | jq length)" = 1 ] || fail "h$out is in a cluster"
-refused() { # with status 4 and the reason
+refused() { # expects status 4 and the reason
     cli_on "$out" ${line#glustercli } 2>"$E2E_DISK/error"; [ $? = 4 ] &&
         grep -q "rejected the token (tried 10.9.0.1:24008, h1:24008\(, 10.9.0.[2-6]:24008, h[2-6]:24008\)*): it has expired, is used up or was revoked" "$E2E_DISK/error"
 }
 wait_for 20 refusal refused || fail "a token that is used: $(cat "$E2E_DISK/error")"
-# Voters are being promoted beside it: a change may be refused for a moment.
+# Changes may be briefly rejected while voters are being promoted.
 made() { line=$(cli_on 1 peer token create); }
 wait_for 20 "a token" made || fail "no other token"
 revoked() { none || { cli_on 1 peer token revoke "$(cli_on 1 peer token list -o name)"; false; }; }

@@ -1,10 +1,10 @@
-# Who is let in, and who not: by name alone where that is switched on; a copy of a machine; a machine whose clock is an hour behind.
+# Which nodes can join: a node added by name with open-join enabled, a cloned machine, and one whose clock is an hour behind.
 STORE_FLAGS="--set open-join=true"
 . Tests/e2e/nodes.sh
 STATE=/var/lib/gd2/store
 export STORE_FLAGS
 
-# The clock of gd2-store on h3, by a library that is loaded before libc.
+# Set back the clock of gd2-store on h3 with an LD_PRELOAD library.
 mkdir "$E2E_DISK/bin"
 python3 -c 'import struct, sys; sys.stdout.buffer.write(struct.pack("<q", 3600))' >"$E2E_DISK/hour"
 cc -shared -fPIC -o "$E2E_DISK/clock.so" Tests/e2e/clock.c || fail "no C compiler"
@@ -47,10 +47,10 @@ id=$(on 1 jq -r .peer $STATE/identity.json)
 on 4 bash -c "jq '.peer = \"$id\" | del(.hasStore)' $STATE/identity.json >/run/copied && rm -rf ${STATE:?}/* && cp /run/copied $STATE/identity.json" || fail "no copy"
 on 4 node_release gd2-store
 on 4 node_release gd2-etcd
-# gd2-rest answers from what it knew; this is gd2-store's, and needs its etcd.
+# gd2-rest serves reads from its cache. This request goes to gd2-store, and needs its etcd.
 ready() { cli_on 4 peer pair --dry-run; [ $? = 3 ]; }
 wait_for 30 h4 ready || fail "h4 does not start"
-refused() { # WHAT COMMAND...: with the reason
+refused() { # WHAT COMMAND...: expects a rejection that names the clone
     local what=$1; shift
     "$@" 2>"$E2E_DISK/error"; [ $? = 6 ] || fail "$what: $(cat "$E2E_DISK/error")"
     grep -q "h4 is a clone of h1 (both have peer ID $id)" "$E2E_DISK/error" || fail "$what, another reason: $(cat "$E2E_DISK/error")"

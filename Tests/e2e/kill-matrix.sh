@@ -1,8 +1,8 @@
-# While a stock client writes and verifies files on a replica 3 volume and options are changed, each of the
-# four daemons and etcd gets kill -9, ROUNDS times in a random order (SEED). No I/O error, the bricks stay the same
-# processes, no acknowledged change is lost, and all is as before soon after the last restart.
+# Kills the four daemons and etcd in random order (ROUNDS, SEED) while a stock client writes and verifies files on a
+# replica 3 volume and options change. There must be no I/O errors, brick restarts or lost acknowledged changes, and
+# the node must recover soon after the last restart.
 . Tests/e2e/node.sh
-MNTLOG=1 # What the client and the bricks have logged goes with a failure.
+MNTLOG=1 # Print the client and brick logs on failure.
 ROUNDS=${ROUNDS:-10}
 SEED=${SEED:-$RANDOM}
 RANDOM=$SEED
@@ -14,7 +14,7 @@ cli volume start gv0 || fail start
 mount -t glusterfs 127.0.0.1:/gv0 /run/mnt || fail mount
 before=$(brick_pids | sort)
 
-writer() { # Writes, reads back, removes; any error ends it.
+writer() { # Writes files and reads them back; stops at the first error.
     local n=0 text
     while [ ! -e /run/writer.stop ]; do
         n=$((n + 1)); text="$n $RANDOM"

@@ -1,4 +1,4 @@
-# Evacuations, fences, maintenance and node replacement keep the last good copy. Self-heal is off, so that bricks stay behind.
+# Evacuations, fences, maintenance and node replacement keep the last good copy. Self-heal is off, so bricks stay outdated.
 . Tests/e2e/nodes.sh
 . Tests/e2e/pools
 . Tests/e2e/cases
@@ -26,7 +26,7 @@ write_without() { # NODE
     write
     must volume reset-brick "$V" "$brick" commit
 }
-# Returns once the evacuation has ended, or is waiting for the given reason.
+# Returns once the evacuation has finished, or is waiting for the given reason.
 evacuate() { # REASON ARGUMENT...
     cli device evacuate "${@:2}" --yes >"$B/output" 2>&1 & local pid=$!
     is_held_or_over() { ! kill -0 $pid || prints "$1" cat "$B/output"; }

@@ -1,12 +1,12 @@
-# No command gives up the last good copy of a file without --discard-data: not while a new brick is still empty, not
-# when a brick has missed writes, and not when a disk is unreadable. Self-heal is off, so that these states last.
+# No command discards the last good copy of a file without --discard-data: not while a new brick is still empty, not
+# when a brick has missed writes, and not when a disk is unreadable. Self-heal is off, so that these states persist.
 . Tests/e2e/node.sh
 export REST_FLAGS="--set convergence-seconds=40"
 node_start
 B=/run/bricks H=localhost:/run/bricks
 mkdir -p /run/mnt
 must() { cli "$@" || fail "$*"; }
-refused() { # WORDS ARGS...
+refused() { # PATTERN ARGS...
     local words=$1 said; shift
     said=$(cli "$@" 2>&1 </dev/null) && fail "accepted: $*"
     grep -q -- "$words" <<<"$said" || fail "$*: $said"
@@ -19,7 +19,7 @@ intact() { # VOLUME TEXT
     [ "$(cat /run/mnt/d/* | grep -c "^$2 ")" = 20 ] || fail "$1 has lost files: $(cat /run/mnt/d/*)"
     umount /run/mnt
 }
-filled() { # VOLUME WORDS...: creates and starts it, and writes 20 files
+filled() { # VOLUME ARGS...: creates and starts the volume, and writes 20 files
     must volume create "$@" force --create-brick-dir --yes
     must volume heal "$1" disable
     must volume set "$1" cluster.heal-timeout 60

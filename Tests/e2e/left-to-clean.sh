@@ -1,16 +1,16 @@
-# Three nodes. h3 dies between its part of a create and the undo, and during a delete: the job ends on time, the
-# name is free, and when h3 is back it takes away by itself what it has of them. A peer that is removed meanwhile
-# leaves nothing to wait for either.
+# A node that fails during a create or a delete cleans up automatically when it returns. h3, one of three nodes, fails
+# between its step of a create and the rollback, and during a delete. The job finishes on time and the volume name is
+# released. If the node is removed in the meantime, its pending cleanup is dropped.
 . Tests/e2e/nodes.sh
 cluster_start 3
 sees_all() { [ "$(cli_on 1 peer list -o json | jq 'map(select(.online)) | length')" = 3 ]; }
 wait_for 30 peers sees_all || fail "h1 does not see three peers"
 
-left() { # PREFIX: keys below it, as h1 has them; nothing when it does not say
+left() { # PREFIX: counts the keys under PREFIX on h1; prints nothing if the query fails
     on 1 bash -c "keys=\$(ETCDCTL_API=3 etcdctl --endpoints unix:///run/gd2/store.sock get --prefix --keys-only \
         /gluster/\$(jq -r .cluster /var/lib/gd2/store/identity.json)/$1) && grep -c . <<<\"\$keys\""
 }
-on_time() { # WHAT COMMAND...: it ends within 35 s, and so does its transaction
+on_time() { # WHAT COMMAND...: the command and its transaction must finish within 35 s
     local what=$1 began=$SECONDS; shift
     "$@"
     ended() { local all; all=$(left txns/); [ "$(left locks/)" = 0 ] && [ -n "$all" ] && [ "$all" = "$(left txns/left/)" ]; }
@@ -18,17 +18,17 @@ on_time() { # WHAT COMMAND...: it ends within 35 s, and so does its transaction
     [ $((SECONDS - began)) -le 35 ] || fail "$what took $((SECONDS - began)) s"
     say "$what ended after $((SECONDS - began)) s"
 }
-named() { # WORDS: peer status and the job say so
+named() { # PATH: peer status and the job must report the pending cleanup
     says() { cli_on 1 peer status | grep -q "^h3: will clean up $1"; }
     wait_for 20 status says "$1" || { cli_on 1 peer status; fail "peer status does not name $1"; }
     local job; job=$(cli_on 1 peer show h3 -o json | jq -r '."left-to-clean"[0].job')
     cli_on 1 job show "$job" | grep -q "node h3 will clean up" || { cli_on 1 job show "$job"; fail "job show does not name h3"; }
 }
-clean_on_3() { # nothing of a brick at /run/bricks/$1
+clean_on_3() { # true if no trace of a brick remains at /run/bricks/$1
     ! on 3 bash -c "[ -e /run/bricks/$1/.glusterfs ] || getfattr -n trusted.glusterfs.volume-id /run/bricks/$1 2>/dev/null" &&
         [ -z "$(on 3 brick_pids)" ] && [ "$(left txns/)" = 0 ]
 }
-term() { # NODE: of Raft, as its etcd knows it
+term() { # NODE: prints the Raft term of the node's etcd
     local pki=/var/lib/gd2/store/pki
     on "$1" env ETCDCTL_API=3 etcdctl --endpoints https://127.0.0.1:2379 --cacert $pki/client-ca.pem --cert $pki/client.pem \
         --key $pki/client.key endpoint status -w json | jq '.[0].Status.raftTerm'
@@ -44,7 +44,7 @@ back() { # BRICK
     unnamed() { local said; said=$(cli_on 1 peer status) && ! grep -q "will clean up" <<<"$said"; }
     wait_for 20 status unnamed || fail "peer status still names h3"
     wait_for 30 peers sees_all || fail "h3 is not back"
-    # On a machine that stands still for a moment others call an election, but not each time.
+    # A brief stall of the machine can trigger an election, but not on every return.
     backs=$((backs + 1)); [ "$(term 1)" != "$term" ] || terms=$((terms + 1))
     say "h3 is back and clean"
 }
@@ -73,7 +73,7 @@ cli_on 1 volume create gv1 replica 3 h1:/run/bricks/c h2:/run/bricks/c h3:/run/b
 cli_on 1 volume start gv1 || fail start
 [ -n "$(on 3 brick_pids)" ] || fail "no brick runs on h3"
 cut 3
-# It may have led.
+# h3 may have been the leader.
 changes() { cli_on 1 volume set "$1" user.n 1; }
 wait_for 20 changes changes gv1 || { changes gv1; fail "no changes without h3"; }
 cli_on 1 volume stop gv1 --yes --async || fail stop
@@ -86,7 +86,7 @@ cli_on 1 volume delete gv2 --yes || fail "delete of gv2"
 
 end_if_short
 say "a delete whose coordinator dies when it leaves a part to h3, whose gd2-brickd dies when that is done"
-dies_at() { # NODE PROGRAM POINT: its next run ends there
+dies_at() { # NODE PROGRAM POINT: the program's next run exits at this fail point
     on "$1" bash -c ". Tests/e2e/node.sh; node_hold $2; echo $3 >\"\$RUN/$2.point\"; node_release $2
         wait_for 20 $2 [ ! -e \"\$RUN/$2.point\" ]" || fail "$2 of h$1"
 }

@@ -1,5 +1,5 @@
-# One of three voters loses its data folder: its etcd is not started empty, as a member that has voted,
-# and the leader gives the node another member. Bricks go on.
+# When one of three voters loses its data directory, the leader replaces its member. Its etcd must not restart empty
+# as a member that has already voted. Bricks keep running.
 . Tests/e2e/nodes.sh
 cluster_start 3
 cli_on 1 volume create gv0 replica 3 h{1,2,3}:/run/bricks/a force --create-brick-dir || fail create

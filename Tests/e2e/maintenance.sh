@@ -1,11 +1,11 @@
-# Three nodes with a replicated volume that is written to. One is stopped for maintenance and comes back; a second one
-# may not be stopped meanwhile, nor before the first is healed.
+# One of three nodes enters and exits maintenance while a client writes to a replicated volume. A second node cannot
+# enter maintenance until the first is back and has healed.
 . Tests/e2e/nodes.sh
 export REST_FLAGS="--set convergence-seconds=40"
 cluster_start 3
 
 B=/run/bricks
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said; shift 2
     said=$(cli_on 1 "$@" 2>&1); local got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "$*: $got: $said"
@@ -14,7 +14,7 @@ refused() { # STATUS WORDS ARGS...
 runs() { on "$1" bash -c "pgrep -f -- '[-]-brick-name $B/a '"; }
 cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir || fail create
 cli_on 1 volume start gv0 || fail start
-# A start does not wait for a node that is late.
+# `volume start` does not wait for a slow node.
 all_run() { cli_on 1 volume status gv0 -o json | jq -e 'map(.online) == [true, true, true]'; }
 wait_for 60 bricks all_run || fail "$(cli_on 1 volume status gv0)"
 say "bricks are shown as they were typed"

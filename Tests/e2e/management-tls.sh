@@ -1,10 +1,10 @@
-# GlusterFS's management encryption (its file secure-access) on the port that HTTPS has too.
+# GlusterFS management encryption (the secure-access file) works on the same port as HTTPS.
 . Tests/e2e/node.sh
 . Tests/e2e/pki.sh
 pki=$PKI
 authority ours; authority foreign
 certificate "$pki/server" ours; certificate "$pki/client" ours
-# Stock clients read theirs from here.
+# Install the certificate where stock clients read it.
 use_certificate "$pki/client"
 PMAP_FLAGS="--set certificate-directory=$pki/server"
 node_start
@@ -38,7 +38,7 @@ wait_for 20 "the new volfile" has_new || fail "the client is not told of a chang
 umount /run/mnt || fail umount
 
 say "clients that are refused"
-# gd2-pmap logs a refusal after the client has heard of it.
+# gd2-pmap logs a rejection only after the client has received it.
 refused_once() { [ "$(grep -c "GlusterFS client refused.*$1" "$RUN/gd2-pmap.log")" = 1 ]; }
 certificate "$pki/client" foreign
 mount -t glusterfs 127.0.0.1:/gv0 /run/mnt 2>/dev/null && fail "a foreign certificate is taken"

@@ -1,5 +1,5 @@
-# The manual: pages are made of the built programs without a warning, what has no help is refused, what the units
-# name is installed, settings that are shown can be read again, and all metrics are explained.
+# Man pages are generated from the binaries without warnings, and missing help text is an error. The documentation
+# that units refer to is installed, --show-config output can be read back, and all metrics are documented.
 . Tests/e2e/node.sh
 pages=$E2E_DISK/pages
 PROGRAMS="gd2-store gd2-rest gd2-pmap gd2-brickd glustercli"
@@ -10,7 +10,7 @@ packaging/man/generate "$BIN" "$pages" || fail "the pages are not made"
 for page in "$pages"/man?/*; do
     warnings=$(LC_ALL=C.UTF-8 groff -man -Tutf8 -ww -z "$page" 2>&1)
     [ -z "$warnings" ] || fail "groff on $page: $warnings"
-    # mandoc is not in every installation.
+    # mandoc is not always installed.
     ! command -v mandoc >/dev/null || mandoc -Tlint -Werror "$page" || fail "mandoc on $page"
     text=$(groff -man -Tascii -P-cbou "$page")
     for section in NAME DESCRIPTION "SEE ALSO"; do
@@ -27,7 +27,7 @@ done
 say "what has no help is refused"
 mkdir "$E2E_DISK/bin"
 for program in $PROGRAMS; do ln -s "$BIN/$program" "$E2E_DISK/bin/$program"; done
-refused() { # PATTERN JQ: glustercli's help, changed by JQ
+refused() { # PATTERN JQ: the generator must reject glustercli's help after JQ has modified it
     rm -f "$E2E_DISK/bin/glustercli"
     printf '#!/bin/sh\ncase $1 in --exp*) "%s" "$@" | jq '"'%s'"';; *) exec "%s" "$@";; esac\n' \
         "$BIN/glustercli" "$2" "$BIN/glustercli" >"$E2E_DISK/bin/glustercli"
@@ -78,7 +78,7 @@ same() {
     scrape | sed -n 's/^\([a-z][a-z0-9_]*\).*/\1/p' | sort -u >"$E2E_DISK/real"
     diff "$E2E_DISK/real" "$E2E_DISK/explained"
 }
-# Some are known only when etcd has been looked at.
+# Some metrics appear only after etcd has been probed.
 wait_for 40 same same || { same; fail "metrics: < real, > explained"; }
 
 say "what is said when the store is away and comes back"

@@ -1,5 +1,5 @@
-# Metrics: a real Prometheus scrapes them with a token, every panel of the dashboard has data, and a broken brick
-# raises its alert. SCRAPE_SECONDS=n goes on for so long and checks that memory stays flat.
+# A real Prometheus scrapes the metrics with a token, every dashboard panel has data, and a failed brick raises
+# its alert. SCRAPE_SECONDS=n scrapes for n more seconds and checks that memory use stays flat.
 . Tests/e2e/node.sh
 REST_FLAGS="--set metrics-allow=127.0.0.2"
 ip address add 10.9.0.1/24 dev lo
@@ -36,7 +36,7 @@ shows 'sum(gd2_brick_up) == 3'
 
 if [ -n "${SCRAPE_SECONDS:-}" ]; then
     memory() { for name in store rest pmap brickd; do grep RssAnon "/proc/$(cat "$RUN/gd2-$name.pid")/status"; done | awk '{ sum += $2 } END { print sum }'; }
-    # Only in make soak: these are the warm-up and the time that is measured, not waits for a state.
+    # Only in `make soak`. These sleeps are the warm-up and the measurement period, not waits for a state.
     sleep 60; before=$(memory); sleep "$SCRAPE_SECONDS"
     say "memory of the four programs: $before kB, and $(memory) kB after $SCRAPE_SECONDS s"
     [ "$(memory)" -lt $((before * 11 / 10)) ] || fail "memory grows"

@@ -1,11 +1,11 @@
-# Three nodes. Volumes that are written to all the time get more copies: one copy becomes two and then three, and two
-# sets of two get an arbiter each. The new bricks are filled, and the mounts see no error.
+# Adds replicas on three nodes while clients write continuously. One volume grows from one replica to two and then three,
+# and two replica 2 sets each get an arbiter. The new bricks heal, and the clients see no errors.
 . Tests/e2e/nodes.sh
 export REST_FLAGS="--set convergence-seconds=40"
 cluster_start 3
 
 B=/run/bricks
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said; shift 2
     said=$(cli_on 1 volume add-brick "$@" 2>&1); local got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "add-brick $*: $got: $said"
@@ -16,10 +16,10 @@ online() { cli_on 1 volume status "$1" -o json | jq -e 'all(.[]; .online)'; }
 sums() { on "$1" bash -c "cd '$2' && find . -path ./.glusterfs -prune -o -type f ! -name now -print0 | sort -z | xargs -0 -r sha256sum"; }
 names() { on "$1" bash -c "cd '$2' && find . -path ./.glusterfs -prune -o -print | sort"; }
 same() { local one; one=$($1 "$2" "$3"); [ -n "$one" ] && [ "$one" = "$($1 "$4" "$5")" ]; }
-unblamed() { # NODE BRICK: nothing there says that another brick lacks something
+unblamed() { # NODE BRICK: true if the brick records no pending heals for other bricks
     ! on "$1" bash -c "getfattr -d -m 'trusted.afr.*-client' -e hex -R '$2' 2>/dev/null | grep -v '=0x0*\$' | grep -q trusted.afr"
 }
-mounted() { # VOLUME: it is written to until /run/stop-writing is there
+mounted() { # VOLUME: mounts the volume and writes to it until /run/stop-writing exists
     on 1 bash -c "mkdir -p /run/$1 && mount -t glusterfs h1:/$1 /run/$1" || fail mount
     on 1 bash -c "for d in \$(seq 5); do mkdir -p /run/$1/d\$d; for f in \$(seq 20); do head -c \$((RANDOM * 4)) /dev/urandom >/run/$1/d\$d/f\$f; done; done" || fail write
     on 1 bash -c "n=0; while [ ! -e /run/stop-writing ]; do

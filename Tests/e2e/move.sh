@@ -1,4 +1,4 @@
-# A volume gets another name, and bricks move to another path and node with their files, while a client of the old name writes.
+# Renames a volume and moves bricks with their files to another path and node, while a client writes under the old name.
 . Tests/e2e/nodes.sh
 cluster_start 3
 B=/run/bricks

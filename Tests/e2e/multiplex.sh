@@ -1,5 +1,5 @@
-# Multiplexing is switched on and off under clients of a replicated and a dispersed volume, which see no error. A volume
-# without copies is only restarted on request. Bricks of one process start, stop and take options each for itself.
+# Turning multiplexing on and off causes no errors for clients of a replicated and a dispersed volume. A volume without
+# redundancy restarts only on request. Bricks that share a process start, stop and apply options independently.
 . Tests/e2e/nodes.sh
 cluster_start 3
 B=/run/bricks

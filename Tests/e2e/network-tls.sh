@@ -1,5 +1,5 @@
-# A network that requires TLS beside one in the clear, on the same bricks: clients with a certificate are
-# served, a capture shows neither names nor contents, and all others in that network get nothing.
+# The same bricks serve a network that requires TLS and an unencrypted one. In the TLS network, only clients with a
+# valid certificate are served, and a packet capture shows neither file names nor contents.
 . Tests/e2e/nodes.sh
 . Tests/e2e/cards.sh
 . Tests/e2e/pki.sh
@@ -83,7 +83,7 @@ reads() {
     return $status
 }
 is_out() { ! reads; }
-# Bricks take the option over a moment later.
+# Bricks apply the option after a short delay.
 wait_for 30 "another name is refused" is_out || fail "a client of another name reads the file"
 cli_on 1 volume set gv0 auth.ssl-allow client1,client2 || fail "set"
 wait_for 30 "its name is taken" reads || fail "a client of a name that is allowed does not read the file"
@@ -92,7 +92,7 @@ client 20 mount -t glusterfs 10.20.0.1:/gv0 /run/mnt-20 && wait_for 60 "all bric
 
 say "a new CA, while the client stays mounted"
 trusts() { [ "$(on "$1" grep -c BEGIN /var/lib/gd2/brickd/tls/glusterfs.ca)" = "$2" ] && on "$1" openssl verify -CAfile /var/lib/gd2/brickd/tls/glusterfs.{ca,pem}; }
-# As gd2-pmap-certificates.path does it.
+# Restarts gd2-pmap, as gd2-pmap-certificates.path does.
 reload() { # NUMBER OF CAS
     for i in 1 2 3; do
         wait_for 60 "CAs of h$i" trusts $i "$1" || fail "h$i does not trust $1 CAs"
@@ -120,10 +120,10 @@ for n in 20 30; do wait_for 60 "bricks in 10.$n.0.0" connected $n || fail "not a
 say "certificates that are no longer good"
 client 20 umount /run/mnt-20
 tls_port=$(on 1 grep -aoh 'gv0-server.listen-port=[0-9]*' $(on 1 pgrep -x glusterfsd | sed 's,.*,/proc/&/cmdline,') | tr -dc 0-9 | tail -c 5)
-# With TLS 1.2, a client hears of a refusal in the handshake.
+# With TLS 1.2, the client sees a rejection during the handshake.
 brick_takes() { client 20 openssl s_client -brief -tls1_2 -connect "10.20.0.1:$tls_port" -cert "$1/glusterfs.pem" -key "$1/glusterfs.key" </dev/null 2>&1 | grep -q ESTABLISHED; }
 brick_refuses() { ! brick_takes "$1"; }
-shut_out() { # FOLDER REASON
+shut_out() { # DIRECTORY REASON
     wait_for 30 "the brick's refusal" brick_refuses "$1" || fail "the brick takes $1"
     client 20 cp "$1"/glusterfs.{pem,key} "$SSL_DIRECTORY"
     no_mount "a client with $1" mount -t glusterfs 10.20.0.1:/gv0 /run/mnt-20

@@ -1,5 +1,5 @@
-# Servers with a network of their own and two for clients: each client reaches the bricks in its own,
-# heals use that of servers, clients behind a router are told by hand, and mounts follow an edit.
+# With a back-end network and two client networks, each client reaches the bricks through its own network. Heals use
+# the back-end network, routed clients are assigned manually, and mounts follow changes to a network.
 . Tests/e2e/nodes.sh
 . Tests/e2e/cards.sh
 cluster_start 3
@@ -43,7 +43,7 @@ assert api.glfs_set_volfile_server(fs, b"tcp", sys.argv[1].encode(), 24007) == 0
 file = ctypes.c_void_p(api.glfs_creat(fs, b"/by-gfapi", 1, 0o644))
 assert file and api.glfs_write(file, bytes(8 << 20), ctypes.c_size_t(8 << 20), 0) == 8 << 20 and api.glfs_close(file) == 0
 PYTHON
-# MiB that the servers' cards in a network have received while a command ran.
+# `traffic` measures the MiB that the nodes receive in each network while a command runs.
 received() { local i sum=0; for i in 1 2 3; do sum=$((sum + $(ip -s -j link show "$1$i" | jq '.[0].stats64.tx.bytes'))); done; echo $sum; }
 traffic() {
     local before=("$(received n)" "$(received c20x)" "$(received c30x)")

@@ -1,5 +1,5 @@
-# A dead node is replaced in one command: by another node of the cluster, and then by a new machine of the same name.
-# Volumes of copies and of dispersed data are written to meanwhile, and are whole on the new node.
+# One command replaces a dead node, first with another node of the cluster and then with a new machine of the same name.
+# A client writes to a replicated and a dispersed volume throughout, and both heal completely on the new node.
 . Tests/e2e/nodes.sh
 export REST_FLAGS="--set convergence-seconds=40"
 cluster_start 4

@@ -1,20 +1,20 @@
-# A whole node by hand, without systemd, for tests and the demo. Source it within a private mount,
-# network and pid namespace (Tests/e2e/run makes one): it uses the standard paths and ports.
+# Runs a complete node without systemd, for tests and the demo. It uses the standard paths and ports, so source it
+# in private mount, network and PID namespaces, which Tests/e2e/run creates.
 #
-#   node_start            start the five programs, each restarted when it ends, and wait until ready
+#   node_start            start the five programs, restart each when it exits, and wait until ready
 #   WITH_SENDER=1         set before node_start, also starts gd2-sender for webhooks and traces
 #   node_stop             stop them and every brick
 #   node_kill NAME        kill -9 the program: gd2-store, gd2-etcd, gd2-pmap, gd2-brickd or gd2-rest
-#   node_hold NAME        keep it from being started again; node_release NAME undoes that
+#   node_hold NAME        kill the program and keep it from restarting until node_release NAME
 #   cli ARGS...           glustercli, one attempt; see Tests/harness/retry for more
 #   settle                wait until the running programs have applied the store's current revision
-#   wait_for SECONDS WHAT COMMAND...    until the command succeeds
-#   after_task TASK COMMAND...          run a background task on all nodes, then the command; saves wait_for a timer
+#   wait_for SECONDS WHAT COMMAND...    retry until the command succeeds
+#   after_task TASK COMMAND...          run a background task on all nodes, then the command; avoids waiting for its timer
 #   connected_to_all MOUNT    true if that client is connected to every brick of its volume
 #   timed MS COMMAND...   run the command, with its status in $status; only `make bench` checks that it took under MS
 #   short                 true in the short form that CI runs (SHORT=1); end_if_short ends the script there
 #
-# Limits are those of an idle machine. PATIENCE multiplies them, so that a busy one does not fail a test.
+# Timeouts assume an idle machine. They are multiplied by PATIENCE, so that a busy machine does not fail a test.
 set -u
 PATIENCE=${PATIENCE:-4}
 export BIN=${BIN:-$PWD/.build/debug}
@@ -34,7 +34,7 @@ fail() {
     exit 1
 }
 
-# Starts a program again and again; its pid is in $RUN/NAME.pid.
+# Runs a program and restarts it whenever it exits. Its PID is in $RUN/NAME.pid.
 keep() {
     local name=$1; shift
     # A kernel without autogroups (see below) divides CPU time between threads. Children would inherit gd2-brickd's priority.
@@ -47,7 +47,7 @@ keep() {
     while [ ! -e "$RUN/stop" ]; do
         # The read times out, which pauses without starting a process. With sleep, a node that is off takes half a core.
         if [ -e "$RUN/$name.hold" ]; then read -rt 0.05 <>"$RUN/$name.timer"; continue; fi
-        # A name in NAME.point makes one run of a debug build end there, as kill -9 would.
+        # If NAME.point names a fail point, the next run of a debug build exits there, as if by kill -9.
         local point=
         [ ! -e "$RUN/$name.point" ] || { point=$(cat "$RUN/$name.point"); rm "$RUN/$name.point"; }
         # Each daemon gets its own session, as under systemd. Linux divides CPU time evenly between sessions (sched(7),
@@ -119,7 +119,7 @@ node_start() {
         { tail -n 20 "$RUN"/*.log; fail "the node did not get ready"; }
 }
 
-# What runs on a witness.
+# Starts only the programs that run on a witness.
 node_witness() {
     mkdir -p "$RUN" /run/gd2 /var/lib/gd2
     keep gd2-store "$BIN/gd2-store" --set metrics-socket=/run/gd2/store-metrics.sock ${STORE_FLAGS:-} &
@@ -128,13 +128,13 @@ node_witness() {
 }
 
 has_peers() {
-    # jq takes no input at all for a success.
+    # jq succeeds on empty input, so compare its output instead of its status.
     [ "$(curl -sf --max-time 2 --unix-socket /run/gd2/rest.sock http://x/v1/peers | jq length)" -gt 0 ]
 }
 
 takes_changes() { curl -sf --max-time 5 --unix-socket /run/gd2/rest.sock http://x/v1/cluster | jq -e .writable; }
 
-# The file of a socket may be that of the run before.
+# The socket file may be left over from the previous run, so try to connect.
 listens() { curl -s -o /dev/null --max-time 2 --unix-socket "$1" http://x/; [ $? != 7 ]; }
 node_ready() {
     wait_for 60 "REST" has_peers &&
@@ -143,7 +143,7 @@ node_ready() {
 }
 
 node_kill() { kill -9 "$(cat "$RUN/$1.pid")" 2>/dev/null; }
-# What the program had open, its ports among it, is free when node_hold returns.
+# Waits for the program to exit, so its ports and files are released on return.
 node_hold() {
     touch "$RUN/$1.hold"; node_kill "$1"
     local pid; pid=$(cat "$RUN/$1.pid" 2>/dev/null)
@@ -162,7 +162,7 @@ node_stop() {
     wait
 }
 
-# Bricks and self-heal daemons of this node's run directory.
+# Prints the PIDs of the bricks and self-heal daemons that use this node's run directory.
 brick_pids() { pgrep -f -- '-S /run/gluster/gd2-'; }
 
 cli() { "$BIN/glustercli" "$@"; }

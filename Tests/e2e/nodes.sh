@@ -1,24 +1,24 @@
-# Several nodes on one host, each with its own mount, network, process and host name space, on one
-# bridge. Source it in a script that Tests/e2e/run runs.
+# Runs several nodes on one machine, connected by a bridge. Each has its own mount, network, PID and UTS
+# namespaces. Source it in a script that runs under Tests/e2e/run.
 #
-#   nodes_start N         start the nodes h1 to hN (10.9.0.1 to 10.9.0.N), each a whole suite of its own
-#                         $E2E_DISK/hI/settings, where it exists, is gd2-store's configuration there;
+#   nodes_start N         start the nodes h1 to hN (10.9.0.1 to 10.9.0.N), each with a full set of daemons
+#                         $E2E_DISK/hI/settings, if it exists, is that node's gd2-store configuration;
 #                         a witness runs only gd2-store and its etcd
-#   on I COMMAND...       run a command on node I; the functions of node.sh are there too
+#   on I COMMAND...       run a command on node I; the functions of node.sh are available
 #   cli_on I ARGS...      cli on node I
-#   must ARGS...          cli on node 1, which has to succeed; must_not WORDS ARGS... has to be refused with these words
+#   must ARGS...          cli on node 1, which must succeed; must_not PATTERN ARGS... must fail with matching output
 #   nodes_join I...       add these nodes to the cluster of h1, and settle
 #   cluster_start N       start N nodes and join them, or use the cluster of Tests/e2e/shared
 #   settle [I...]         wait until these nodes have applied the store's current revision and accept changes;
 #                         without a node, until all have, every peer is up and the voters are complete
-#   glusterds_start OP    a real glusterd on each of them, beside gd2; g calls h1's
-#   cut I, mend I         take its network cable out, put it in again
-#   off I, boots I        take its power away, put it on again
+#   glusterds_start OP    start a real glusterd on each node, alongside gd2; g runs gluster on h1
+#   cut I, mend I         disconnect and reconnect the node's network
+#   off I, boots I        power the node off and on
 . Tests/e2e/node.sh
 
 [ -n "${SHARED:-}" ] || NODES=()
 
-# What the daemons say, when a script fails.
+# Prints the daemon logs if the script fails.
 nodes_logs() {
     local status=$? i
     [ $status = 0 ] || for i in "${!NODES[@]}"; do on "$i" bash -c 'tail -n 6 /run/gd2-node/*.log'; done
@@ -56,7 +56,7 @@ must_not() { local words=$1 out; shift; out=$(cli_on 1 "$@" 2>&1) && fail "accep
 after_task() { cli_on 1 task run "$1"; "${@:2}"; }
 cut() { ip link set "n$1" down; }
 mend() { ip link set "n$1" up; }
-off() { # NODE: as without power; what is on its disks stays
+off() { # NODE: simulates a power loss; data on disk is kept
     cut "$1"
     on "$1" bash -c '. Tests/e2e/node.sh; for name in gd2-rest gd2-pmap gd2-brickd gd2-store gd2-etcd; do touch "$RUN/$name.hold"; done
         for name in gd2-rest gd2-pmap gd2-brickd gd2-store gd2-etcd; do node_hold $name; done
@@ -96,7 +96,7 @@ cluster_start() {
     fi
 }
 
-# Real glusterds beside gd2 on three nodes, as one pool. gd2-pmap does not run there.
+# Starts real glusterds alongside gd2 on three nodes, as one pool. gd2-pmap is stopped on these nodes.
 glusterds_start() { # OP-VERSION
     local i
     for i in 1 2 3; do

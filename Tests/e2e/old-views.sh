@@ -1,5 +1,4 @@
-# What a daemon knows at its start may be from a moment before the last change: it ends no brick by
-# that, and tells no client by that that there is no such volume.
+# A daemon that starts from an outdated view neither stops bricks nor tells clients that a volume does not exist.
 . Tests/e2e/node.sh
 node_start
 mkdir -p /run/bricks/{a,b,c,d} /run/mnt /run/mnt2

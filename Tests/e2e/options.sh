@@ -1,8 +1,8 @@
-# Options: several in one set or none, groups, reset, get, aliases, and what running bricks and
-# clients make of them.
+# Volume options: atomic changes of several options, groups, reset, get, aliases, and their effect on running bricks
+# and clients.
 . Tests/e2e/node.sh
 node_start
-bad() { # STATUS PATTERN COMMAND...: fails with that status and says so
+bad() { # STATUS PATTERN COMMAND...: expects this exit status and matching output
     local status=$1 pattern=$2 output got; shift 2
     output=$("$@" 2>&1 </dev/null); got=$?
     [ $got = "$status" ] || fail "$*: status $got, not $status: $output"
@@ -99,7 +99,7 @@ for group in $(cli volume group list -o name); do
         case "$got/$wanted" in on/enable | on/yes | off/disable) got=$wanted ;; esac
         [ "$got" = "$wanted" ] || fail "group $group: $key is $got, not $wanted"
     done </run/wanted
-    # Encrypted connections take certificates, and bricks that have started with them.
+    # Skip the mount for tls, which requires certificates and bricks that were started with them.
     if [ $group != tls ]; then
         mount -t glusterfs 127.0.0.1:/$volume /run/mnt || fail "mount with $group"
         echo $group >/run/mnt/file && [ "$(cat /run/mnt/file)" = $group ] || fail "a file with $group"
@@ -125,7 +125,7 @@ printf '# a comment\nperformance.read-ahead=on\n' >/run/mine
 cli volume group create filed --file /run/mine || fail "group of a file"
 cli volume set rep filed on && [ "$(value rep performance.read-ahead)" = on ] || fail "NAME on"
 node_kill gd2-rest
-# It takes changes when its view of the store is current again; before that it notes how old it is.
+# gd2-rest accepts changes once its view of the store is current again. Until then, glustercli warns about the view's age.
 fresh() { [ -z "$(cli volume list 2>&1 >/dev/null)" ]; }
 wait_for 20 rest fresh || fail "gd2-rest did not come back"
 cli volume group delete mine || fail "group delete"

@@ -1,5 +1,5 @@
-# Plugins: the manual's example registers, answers below its path, gets events across a restart of gd2-rest, and is
-# missed by doctor when it ends.
+# The manual's example plugin registers, serves requests under its path, and receives events across a restart of
+# gd2-rest. When the plugin exits, doctor reports it.
 . Tests/e2e/node.sh
 node_start
 mkdir /run/gd2/plugins

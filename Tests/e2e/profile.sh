@@ -1,9 +1,9 @@
-# Two nodes with a replicated volume: what its bricks say of their calls and files, as gluster prints it.
+# Profile, top, statedump and status report on the bricks of a two-node replicated volume in gluster's format.
 . Tests/e2e/nodes.sh
 cluster_start 2
 B=/run/bricks
 cli_on 1 volume create gv0 replica 2 h1:$B/a h2:$B/a force --create-brick-dir || fail create
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said; shift 2
     said=$(cli_on 1 volume "$@" 2>&1); local got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "$*: $got: $said"
@@ -33,14 +33,14 @@ cli_on 1 volume profile gv0 info clear | grep -c "^Cleared stats" | grep -qx 2 |
 cli_on 1 volume profile gv0 stop || fail "profile stop"
 refused 2 "profiling is not enabled" profile gv0 info
 
-# Each process writes its state on its node.
+# Each process writes its state dump on its own node.
 cli_on 1 volume statedump gv0 inode fd -o json >/run/dumps || fail statedump
 jq -re '.[] | select(.process == "'$B/a'") | "\(.node) \(.path)"' /run/dumps >/run/files
 [ "$(wc -l </run/files)" = 2 ] || { cat /run/dumps; fail "not both bricks wrote their state"; }
 while read -r node file; do on ${node#h} grep -q "^DUMP-END-TIME" "$file" </dev/null || fail "$node:$file is no whole dump"; done </run/files
 refused 2 "unknown statedump section" statedump gv0 everything
 
-# What the bricks say of themselves.
+# Status details that the bricks report.
 lines() { cli_on 1 volume status gv0 "$1" >/run/part || { cat /run/part; fail "status $1"; }; grep -c -- "$2" /run/part; }
 [ "$(lines detail " yes .*rw")" = 2 ] || { cat /run/part; fail "status detail"; }
 [ "$(lines sets "^gv0 *1 *2 *2 *1 *yes$")" = 1 ] || { cat /run/part; fail "status sets"; }

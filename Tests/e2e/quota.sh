@@ -1,11 +1,11 @@
-# Three nodes with a distributed, replicated volume that has files already: they are counted, directories get limits that
-# hold for clients, and limits come back where a brick lacks them.
+# Quota on a three-node distributed-replicated volume counts existing files and enforces directory limits for clients.
+# A limit that is missing from a brick is restored.
 . Tests/e2e/nodes.sh
 cluster_start 3
 B=/run/bricks
 cli_on 1 volume create gv0 replica 3 h{1,2,3}:$B/a h{1,2,3}:$B/b force --create-brick-dir || fail create
 quota() { cli_on 1 volume quota gv0 "$@"; }
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said; shift 2
     said=$(quota "$@" 2>&1); local got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "quota $*: $got: $said"

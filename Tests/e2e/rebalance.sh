@@ -1,5 +1,5 @@
-# After add-brick, files move to the new bricks while a client reads and writes: none is lost or doubled. The rebalance
-# survives the end of its process and of gd2-brickd, and is not done again after one.
+# After add-brick, a rebalance migrates files while a client reads and writes, and loses or duplicates none. It survives
+# a kill of its process and of gd2-brickd, and a completed rebalance is not repeated after a restart.
 . Tests/e2e/node.sh
 node_start
 B=/run/bricks
@@ -13,7 +13,7 @@ sums() { (cd /run/mnt && find . -type f ! -name now -print0 | sort -z | xargs -0
 before=$(sums)
 same() { diff <(echo "$before") <(sums | "${@:2}") || fail "files differ $1"; }
 [ "$(wc -l <<<"$before")" = "$N" ] || fail "not all files are there"
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said got; shift 2
     said=$(cli volume rebalance "$@" 2>&1 </dev/null); got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "rebalance $*: status $got: $said"
@@ -35,7 +35,7 @@ gone() { ! process; }
 files() { find "$B/$1" -name 'f*' -path "*/d*/*" -not -path '*/.glusterfs/*' -size +0 | wc -l; }
 
 say "new bricks get their share"
-# A client of GlusterFS may miss a file for a moment while it moves. Every other error counts, and so does a lost file.
+# A GlusterFS client may briefly miss a file that is being migrated. Any other error, or a lost file, fails the test.
 works() {
     local said; said=$("$@" 2>&1 >/dev/null) && return
     grep -q "No such file" <<<"$said" && wait_for 10 "$*" "$@" >/dev/null 2>&1 || echo "$said" >>/run/failed
@@ -43,7 +43,7 @@ works() {
 write() { date +%N >/run/mnt/now; }
 while [ ! -e /run/stop ]; do
     works write; works cat /run/mnt/now; works sha256sum /run/mnt/d2/f1
-    # Of a file that is just moving, GlusterFS may list both places or none.
+    # GlusterFS may list a file twice or not at all while it is being migrated.
     ls /run/mnt/d1 2>>/run/failed >/dev/null
     ! short || sleep 0.1
 done & writer=$!
@@ -61,7 +61,7 @@ cli volume add-brick gv0 localhost:$B/4 force || fail add-brick
 cli volume set gv0 cluster.rebal-throttle lazy || fail throttle
 fourth=$(cli volume status gv0 -o json | jq -r ".[] | select(.info.path == \"$B/4\").pid")
 cli volume rebalance gv0 start || fail "second start"
-# With the new brick frozen, it cannot end before it is stopped.
+# Freeze the new brick, so that the rebalance cannot finish before it is stopped.
 some() { [ "$(files 4)" -gt 8 ]; }
 wait_for 30 "moved files" some && kill -STOP "$fourth" || fail "no file reaches the new brick"
 moving() { [ "$(cli volume rebalance gv0 status -o json | jq -r '."nodes-status"[0]."rebalanced-files"')" -gt 0 ]; }

@@ -1,5 +1,5 @@
-# Bricks of each layout are emptied and removed while a client reads and writes: no error, no file lost or doubled. Then
-# fewer copies, and what is refused.
+# Drains and removes bricks of each layout while a client reads and writes, without errors or lost or duplicated files.
+# Also covers reducing the replica count, and invalid requests.
 . Tests/e2e/node.sh
 node_start
 B=/run/bricks
@@ -9,14 +9,14 @@ bricks() { # NAME FROM TO
     for i in $(seq "$2" "$3"); do mkdir -p "$B/$1-$i"; printf 'localhost:%s/%s-%s ' "$B" "$1" "$i"; done
 }
 sums() { (cd /run/mnt && find . -type f ! -name 'now*' -print0 | sort -z | xargs -0 sha256sum); }
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said got; shift 2
     said=$(cli volume remove-brick "$@" --yes 2>&1 </dev/null); got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "remove-brick $*: status $got: $said"
 }
 state() { [ "$(cli volume remove-brick "$1" status -o json | jq -r .state)" = "$2" ]; }
 emptied() { wait_for 90 "the removal" state "$1" completed || { cli volume remove-brick "$1" status; fail "$1: the bricks are not emptied"; }; }
-shrinks() { # NAME BRICKS-OF-A-SET WORDS...: from three sets to two, the middle one goes
+shrinks() { # NAME BRICKS-PER-SET ARGS...: removes the middle one of three sets
     local name=$1 size=$2 before writer; shift 2
     say "$name: $*"
     cli volume create "$name" "$@" $(bricks "$name" 1 $((3 * size))) force && cli volume start "$name" || fail "$name: create"

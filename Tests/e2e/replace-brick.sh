@@ -1,26 +1,26 @@
-# Four nodes. A node dies, and its brick is replaced: refused without a fence, done with one; all files are healed
-# onto the new brick, a mount goes on meanwhile, and the old node ends its brick and lifts its fence when it is
-# back. Then one of a living node, on the same node, of an arbiter, of a disperse set; and what is refused.
+# Replacing the brick of a dead node requires a fence, and heals all files onto the new brick while a mount keeps working.
+# When the node returns, it stops its old brick and lifts its fence. Also covers, on four nodes, a brick of a running node,
+# a replacement on the same node, an arbiter, a disperse set, and invalid requests.
 . Tests/e2e/nodes.sh
-# How long a replacement waits for its brick, which mounts the volume first.
+# How long a replacement waits for the new brick, which must mount the volume first.
 export REST_FLAGS="--set convergence-seconds=40"
 cluster_start 4
 
-refused() { # STATUS WORDS ARGS...: replace-brick ends so and says that
+refused() { # STATUS PATTERN ARGS...: expects this exit status and matching output from replace-brick
     local status=$1 words=$2 said; shift 2
     said=$(cli_on 1 volume replace-brick "$@" --yes 2>&1); local got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "replace-brick $*: $got: $said"
     say "refused: $said"
 }
 sums() { on "$1" bash -c "cd '$2' && find . -path ./.glusterfs -prune -o -type f ! -name now -print0 | sort -z | xargs -0 -r sha256sum"; }
-same() { # NODE BRICK NODE BRICK: the same files, and there are some
+same() { # NODE BRICK NODE BRICK: true if both bricks have the same files and are not empty
     local one two
     one=$(sums "$1" "$2"); two=$(sums "$3" "$4")
     [ -n "$one" ] && [ "$one" = "$two" ]
 }
 names() { on "$1" bash -c "cd '$2' && find . -path ./.glusterfs -prune -o -print | sort"; }
 same_names() { [ "$(names "$1" "$2")" = "$(names "$3" "$4")" ]; }
-unblamed() { # NODE BRICK: nothing there says that another brick lacks something
+unblamed() { # NODE BRICK: true if the brick records no pending heals for other bricks
     ! on "$1" bash -c "getfattr -d -m 'trusted.afr.*-client' -e hex -R '$2' 2>/dev/null | grep -v '=0x0*\$' | grep -q trusted.afr"
 }
 healed() { # NODE BRICK SOURCE-NODE SOURCE-BRICK
@@ -39,7 +39,7 @@ unmarked() { # NODE BRICK
     ! on "$1" bash -c "getfattr -n trusted.glusterfs.volume-id '$2' 2>/dev/null || pgrep -f -- '[-]-brick-name $2 '"
 }
 online() { cli_on 1 volume status "$1" -o json | jq -e 'all(.[]; .online)'; }
-write_on() { # a mount that is written to all the time; says so when it fails
+write_on() { # mounts gv0, writes to it continuously and records failures
     on 1 bash -c 'mkdir -p /run/mnt; mount -t glusterfs h1:/gv0 /run/mnt' || fail mount
     on 1 bash -c 'for d in $(seq 5); do mkdir -p /run/mnt/d$d; for f in $(seq 20); do head -c $((RANDOM * 4)) /dev/urandom >/run/mnt/d$d/f$f; done; done' || fail write
     on 1 bash -c 'n=0; while [ ! -e /run/stop-writing ]; do
@@ -51,9 +51,9 @@ say "a volume on h1, h2, h3"
 B=/run/bricks
 cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir || fail create
 refused 6 "must be started" gv0 h3:$B/a h4:$B/a force
-# A file that is written all the time may be locked when its turn comes: it is tried again soon.
+# A file that is written continuously may be locked when the heal reaches it, so retry soon.
 cli_on 1 volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
-# A client learns by its pings alone that a host has no power: by default after 42 to 84 s.
+# A client detects a powered-off node only by ping timeout, which takes 42 to 84 s by default.
 cli_on 1 volume set gv0 network.ping-timeout 5 || fail "ping-timeout"
 cli_on 1 volume start gv0 || fail start
 write_on
@@ -69,7 +69,7 @@ say "h3 dies"
 off 3
 silent() { [ "$(cli_on 1 peer show h3 -o json | jq .reachable)" = false ]; }
 wait_for 20 silence silent || fail "h1 does not see that h3 is gone"
-# It may have led.
+# h3 may have been the leader.
 settle 1 2 4
 refused 6 "h3 has been unreachable for .* could serve the old topology.* retry with --fence h3" gv0 h3:$B/a h4:$B/a force
 cli_on 1 volume replace-brick gv0 h3:$B/a h4:$B/a force --fence h3 --dry-run; [ $? = 3 ] || fail "dry run"
@@ -120,7 +120,7 @@ on 1 umount /run/mnt
 end_if_short
 say "an arbiter, and a brick beside an arbiter"
 cli_on 1 volume create gv1 replica 2 arbiter 1 h1:$B/r h2:$B/r h3:$B/r force --create-brick-dir || fail create
-# Two healers that meet at a directory may both take it for not healed: they look again soon.
+# Two self-heal daemons that race on a directory may both leave it unhealed, so retry soon.
 cli_on 1 volume set gv1 cluster.heal-timeout 5 || fail "heal-timeout"
 cli_on 1 volume start gv1 || fail start
 on 1 bash -c 'mount -t glusterfs h1:/gv1 /run/mnt && mkdir /run/mnt/d && for f in $(seq 30); do echo $f >/run/mnt/d/f$f; done' || fail write
@@ -142,7 +142,7 @@ sizes() { [ "$(on 4 bash -c "cd $B/e && stat -c '%n %s' d/*")" = "$(on 2 bash -c
 wait_for 90 heal sizes || fail "the disperse set is not healed"
 clean_ec() { ! on 1 bash -c "getfattr -d -m trusted.ec.dirty -e hex -R $B/e 2>/dev/null | grep -v '=0x0*\$' | grep -q ec.dirty"; }
 wait_for 60 "no dirt" clean_ec || fail "fragments are still dirty"
-# The new fragments alone with those of h1 give the files.
+# The files must be readable from only the new fragments and those on h1.
 on 2 bash -c "touch /run/gd2-node/gd2-brickd.hold; kill -9 \$(cat /run/gd2-node/gd2-brickd.pid); pkill -9 -f -- '[-]-brick-name $B/e '"
 ended() { ! on 2 bash -c "pgrep -f -- '[-]-brick-name $B/e '"; }
 wait_for 10 end ended || fail "the brick of h2 runs"

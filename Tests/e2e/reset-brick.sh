@@ -1,12 +1,11 @@
-# Three nodes with a replicated volume that is written to all the time. A brick is stopped, its disk wiped, and it
-# comes back empty and is healed; then a disk is lost without a warning; then one comes back with its files. What is
-# refused changes nothing.
+# Resets bricks of a three-node replicated volume while a client writes continuously. One brick is stopped, wiped and
+# healed, another loses its disk without warning, and one returns with its files. Rejected requests change nothing.
 . Tests/e2e/nodes.sh
 export REST_FLAGS="--set convergence-seconds=40"
 cluster_start 3
 
 B=/run/bricks
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said; shift 2
     said=$(cli_on 1 volume reset-brick "$@" 2>&1); local got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "reset-brick $*: $got: $said"
@@ -57,7 +56,7 @@ wait_for 30 online online gv0 || fail "not all bricks are online"
 on 3 bash -c "getfattr -d -m trusted.gd2 $B/a 2>/dev/null | grep gd2" && fail "the brick bears marks of gd2"
 
 say "a disk that is lost without a warning"
-# Held first: a brick that runs makes the folders of its index again (index_dir_create), and with them $B/a.
+# Suspend the brick first, because a running brick recreates its index directories (index_dir_create), and with them $B/a.
 on 2 bash -c "pkill -STOP -f -- '[-]-brick-name $B/a ' && mv $B/a $B/lost && mkdir $B/a && pkill -9 -f -- '[-]-brick-name $B/a '" ||
     fail "the disk of h2 is not lost"
 offline() { cli_on 1 volume status gv0 -o json | jq -e '.[1].online == false'; }

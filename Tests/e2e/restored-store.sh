@@ -7,7 +7,7 @@ node_start
 save() { snapshot=$(cli cluster snapshot save -o json | jq -er .name) || fail "cannot save the store"; }
 restore() {
     umount "$M"
-    # Exit status 7 leaves the outcome open.
+    # Exit status 7 means that the outcome is unknown.
     cli cluster snapshot restore "$snapshot" --yes || [ $? = 7 ] || fail "cannot restore the store"
     eventually 60 takes_changes; settle
     must volume set all cluster.daemon-log-level INFO

@@ -3,7 +3,7 @@
 node_start
 mkdir -p /run/bricks/b /run/pool
 keyed() { "$BIN/glustercli" --idempotency-key "$@"; }
-# Status 7 is the one that a script retries.
+# Scripts retry on exit status 7.
 settled() { keyed "$@" >/run/out 2>/run/err; status=$?; [ $status != 7 ]; }
 twice() { # KEY COMMAND...
     wait_for 30 "$1" settled "$@" && [ $status = 0 ] || fail "$*: $(cat /run/err)"

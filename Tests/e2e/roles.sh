@@ -1,4 +1,4 @@
-# Three nodes: one starts the scrubs that are overdue, and the job of a rebalance moves to the node that the planner chooses.
+# One of three nodes starts overdue scrubs, and a rebalance job moves to the node that the planner chooses.
 . Tests/e2e/nodes.sh
 cluster_start 3
 must volume create gv0 replica 3 h{1,2,3}:/run/bricks/a h{1,2,3}:/run/bricks/b force
@@ -16,7 +16,7 @@ answer() { [ "$(cli_on 1 volume bitrot gv0 scrub status -o json | jq '.nodes | l
 wait_for 30 scrubbers answer || fail "not all scrubbers answer"
 store() { on 1 env ETCDCTL_API=3 etcdctl --endpoints=unix:///run/gd2/store.sock "$@"; }
 ledger() { store get --prefix --keys-only "/gluster/$(on 1 jq -r .cluster /var/lib/gd2/store/identity.json)/" | grep '/bitrot/.*scrubs$'; }
-# It looks every five minutes, and soon after its start.
+# gd2-rest checks for overdue scrubs every five minutes, and shortly after it starts.
 on 3 node_kill gd2-rest
 wait_for 30 "the record" ledger || fail "nobody notes the scrubs"
 scrubbed 0 || fail "a scrub began early"
@@ -27,7 +27,7 @@ wait_for 40 "a scrub" scrubbed 1 || fail "$(cli_on 1 volume bitrot gv0 scrub sta
 must volume bitrot gv0 disable
 
 say "a rebalance that h1 starts is led by h3, and then by h2"
-# It cannot end while h1's gd2-brickd is away.
+# The rebalance cannot finish while gd2-brickd on h1 is down.
 on 1 node_hold gd2-brickd
 cli_on 1 volume rebalance gv0 start
 leads() { owns rebalance "$1" && cli_on 1 job list -o json | jq -e --arg node "$1" 'any(.operation == "rebalance" and .peer == $node)'; }
