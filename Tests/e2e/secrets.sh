@@ -12,7 +12,7 @@ is_hidden() { # SECRET ACTION
     ! grep -rl -- "$1" "$B" "$RUN"/*.log || fail "these files contain the secret"
 }
 
-# Like the libraries of Standard Webhooks, it answers 400 unless the signature matches the decoded key.
+# Like the Standard Webhooks libraries, this receiver returns 400 unless the signature matches the decoded key.
 python3 - <<'PYTHON' 2>/run/receiver.log &
 import base64, hmac, http.server
 class Receiver(http.server.BaseHTTPRequestHandler):

@@ -1,6 +1,6 @@
-# A brick that was down while files were written gets them from the self-heal daemon; a crashing brick
-# is started again; one whose directory is gone is reported and not started in a loop. A new brick of
-# an idle volume is filled without a wait for GlusterFS's next crawl, after 600 s.
+# The self-heal daemon heals a brick that was offline during writes, and a crashed brick is restarted. A brick whose
+# directory is missing is reported, not restarted in a loop. A new brick of an idle volume heals without waiting 600 s
+# for GlusterFS's next crawl.
 . Tests/e2e/node.sh
 node_start
 mkdir -p /run/bricks/b1 /run/bricks/b2 /run/bricks/b3 /run/mnt

@@ -1,4 +1,4 @@
-# One port, two protocols: HTTP and HTTPS, with and without ALPN, a token, and what does not belong.
+# One port serves HTTP and HTTPS, with and without ALPN, checks tokens, and rejects invalid requests.
 . Tests/e2e/node.sh
 node_start
 answers() { [ "$(curl -sk -o /dev/null -w '%{http_code}' "$1://127.0.0.1:24007/ping")" = 200 ]; }
@@ -25,7 +25,7 @@ good=$(token GET /v1/volumes)
 [ "$(curl -s -o /dev/null -w '%{http_code}' -H "Authorization: bearer $good" http://127.0.0.1:24007/v1/peers)" = 401 ] || fail "a token for another path"
 [ "$(curl -s -o /dev/null -w '%{http_code}' http://127.0.0.1:24007/nowhere)" = 401 ] || fail "an unknown path"
 curl -s --unix-socket /run/gd2/rest.sock http://x/nowhere | jq -e '.errors[0].message' >/dev/null || fail "the error's form"
-# A connection that is cut into single bytes is understood all the same.
+# A request that arrives one byte at a time is still parsed.
 python3 - <<'PY' || fail "a request in single bytes"
 import socket, time
 s = socket.create_connection(("127.0.0.1", 24007)); s.settimeout(20)
@@ -33,7 +33,7 @@ for byte in b"GET /ping HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n":
     s.sendall(bytes([byte])); time.sleep(0.005)
 assert s.recv(100).startswith(b"HTTP/1.1 200"), "no answer"
 PY
-# With gd2-rest away HTTP says so at once, and GlusterFS is served.
+# While gd2-rest is down, HTTP requests fail immediately and the GlusterFS protocol is still served.
 node_hold gd2-rest; rm -f /run/gd2/handover.sock
 [ "$(curl -s -o /dev/null -w '%{http_code}' http://127.0.0.1:24007/ping)" = 503 ] || fail "no 503 without gd2-rest"
 node_release gd2-rest

@@ -1,4 +1,4 @@
-# An active snapshot can be mounted, read-only, and is in .snaps, also after restarts. Limits hold, and nothing is left behind.
+# An active snapshot can be mounted read-only and appears in .snaps, even after restarts. Limits are enforced, and nothing leaks.
 . Tests/e2e/nodes.sh
 nodes_start 1
 B=/run/btrfs

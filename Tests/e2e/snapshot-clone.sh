@@ -1,5 +1,5 @@
-# A volume is cloned from a snapshot that was taken while one of its bricks lacked changes: the clone has all files, heals
-# its own brick, and goes its own way.
+# Clones a snapshot that was taken while one brick was out of date. The clone has all files, heals its own brick, and is
+# independent of the original volume.
 . Tests/e2e/nodes.sh
 cluster_start 2
 B=/run/btrfs
@@ -12,7 +12,7 @@ for option in "network.ping-timeout 2" "cluster.quorum-type none" "cluster.self-
 done
 cli_on 1 volume start gv0 || fail start
 clone() { cli_on 1 snapshot clone "$@"; }
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said; shift 2
     said=$(clone "$@" 2>&1); local got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "clone $*: $got: $said"

@@ -1,5 +1,5 @@
-# Snapshots of bricks on thin volumes of LVM: taken under a client, restored under it, undone when one brick fails, and
-# refused in a pool that is nearly full. With a kernel of its own (with-lvm), on one node.
+# Snapshots on LVM thin volumes are taken and restored while a client is mounted, rolled back when one brick fails, and
+# rejected when the pool is nearly full. Runs on one node with its own kernel (with-lvm).
 [ -e /dev/ubda ] || exec Tests/e2e/with-lvm 3G "$0"
 PATIENCE=20
 . Tests/e2e/node.sh
@@ -17,7 +17,7 @@ change volume create gv0 replica 3 h1:/data/b{1,2,3}/brick --create-brick-dir fo
 change volume start gv0 || fail "volume start"
 mkdir /run/mnt && mount -t glusterfs localhost:/gv0 /run/mnt || fail mount
 copies() { lvs --noheadings -o lv_name vg | grep -c gd2-; }
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said; shift 2
     local got attempt
     for attempt in 1 2 3; do
@@ -37,7 +37,7 @@ echo 3 >/run/mnt/file
 [ "$(copies)" = 6 ] || fail "$(lvs)"
 cli snapshot info s1 | grep -F "/dev/vg/gd2-" || fail info
 change volume stop gv0 --yes || fail stop
-# Somebody works in a brick's folder: it cannot be unmounted, and the others get their files back.
+# A process in a brick's directory prevents the unmount, so the other bricks are rolled back.
 (cd /data/b2/brick && exec tail -f /dev/null) & visitor=$!
 refused 7 "b2.*busy" restore s1 --yes
 kill $visitor; wait $visitor 2>/dev/null

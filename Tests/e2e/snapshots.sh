@@ -1,5 +1,5 @@
-# Three nodes with bricks on btrfs: snapshots while clients write, each at one moment for all bricks, undone when a node
-# dies meanwhile; then a restore under a mounted client.
+# Snapshots of btrfs bricks on three nodes are consistent across bricks while clients write, and are rolled back if a node
+# fails. The volume is then restored while a client is mounted.
 . Tests/e2e/nodes.sh
 cluster_start 3
 B=/run/btrfs
@@ -12,7 +12,7 @@ planned gv0 h1:/run/bricks/plain force | grep "the volume would not support snap
 cli_on 1 volume create gv0 replica 3 h{1,2,3}:$B/a h{1,2,3}:$B/b --create-brick-dir || fail create
 cli_on 1 volume start gv0 || fail start
 snapshot() { cli_on 1 snapshot "$@"; }
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said; shift 2
     said=$(snapshot "$@" 2>&1); local got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "snapshot $*: $got: $said"
@@ -37,7 +37,7 @@ if ! short; then
         on $i bash -c "mv $B/dir $B/old && btrfs -q subvolume create $B/dir && cp -a --reflink=always $B/old/. $B/dir/" || fail "copy on h$i"
         cli_on 1 volume reset-brick dir h$i:$B/dir commit || fail "reset commit"
         healed() { [ "$(cli_on 1 volume status dir -o json | jq '[.[] | select(.online)] | length')" = 3 ] && cli_on 1 volume heal dir info -o json | jq -e 'all(.[]; (.entries // 0) == 0)'; }
-        # Else a client would lose the next brick before it has this one again.
+        # Otherwise the client would lose the next brick before it reconnects to this one.
         connected() { healed && on 1 grep -q "connected = 1" /run/dir/.meta/graphs/active/dir-client-$((i - 1))/private; }
         wait_for 40 "brick of h$i" connected || fail "$(cli_on 1 volume status dir; cli_on 1 volume heal dir info -o json)"
     done
@@ -46,8 +46,8 @@ if ! short; then
 fi
 
 say "a writer whose files have to agree"
-# Each round writes its number into all files, one after the other, and waits for the disk after each. So no file is
-# ever more than one round ahead of another, and those before it are never behind.
+# Each round writes its number to every file in order, with an fsync after each. So no file is ever more than one round
+# ahead of another, and an earlier file is never behind a later one.
 cat >"$E2E_DISK/write" <<'W'
 import os, sys
 files = [f"/run/mnt/{n}" for n in range(8)]
@@ -66,7 +66,7 @@ cat >"$E2E_DISK/check" <<'C'
 import os, sys
 found = []
 for n in range(8):
-    # In folders of bricks, one has the file, and others may point to it.
+    # One brick has the file, and other bricks may have link files that point to it.
     texts = [open(f"{folder}/{n}").read() for folder in sys.argv[1:] if os.path.exists(f"{folder}/{n}")]
     lines = max(texts, key=len).split()
     assert len(lines) == 500 and len(set(lines)) == 1, f"file {n} is torn: {len(lines)} lines"
@@ -88,7 +88,7 @@ numbered=5
 for n in $(seq $numbered); do snapshot create s$n gv0 --description "number $n" || fail "snapshot $n"; goes_on; done
 refused 6 "already exists" create s1 gv0
 snapshot create nightly gv0 --timestamp || fail timestamp
-# The next second has another name.
+# The timestamp in the name changes only once a second.
 again() { snapshot create nightly gv0 --timestamp --keep 1; }
 wait_for 5 "another nightly" again || fail keep
 # The short form takes no more snapshots.

@@ -1,12 +1,12 @@
-# Three nodes, a volume of two copies on two of them. The cable of one is out while clients on both change the same
-# files. Lists tell which files have no newest copy, and each is healed from the copy that is chosen.
+# Files that clients change on both sides of a network partition are listed as split brain, and heal from the chosen replica.
+# The cluster has three nodes, and the replica 2 volume is on two of them.
 . Tests/e2e/nodes.sh
 export REST_FLAGS="--set convergence-seconds=40"
 cluster_start 3
 
 B=/run/bricks
 heal() { cli_on 3 volume heal gv0 "$@"; }
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said; shift 2
     said=$(heal "$@" 2>&1); local got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "heal $*: $got: $said"
@@ -47,7 +47,7 @@ refused 5 "its bricks are" split-brain source-brick h3:$B/a /time
 refused 6 "source-brick" split-brain latest-mtime /mode
 refused 6 "No such file" split-brain bigger-file /none
 heal split-brain latest-mtime /time --dry-run | grep -q "/time would be healed from the most recently modified copy, overwriting" || fail "dry run"
-chosen() { # FILE TEXT WORDS...
+chosen() { # FILE TEXT ARGS...
     local file=$1 text=$2; shift 2
     heal split-brain "$@" || fail "heal split-brain $*"
     for i in 1 2; do on $i bash -c "tail -n 1 '$B/a$file'" | grep -qx "$text" || { on $i cat "$B/a$file"; fail "$file on h$i is another copy"; }; done

@@ -1,5 +1,5 @@
-# A store that is full of history: etcd refuses all writes, gd2-store raises the alarm, drops the
-# history, makes the file smaller and lets changes through again, while reads go on all the time.
+# When history fills the store and etcd rejects writes, gd2-store raises an alarm, compacts and defragments the store, and
+# accepts changes again. Reads work throughout.
 STORE_FLAGS="--set etcd-quota-bytes=67108864"
 . Tests/e2e/node.sh
 node_start

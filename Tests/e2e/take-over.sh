@@ -1,21 +1,21 @@
-# gd2 takes the place of three glusterds at once: bricks run on with their processes and ports, and clients that
-# write all the time get no error. Then gd2 starts a brick that was killed, a changed option reaches them, and the
-# glusterds come back, to bricks that still run.
+# gd2 replaces glusterd on three nodes at once, while bricks keep their processes and ports and writing clients see no error.
+# Then gd2 restarts a killed brick, and an option change reaches the clients. Finally, glusterd takes the running bricks over
+# again.
 . Tests/e2e/nodes.sh
 cluster_start 3
-# An upgraded cluster keeps its op-version until somebody raises it. Clients get other graphs from gd2 then.
+# An upgraded cluster keeps its op-version until an operator raises it. In that case, gd2 gives clients different graphs.
 glusterds_start 30712
 b=/run/bricks
 g volume create gv0 replica 3 h1:$b/a h2:$b/a h3:$b/a force && g volume start gv0 || fail gv0
-# A volume without copies notices each restart of a brick.
+# On a volume without replicas, clients notice every brick restart.
 g volume create gv1 h1:$b/b h2:$b/b force && g volume start gv1 || fail gv1
 g volume create gv2 disperse 3 redundancy 1 h1:$b/c h2:$b/c h3:$b/c force && g volume start gv2 || fail gv2
 g volume create gv3 replica 2 arbiter 1 h1:$b/d h2:$b/d h3:$b/d h1:$b/e h2:$b/e h3:$b/e force && g volume start gv3 || fail gv3
 g volume create gv4 h3:$b/f force || fail gv4
-# No client uses this one: with the trash a brick that started again never answers the truncation of a file that it has
+# No client uses this volume. With features.trash, a restarted brick never responds to the truncation of a file that it has
 # not looked up by name (10.3, trash.c, trash_truncate_stat_cbk).
 g volume set gv4 features.trash on || fail "volume set"
-# Where glusterds miss each other, they would end the bricks.
+# With server quorum, glusterd stops its bricks when it loses its peers.
 g volume set gv1 cluster.server-quorum-type server || fail "volume set"
 read -rd '' -a options <<'OPTIONS'
 performance.cache-size 64MB
@@ -63,7 +63,7 @@ done
 works=()
 for i in 2 3; do on $i bash "$E2E_DISK/work" $i >"$E2E_DISK/work.$i" 2>&1 & works+=($!); done
 rounds() { cat "$E2E_DISK/rounds.$1" 2>/dev/null || echo 0; }
-goes_on() { # more rounds of both clients
+goes_on() { # waits for both clients to complete more rounds
     local i before
     for i in 2 3; do
         before=$(rounds $i)
@@ -86,7 +86,7 @@ bricks() { for i in 1 2 3; do on $i pgrep -xa glusterfsd; done | sort; }
 before=$(bricks)
 
 say "take-over"
-# systemd would start gd2-pmap when it is told to.
+# Under systemd, the import itself would start gd2-pmap.
 converted() { [ "$(cli_on 1 import status -o json | jq 'all(.converted)')" = true ]; }
 {
     wait_for 120 import converted
@@ -115,7 +115,7 @@ wait_for 60 "the limit" full || fail "the limit does not hold: $(cli_on 1 volume
 [ "$(cli_on 1 volume quota gv3 status -o json | jq '.complete and .enabled')" = true ] || fail "$(cli_on 1 volume quota gv3 status)"
 
 say "gd2 at work"
-# Its own socket answers for a brick that glusterd started.
+# A brick that glusterd started is queried through its own socket.
 [ "$(cli_on 1 volume status gv0 clients -o json | jq 'length > 0')" = true ] || fail "no brick tells of its clients"
 cli_on 1 volume set gv0 performance.cache-size 65MB || fail set
 has_new() { on 2 grep -qw "cache-size.*65MB" /var/log/glusterfs/run-gv0.log; }
@@ -146,11 +146,11 @@ for i in 1 2 3; do
         pkill -f -- "-S /run/gluster/gd[2]-"; rm -f /run/glusterd.socket; glusterd -p /run/glusterd.pid' || fail "no glusterd on h$i"
 done
 wait_for 60 friends friends || fail "$(g pool list)"
-# One that started before its peers may leave bricks alone that do not run.
+# A glusterd that starts before its peers may not start offline bricks.
 wait_for 60 "the start of gv0" g volume start gv0 force || fail "$(g volume start gv0 force 2>&1)"
 returned() { [ "$(bricks | grep -v -- "-S /run/gluster/gd2-" | grep -c -- "--brick-name $b/a ")" = 3 ]; }
 wait_for 60 "glusterd's bricks" returned || fail "$(g pool list; bricks)"
-# With server quorum the first glusterds end their bricks until the others are there.
+# With server quorum, the first glusterd to start stops its bricks until its peers are up.
 kept() { grep -- "--brick-name $b/c "; }
 [ "$(bricks | kept)" = "$(echo "$before" | kept)" ] || fail "other bricks: $(diff <(echo "$before" | kept) <(bricks | kept))"
 on 2 sh -c 'echo back >/run/gv2/back' && on 3 grep back /run/gv2/back || fail "the clients have lost gv2"

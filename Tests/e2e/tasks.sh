@@ -3,7 +3,7 @@
 . Tests/e2e/nodes.sh
 cluster_start 2
 tasks() { cli_on 1 task list "$@" -o json | jq -c '.tasks[]'; }
-exits() { # STATUS WORDS ARGS...
+exits() { # STATUS PATTERN ARGS...
     local want=$1 words=$2 said; shift 2
     said=$(cli_on 1 "$@" 2>&1)
     [ $? = "$want" ] && grep -- "$words" <<<"$said" || fail "$*: $said"

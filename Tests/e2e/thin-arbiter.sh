@@ -1,5 +1,5 @@
-# Thin arbiters: one that the node runs, one on a host of its own that runs the stock process. With one
-# copy away the other is written; the one that missed it is not served alone before it is healed.
+# Thin arbiters work on a node and on an external host that runs the stock process. Writes succeed while one replica is
+# offline, and the stale replica is not served alone until it has healed.
 . Tests/e2e/node.sh
 node_start
 mkdir -p /run/bricks/{b1,b2,ta,c1,c2,c3,c4} /run/mnt
@@ -8,7 +8,7 @@ online() { cli volume status "$1" -o json | jq -e 'all(.[]; .online)'; }
 mounted() { mount -t glusterfs "127.0.0.1:/$1" /run/mnt || fail "mount of $1"; }
 
 say "refusals name what is possible"
-refused() { # WORDS EXPECTED: the create command fails and says so
+refused() { # ARGUMENTS EXPECTED: the create command must fail with that message
     local out; out=$(cli volume create bad $1 2>&1) && fail "accepted: $1"
     grep -q -- "$2" <<<"$out" || fail "refusal of \"$1\" is: $out"
 }
@@ -29,7 +29,7 @@ mounted gv0
 echo first >/run/mnt/f || fail write
 node_hold gd2-brickd
 kill -9 "$(pid_of gv0 /run/bricks/b1)"
-# The client may not have reached the thin arbiter yet, which it asks for the first time now.
+# This is the client's first request to the thin arbiter, so it may not be connected yet.
 written() { echo "$1" >"/run/mnt/$2"; }
 wait_for 20 write written second f || fail "write with one copy away"
 blamed() { compgen -G '/run/bricks/ta/trusted.afr.gv0-ta-2*' >/dev/null; }
@@ -44,13 +44,13 @@ mounted gv0
 [ "$(cat /run/mnt/f 2>/dev/null)" != first ] || fail "the copy that missed a write was served"
 umount /run/mnt
 mv /run/bricks/away /run/bricks/b2
-# It is the next round that finds nothing left and tells the thin arbiter.
+# The thin arbiter is updated only by the next heal crawl, which finds nothing left to heal.
 cli volume set gv0 cluster.self-heal-daemon on cluster.heal-timeout 5 >/dev/null || fail "healing on"
 cli volume start gv0 force || fail "start force"
 wait_for 40 online online gv0 || fail "not all online again"
 healed() { [ "$(cat /run/bricks/b1/f)" = second ]; }
 wait_for 60 heal healed || { tail -n 20 /var/log/glusterfs/glustershd-gv0.log; fail "not healed"; }
-# The file is whole before the thin arbiter is told; a client that asks it between believes it for long.
+# The file heals before the thin arbiter is updated. A client that queries it in between caches the stale state for a long time.
 forgiven() { ! getfattr -d -m trusted.afr -e hex /run/bricks/ta/trusted.afr.gv0-ta-2* 2>/dev/null | grep -q '=0x0*[1-9a-f]'; }
 wait_for 60 "the thin arbiter" forgiven || fail "the thin arbiter still blames a healed copy"
 mounted gv0
@@ -71,8 +71,9 @@ cli volume heal gv0 enable || fail "healing on"
 wait_for 60 "the new brick" grep second /run/bricks/b3/f && wait_for 60 "the thin arbiter" forgiven || fail "the new brick is not healed"
 cli volume replace-brick gv0 $H/ta $H/ta2 force --yes || fail "replace-brick of the thin arbiter"
 cli volume reset-brick gv0 $H/b1 start --yes || fail reset-brick
-# A client of GlusterFS 10.3 may crash if it writes before it has found the thin arbiter's file, which it looks for in the background
-# (afr_discover_done, afr_ta_post_op_do). With one copy away, a listing needs that file too, but only fails (afr_ta_read_txn).
+# A GlusterFS 10.3 client may crash if it writes before its background lookup of the thin arbiter's file completes
+# (afr_discover_done, afr_ta_post_op_do). With one replica offline, a listing also needs that file, but it fails instead of
+# crashing (afr_ta_read_txn).
 listed() { find /run/mnt -maxdepth 1 -name f | grep .; }
 wait_for 30 "a listing" listed || fail "no listing with the new thin arbiter"
 wait_for 30 write written third f || {

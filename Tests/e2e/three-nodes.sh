@@ -1,4 +1,4 @@
-# Three nodes: joined by code and by token; what each says of the others; a volume across them; one that is cut off.
+# Three nodes join by pairing code and by token, report each other's state, share a volume, and survive a network partition.
 . Tests/e2e/nodes.sh
 nodes_start 3
 
@@ -6,7 +6,7 @@ say "joining"
 line=$(cli_on 2 peer pair) || fail "peer pair"
 say "$line"
 cli_on 1 ${line#glustercli } --zone z2 --metadata owner=ann || fail "peer add"
-# The store of one node is started anew to take a second one in.
+# A single-node store restarts to add its second member.
 two() { [ "$(cli_on 1 cluster members -o json | jq '.members | map(select(.healthy)) | length')" = 2 ]; }
 wait_for 30 two two || { cli_on 1 cluster members; fail "h2 is no member"; }
 joined() { line=$(cli_on 1 peer token create) && cli_on 3 ${line#glustercli }; }
@@ -74,7 +74,7 @@ exits() { # MS STATUS NODE ARGS...: the command exits with a status that matches
         say "h$i: $* ($status): $(cat "$E2E_DISK/err")"
         # shellcheck disable=SC2053 # STATUS is a pattern.
         [[ $status != $want ]] || return 0
-        # A busy node says that it could not answer in time.
+        # A busy node may report a timeout.
         [ $status = 7 ] && [ $SECONDS -lt $end ] || fail "h$i: $* ended with $status"
     done
 }
@@ -102,9 +102,9 @@ wait_for 10 status marked || fail "the stale brick is not marked"
 exits 1500 7 1 volume create gv1 h3:/run/bricks/b force --dry-run
 grep -q "h3 .*is unreachable" "$E2E_DISK/err" || fail "a dry run takes h3 for there"
 exits 3000 0 1 volume set gv0 user.x 1
-# h3 is not waited for: without that each takes the 20 s of convergence-seconds.
+# Commands must not wait for h3. Otherwise each would take 20 s (convergence-seconds).
 for what in "stop gv0 --yes" "start gv0"; do
-    # After a try that took too long it is stopped, or started, already.
+    # An earlier attempt that took too long may already have stopped or started the volume.
     exits 15000 "[06]" 1 volume $what
     grep -q "^warning: h3 is unreachable and will apply the change later" "$E2E_DISK/err" || fail "$what with h3 away"
 done
@@ -123,14 +123,14 @@ wait_for 60 healthy healthy || { cli_on 1 cluster status; fail "the cluster stay
 say "removing"
 cli_on 1 volume stop gv0 --yes && cli_on 1 volume delete gv0 --yes || fail "delete"
 cli_on 1 peer remove h3 --dry-run; [ $? = 3 ] || fail "dry run of a removal"
-# Somebody on h3 with its certificate and a watch that is open: it ends with the removal, whatever h3 does.
-by_certificate() { # ETCDCTL'S WORDS...
+# An open watch that uses h3's certificate must be closed when h3 is removed, without h3's cooperation.
+by_certificate() { # ETCDCTL-ARGUMENTS...
     on 3 env ETCDCTL_API=3 etcdctl --endpoints https://10.9.0.1:24008 --cacert /run/copied/node-ca.pem --cert /run/copied/node.pem \
         --key /run/copied/node.key --command-timeout 3s "$@"
 }
 cluster=$(on 3 jq -r .cluster /var/lib/gd2/store/identity.json)
 on 3 cp -r "/var/lib/gd2/store/pki/$cluster" /run/copied || fail "no copy of the certificates"
-# From the first revision on, since it may not be there yet when the next change is made.
+# Watch from the first revision, because the watch may not be established before the next change.
 by_certificate watch --rev 1 --prefix "/gluster/$cluster/volumes/" >"$E2E_DISK/watched" 2>&1 &
 watching=$!
 made() { cli_on 1 volume info "$1" || cli_on 1 volume create "$1" h1:/run/bricks/"$1" force --create-brick-dir; }
@@ -138,7 +138,7 @@ made seen || fail "create"
 watched() { grep -q "\"name\":\"$1\"" "$E2E_DISK/watched"; }
 wait_for 30 "the watch" watched seen || { cat "$E2E_DISK/watched"; fail "a peer's certificate watches nothing"; }
 cli_on 1 peer remove h3 --yes || fail "peer remove"
-# Of three voters one is left.
+# Only one of the three voters remains.
 wait_for 30 create made unseen || { made unseen; fail "create"; }
 seen() { cli_on 2 volume info unseen; }
 wait_for 30 "h2 to follow" seen || fail "h2 does not follow"

@@ -1,4 +1,4 @@
-# Traces: the creation of a volume is one trace, from glustercli to gd2-brickd on three nodes.
+# Creating a volume produces a single trace, from glustercli to gd2-brickd on three nodes.
 . Tests/e2e/nodes.sh
 export WITH_SENDER=1
 cluster_start 3
@@ -20,7 +20,7 @@ cli_on 1 trace enable collector && fail "a name is taken as a URL"
 cli_on 1 trace enable http://10.9.0.100:4318 || fail enable
 cli_on 1 volume create gv0 replica 3 h{1,2,3}:/run/bricks/gv0 force || fail create
 
-# Each step with its node, and the spans above it.
+# Prints each step with its node and its ancestor spans.
 steps() {
     jq -rs '[.[].resourceSpans[] | (.resource.attributes | from_entries."host.name".stringValue) as $host | .scopeSpans[].spans[] + {$host}]
         | INDEX(.spanId) as $all | .[] | select(.name == "run step")

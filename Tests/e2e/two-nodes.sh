@@ -1,4 +1,4 @@
-# Two nodes: what goes on when the voter is away, and recovery on the one that is left.
+# In a two-node cluster, reads and bricks keep working while the voter is unreachable, and the other node can recover the store.
 . Tests/e2e/nodes.sh
 nodes_start 2
 line=$(cli_on 2 peer pair) || fail "peer pair"
@@ -11,10 +11,10 @@ watchers() {
         --key /var/lib/gd2/store/pki/client.key https://127.0.0.1:2379/metrics |
         awk '$1 == "etcd_debugging_mvcc_watcher_total" {print $2}'
 }
-# Four daemons of each node follow the store by one watch; Tests/soak/watches.sh has late and slow ones.
+# The four daemons of each node share one watch on the store. Tests/soak/watches.sh tests late and slow watchers.
 one_each() { [ "$(watchers)" = 2 ]; }
 wait_for 40 "one watch a node" one_each || fail "$(watchers) watches at the voter for two nodes"
-# By a name that no record has, but the resolver.
+# The second brick uses a host name that is in no peer record, so it must be resolved.
 must volume create gv0 replica 2 h1:/run/bricks/a H2.example.net:/run/bricks/a force --create-brick-dir --mode=script
 cli_on 1 volume start gv0 || fail start
 cli_on 1 cluster members

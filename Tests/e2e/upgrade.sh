@@ -1,10 +1,10 @@
-# Three nodes of the version before this one become the next one's, program by program, while a mount does I/O and every
-# node's API changes options: nothing fails, no acknowledged change is lost, gates open with the last program, a
-# field that older programs do not know survives their changes. Then one node is set back: it is refused, the others go on.
+# Three nodes are upgraded one program at a time, while a mount does I/O and every node's API changes options. Nothing fails,
+# no acknowledged change is lost, and gates open only after the last program is upgraded. Older programs preserve unknown
+# fields. Then one node is downgraded: it is rejected, and the other nodes continue.
 . Tests/e2e/nodes.sh
 [ -x "$BIN/gd2-other-build" ] || fail "no $BIN/gd2-other-build: make build"
 
-# Each node has its own programs: a file beside each says of which build it is.
+# Each node has its own program wrappers. A .build file next to each wrapper selects the build to run.
 PROGRAMS="gd2-store gd2-pmap gd2-brickd gd2-rest"
 for i in 1 2 3; do
     mkdir -p "$E2E_DISK/h$i/bin"
@@ -21,7 +21,7 @@ WRAPPER
 done
 nodes_start 3
 
-install() { # NODE BUILD PROGRAM...: as a package does it, the unit is restarted
+install() { # NODE BUILD PROGRAM...: switches the build and restarts the program, as a package does
     local i=$1 build=$2 name pid; shift 2
     for name in "$@"; do
         echo "$build" >"$E2E_DISK/h$i/bin/$name.build"
@@ -33,10 +33,10 @@ install() { # NODE BUILD PROGRAM...: as a package does it, the unit is restarted
     done
 }
 version=$("$BIN/glustercli" --version)
-# The newest schema that a node reads.
+# The newest schema that a node supports.
 newest() { cli_on 1 cluster version -o json | jq .newest; }
 schema() { cli_on "${1:-1}" cluster version -o json 2>/dev/null | jq .version; }
-option() { # NODE FIELD: of gv0's record in the store
+option() { # NODE FIELD: prints a field of gv0's record in the store
     local id
     id=$(cli_on 1 volume info gv0 -o json | jq -r '(arrays[0] // .).id')
     on "$1" env ETCDCTL_API=3 etcdctl --endpoints=unix:///run/gd2/store.sock get --print-value-only \
@@ -72,7 +72,7 @@ except OSError as error:
     open(folder + "/failed", "w").write(repr(error))
 PY
 writer=$!
-change() { # NODE: option user.hN = 1, 2, ... through its API; what was acknowledged last is in load/hN
+change() { # NODE: sets user.hN to 1, 2, ... through the node's API, and saves the last acknowledged value in load/hN
     local i=$1 n=0
     while [ ! -e "$E2E_DISK/load/stop" ]; do
         n=$((n + 1))
@@ -86,7 +86,7 @@ change() { # NODE: option user.hN = 1, 2, ... through its API; what was acknowle
 }
 for i in 1 2 3; do echo 0 >"$E2E_DISK/load/h$i"; change $i & changers[i]=$!; done
 acknowledged() { cat "$E2E_DISK/load/h$1"; }
-advance() { # NODE...: each acknowledges two more changes
+advance() { # NODE...: waits for each node to acknowledge two more changes
     local i from
     for i in "$@"; do
         from=$(acknowledged "$i")
@@ -95,7 +95,7 @@ advance() { # NODE...: each acknowledges two more changes
     done
     [ ! -e "$E2E_DISK/load/failed" ] || fail "I/O: $(cat "$E2E_DISK/load/failed")"
 }
-stop_load() { # and check that no I/O failed and no acknowledged change was lost
+stop_load() { # also checks that no I/O failed and no acknowledged change was lost
     local i
     touch "$E2E_DISK/load/stop"
     wait "$writer" "${changers[@]}"
@@ -110,7 +110,7 @@ stop_load() { # and check that no I/O failed and no acknowledged change was lost
     on 1 umount /run/mnt
 }
 advance 1 2 3
-thin() { # NODE: makes a volume with a thin arbiter, which needs schema 2
+thin() { # NODE: creates a volume with a thin arbiter, which requires schema 2
     cli_on "$1" volume create tv replica 2 thin-arbiter 1 h1:/run/bricks/t h2:/run/bricks/t h3:/run/bricks/ta force \
         --create-brick-dir >"$E2E_DISK/out" 2>&1
 }
@@ -122,7 +122,7 @@ refused() { # NODE TEXT
 refused 1 "upgrade this node"
 exchange_refused() { # NODE TEXT
     cli_on "$1" cluster authority exchange >"$E2E_DISK/out" 2>&1 && fail "the authorities are exchanged while older programs are there"
-    # Of the other programs gd2-store learns at another time than gd2-rest.
+    # gd2-store and gd2-rest may see the other programs' versions at different times.
     why() {
         ! cli_on "$1" cluster authority exchange >"$E2E_DISK/out" 2>&1 &&
             grep -q "authority-exchange requires store schema 2" "$E2E_DISK/out" && grep -q "$2" "$E2E_DISK/out"
@@ -133,7 +133,7 @@ exchange_refused 1 "upgrade this node"
 
 say "h1 is upgraded"
 install 1 next $PROGRAMS
-# What it says of itself is in the store within a second or two.
+# The node publishes its versions to the store within a second or two.
 waits() { thin 1; grep -q 'older programs on h2 (gd2-brickd .*gd2-store .*h3 (' "$E2E_DISK/out"; }
 wait_for 20 waits waits || fail "refusal of h1: $(cat "$E2E_DISK/out")"
 refused 1 "h2 (gd2-brickd .*-previous.*); h3\|h2 (gd2-brickd .*-previous.*), h3"
@@ -174,7 +174,7 @@ cli_on 1 cluster version
 end_if_short
 
 leader() { cli_on "$1" cluster members -o json | jq -r '.members[] | select(.role == "leader") | .name'; }
-# On a busy host etcd may just be electing.
+# On a busy machine, etcd may be in the middle of an election.
 known() { lead=$(leader 1) && [ -n "$lead" ]; }
 wait_for 30 leader known || { cli_on 1 cluster members; fail "nobody leads"; }
 back=${lead#h}; other=$((back % 3 + 1))
@@ -210,7 +210,7 @@ cli_on 4 ${line#glustercli } 2>"$E2E_DISK/out" && fail "h$other takes an older b
 grep -q "cannot read this cluster's store (schema $next); install $version-next or newer on that node" "$E2E_DISK/out" || fail "another reason: $(cat "$E2E_DISK/out")"
 say "h$other: $(cat "$E2E_DISK/out")"
 line=$(cli_on 4 peer pair) || fail "peer pair"
-# On a busy machine it may first report that its peers answer late.
+# On a busy machine, the node may first report that too few voters are reachable.
 has_quorum() { cli_on "$back" ${line#glustercli } 2>"$E2E_DISK/out"; added=$?; [ $added = 0 ] || ! grep -qE "voters (is |are )?reachable( \(quorum is|, [0-9]+ required)" "$E2E_DISK/out"; }
 wait_for 20 quorum has_quorum
 [ $added != 0 ] || fail "$lead, which is refused, takes a node in"

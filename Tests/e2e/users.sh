@@ -1,4 +1,4 @@
-# Users: tokens and client certificates over TCP, roles, revocation, and the history of what they did.
+# Tests user tokens and client certificates over TCP, roles, revocation, and the history of each user's actions.
 . Tests/e2e/node.sh
 certify() { # FILE NAME [CA]
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "/CN=$2" -keyout /run/$1.key -out /run/$1.pem \

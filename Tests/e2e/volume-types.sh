@@ -1,12 +1,12 @@
-# Every volume type: created, started, mounted by the stock client, written, read back, stopped,
-# deleted, and made again on the same bricks.
+# Every volume type can be created, started, mounted by the stock client, written, read back, stopped,
+# deleted, and re-created on the same bricks.
 . Tests/e2e/node.sh
 node_start
 bricks() { # NAME COUNT: arguments for COUNT bricks
     local i
     for i in $(seq "$2"); do mkdir -p "/run/bricks/$1-$i"; printf 'localhost:/run/bricks/%s-%s ' "$1" "$i"; done
 }
-one_type() { # NAME COUNT WORDS...
+one_type() { # NAME COUNT ARGUMENTS...
     local name=$1 count=$2 sum; shift 2
     say "$name: $*"
     cli volume create "$name" "$@" $(bricks "$name" "$count") force || fail "$name: create"
@@ -35,7 +35,7 @@ short || one_type distrep 6 replica 3
 short || one_type distarb 6 replica 3 arbiter 1
 short || one_type distdisp 6 disperse 3 redundancy 1
 say "what cannot be, and what cannot be mounted, is refused"
-refused() { # STATUS WORDS ARGS...
+refused() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said got; shift 2
     said=$(cli volume create "$@" 2>&1 </dev/null); got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "create $*: status $got: $said"

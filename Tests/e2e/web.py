@@ -1,4 +1,4 @@
-"""What web.sh does in the browser."""
+"""The browser steps of web.sh."""
 import os
 import subprocess
 from selenium import webdriver
@@ -30,7 +30,7 @@ def press(*keys):
 
 
 def at(label, *keys):
-    """Tabs to the control that a screen reader calls so, and types there."""
+    """Tabs to the control whose accessible name starts with `label`, and types the keys."""
     for _ in range(60):
         if browser.switch_to.active_element.accessible_name.strip().startswith(label):
             return press(*keys)
@@ -77,7 +77,7 @@ def changes():
     confirm("/run/bricks/f")
     shows("#summary", "6 of 6 bricks online")
 
-    # Nothing is stopped by a plan that somebody else has outdated.
+    # Confirming a plan that another change has made stale must not stop the volume.
     at("Stop volume", Keys.ENTER)
     shows("#plan", "photos")
     fits("confirmation")

@@ -1,5 +1,5 @@
-# The web page in Chromium, by keyboard: sign in, start, tune and grow a volume, see a brick break, on a phone too.
-# SCREENSHOTS=folder keeps pictures.
+# Drives the web UI in Chromium by keyboard: signs in, starts, tunes and expands a volume, and sees a brick fail.
+# Also checks the layout at phone width. SCREENSHOTS=directory saves screenshots.
 . Tests/e2e/node.sh
 ip address add 10.9.0.1/24 dev lo
 STORE_FLAGS="--set name=h1"

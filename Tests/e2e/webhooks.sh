@@ -1,5 +1,5 @@
-# Webhooks: a receiver that was away gets every event, in order and signed, from another node when the one
-# that sends is gone.
+# A webhook receiver that was down gets every event, signed and in order, even if another node must take over from the
+# sending node.
 . Tests/e2e/nodes.sh
 export WITH_SENDER=1
 cluster_start 3
@@ -37,7 +37,7 @@ cli_on 1 events webhook-test "$url" --secret "our secret" || fail "test"
 cli_on 1 events webhook-test "$url" --secret other && fail "a refused test says nothing"
 
 say "events"
-# A line for each try.
+# Each attempt reads one line.
 yes "our secret" | cli_on 2 events webhook-add "$url" --secret - || fail "webhook-add"
 last=$(cli_on 1 events -o json | jq -r '.[-1].id')
 on 3 rm /run/received
@@ -57,7 +57,7 @@ for i in 1 2 3; do
     change $((i % 3 + 1)) $((60 + i))
     on $i node_release gd2-rest
 done
-# Only in make soak: changes go on for as long as the receiver is away.
+# Only in `make soak`: keep making changes while the receiver is down.
 end=$((SECONDS + ${GAP_SECONDS:-0}))
 while [ $SECONDS -lt $end ]; do change 1 $((51 + SECONDS % 49)); sleep 5; done
 cli_on 1 events webhooks

@@ -1,11 +1,11 @@
-# Two nodes with bricks and a witness, on which only gd2-store and its etcd run: either of the two
-# may be away, and changes go on.
+# With two brick nodes and a witness, changes still succeed while either brick node is unreachable. The witness runs only
+# gd2-store and etcd.
 . Tests/e2e/nodes.sh
 mkdir -p "$E2E_DISK/h3" && echo 'witness = true' >"$E2E_DISK/h3/settings"
 nodes_start 3
 line=$(cli_on 2 peer pair) || fail "peer pair"
 cli_on 1 ${line#glustercli } || fail "peer add"
-# The first node's etcd starts anew for the second.
+# The first node's etcd restarts to add the second member.
 asked() { token=$(cli_on 1 peer token create); }
 wait_for 30 token asked || { asked; fail "peer token create"; }
 token=${token##* }

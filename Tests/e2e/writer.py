@@ -1,5 +1,5 @@
-"""Writes and verifies files in FOLDER until the file STOP exists, and fails at the first error.
-One file stays open all the time, as a disk image would. Usage: writer.py FOLDER STOP"""
+"""Writes and verifies files in DIRECTORY until the file STOP exists, and fails at the first error.
+One file stays open throughout, as a disk image would. Usage: writer.py DIRECTORY STOP"""
 import os
 import sys
 import time

@@ -1,11 +1,11 @@
-# gd2-rest takes its option table from the installed xlators, keeps it in a cache that it checks, and
-# answers from the built-in one where the xlators cannot be read.
+# gd2-rest reads its option table from the installed xlators, caches and validates it, and
+# falls back to the built-in table if the xlators cannot be read.
 . Tests/e2e/node.sh
 cache=/var/lib/gd2/rest/xlators
 installed=$(dirname "$(ls -d /usr/lib/*/glusterfs/*/xlator | tail -n 1)")
 used() { [ "$(grep -c "using the option table of the installed xlators source=$1 " "$RUN/gd2-rest.log")" -ge "$2" ]; }
 again() { node_kill gd2-rest; sleep 0.3; node_ready || fail "gd2-rest does not come back"; }
-# It takes changes when its view of the store is current again.
+# gd2-rest accepts changes once its view of the store is current again.
 fresh() { [ -z "$(cli volume list 2>&1 >/dev/null)" ]; }
 
 node_start
@@ -35,7 +35,7 @@ mount -t tmpfs none "$installed"
 again
 wait_for 20 "table" grep -q "using the built-in option table" "$RUN/gd2-rest.log" || fail "no word of the built-in table"
 wait_for 20 "view" fresh || fail "gd2-rest does not follow the store"
-# An option's bounds are those of the xlators that the volume has.
+# An option's bounds come from the xlators that the volume uses.
 cli volume set gv0 performance.io-cache on performance.cache-size 64MB || fail "no set with the built-in table"
 ! cli volume set gv0 performance.cache-size 1KB 2>/run/error || fail "the built-in table refuses nothing"
 
@@ -56,7 +56,7 @@ cc -shared -fPIC -o "$installed/xlator/performance/read-ahead.so" /run/hang.c ||
 cc -shared -fPIC -o "$installed/xlator/performance/io-cache.so" /run/other.c || fail cc
 began=$(date +%s%N)
 again
-# Or else, on a busy machine, it was ready before the table was.
+# On a busy machine, a slow start also passes if gd2-rest was ready before the table was.
 [ $((($(date +%s%N) - began) / 1000000)) -lt 3000 ] || ! used xlators 3 || fail "the start waited for the xlators"
 wait_for 40 "table" used xlators 3 || fail "the other xlators were not read"
 wait_for 20 "the log" grep -q 'failed to read xlator options.*performance/read-ahead' "$RUN/gd2-rest.log" || fail "no word of the xlator that hangs"

@@ -1,12 +1,13 @@
-# Three hosts lose their power at once, ROUNDS times (3). Each time all bricks come back, also those on disks that are mounted
-# only when gd2-brickd runs already, and each host mounts the volumes that its /etc/fstab names, by itself.
+# After all three hosts lose power, every brick comes back and each host automatically mounts the volumes in its /etc/fstab.
+# This includes bricks on disks that are mounted after gd2-brickd starts. ROUNDS (3) sets the number of power failures.
 . Tests/hosts/library
 cluster_start 3
 for i in 2 3; do cluster_join h$i; done
 settle
-# Debian has it enabled; the test's hosts begin with nothing.
+# Debian enables remote-fs.target by default, but the test hosts start with no units enabled.
 for i in 1 2 3; do on h$i mkdir -p /data/gv0; on h$i systemctl enable -q remote-fs.target; done
-# An iSCSI disk, say: with nofail nothing waits for it. The service ends after the disk's unmount and tells whether that worked.
+# Simulates a late disk, such as iSCSI: with nofail, nothing waits for it. The service stops after the disk is unmounted, and
+# records whether the unmount succeeded.
 late='[Unit]
 After=gd2-brickd.service
 RequiresMountsFor=/data
@@ -42,7 +43,7 @@ for round in $(seq "${ROUNDS:-$(short && echo 1 || echo 3)}"); do
     say "round $round: all mounted"
 done
 say "an orderly shutdown"
-# Package upgrades reload systemd, and bricks must still end before their disks are unmounted.
+# Package upgrades reload systemd, and bricks must still stop before their disks are unmounted.
 on h1 systemctl daemon-reload
 rm -f "$LABDIR/h1/data/shutdown"
 boot stop h1

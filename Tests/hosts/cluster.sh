@@ -1,9 +1,9 @@
-# Three hosts become a cluster, by a token and by a pairing code; a replicated volume across them is
-# mounted; the leader dies, then two of three; the survivor recovers the store and the others come
-# back; peers leave, down to one. Nobody without a certificate is answered.
+# Three hosts form a cluster, mount a replicated volume, and survive the loss of the leader and then of two nodes. They join
+# by token and by pairing code. The survivor recovers the store, the other nodes rejoin, and nodes are then removed until
+# one is left. Clients without a valid certificate get no response.
 . Tests/hosts/library
 
-# What an operator may see while hosts are away has to come back at all: each read ends by itself.
+# Read commands must finish, not hang, while hosts are unreachable.
 reads() { # HOST
     local command
     for command in "volume list" "volume info gv0" "volume status gv0" "peer list" "peer status" \
@@ -18,7 +18,7 @@ shown=$LABDIR/h3/data/shown
 mkdir -p "$shown"
 pki() { echo "$LABDIR/$1/keep/var/lib/gd2/store/pki"; }
 folder() { echo "$(pki "$1")/$(on "$1" jq -r .cluster /var/lib/gd2/store/identity.json)"; }
-# Each is renewed once at the start, its two files one after the other.
+# Each certificate is renewed once at startup, and its two files are not replaced atomically.
 pair() { # KIND
     local end
     for end in pem key; do cp "$(folder h3)/$1.$end" "$shown/other-cluster-$1.$end" || return 1; done
@@ -43,7 +43,7 @@ for i in 1 2 3; do three h$i || fail "not three peers on h$i"; done
 say "who may not join"
 token >"$shown/revoked.token"
 on h1 glustercli peer token revoke "$(on h1 glustercli peer token list -o name | head -n 1)" || fail revoke
-# Who has made one has seen that the other is revoked.
+# A node that has created a token has also seen the earlier revocation.
 for i in 2 1; do token h$i --valid 1s >"$shown/over.token"; done
 none() { on h1 glustercli peer token list -o json | jq -e 'length == 0'; }
 wait_for 20 none || { on h1 glustercli peer token list; fail "there are still tokens"; }
@@ -53,8 +53,8 @@ said=$(on h1 glustercli peer add h2 --code "$code" 2>&1)
 grep -q already <<<"$said" || fail "h2 is added twice: $said"
 
 say "who gets nothing"
-# A certificate that an authority of the cluster has signed, from START to END.
-signed() { # FOLDER AUTHORITY PORT NAME START END
+# Creates a certificate that is signed by one of the cluster's CAs and valid from START to END.
+signed() { # DIRECTORY CA PORT NAME START END
     local made=$LABDIR/signed
     mkdir -p "$made" && : >"$made/index"
     printf '%s\n' '[ca]' 'default_ca=c' '[c]' "database=$made/index" "new_certs_dir=$made" rand_serial=yes \
@@ -77,8 +77,8 @@ for host in h1 h3; do cp Tests/hosts/scan.py "$LABDIR/$host/data/"; done
 scan() { LIMIT_ON=120 on "$1" env PEER="$(peer_id h1 h1)" python3 /data/scan.py "${@:2}"; }
 scan h3 /data/shown 198.51.100.{1,2}:{24008,2380,2379} || fail "a port gives something away"
 scan h1 /data/shown 127.0.0.1:{24008,2380,2379} || fail "a port gives something away on the host itself"
-# With a date that is right each of them is opened, so it is the date that it was refused for.
-answers() { # HOST CERTIFICATES HOST:PORT... -- NAME-PORT...: each port answers TLS with the pair of that name
+# Each port accepts a certificate with valid dates, which proves that the dates caused the rejection.
+answers() { # HOST CERTIFICATES HOST:PORT... -- NAME-PORT...: each port responds over TLS to the key pair of that name
     local words=() name
     while [ "$1" != -- ]; do words+=("$1"); shift; done
     scan "${words[@]}" >"$LABDIR/said" && return 1
@@ -94,12 +94,12 @@ say "volume"
 for i in 1 2 3; do on h$i mkdir -p /data/b1; done
 on h2 glustercli volume create gv0 replica 3 h1:/data/b1 h2:/data/b1 h3:/data/b1 force || fail create
 settle
-# Two healers that meet at a directory may both take it for not healed: they look again soon, not after 600 s.
+# Two self-heal daemons that race on a directory may both leave it unhealed. Retry soon instead of after 600 s.
 on h3 glustercli volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
 on h3 glustercli volume start gv0 || fail start
 on h1 mkdir -p /mnt/gv0
 on h1 mount -t glusterfs h1:/gv0 /mnt/gv0 || fail mount
-# A client may write behind, and heal a brick that it reached a moment later.
+# The client may use write-behind, or heal a brick that it connected to slightly later.
 has() { [ "$(on "$1" cat /data/b1/f)" = "$2" ]; }
 on h1 sh -c 'echo one >/mnt/gv0/f' || fail write
 for i in 1 2 3; do wait_for 30 has h$i one || fail "h$i has no copy"; done
@@ -134,11 +134,11 @@ changes() { on h1 glustercli volume set gv0 performance.cache-size 35MB; }
 wait_for 60 changes || fail "nothing can be changed after the recovery"
 boot start 3 >/dev/null || fail boot
 cluster_wait h1 3 90
-# h1 knows their votes before their own gd2-rest follows the new store.
+# h1 counts h2 and h3 as voters before their own gd2-rest follows the new store.
 second() { [ "$(on "$1" glustercli cluster status -o json | jq .epoch)" = 2 ]; }
 for i in 2 3; do wait_for 40 second h$i || fail "h$i is not in epoch 2"; done
 wait_for 60 online || fail "the bricks are not back"
-# A node that does not reach the store yet says what it knew, and since when.
+# A node that cannot reach the store yet returns cached data and reports its age.
 shows() { said=$(on "$1" glustercli volume get gv0 performance.cache-size 2>&1) && grep -q "$2" <<<"$said" && ! grep -q warning: <<<"$said"; }
 wait_for 30 shows h3 35MB || fail "h3 missed a change: $said"
 wait_for 60 has h3 two || fail "the file is not healed"
@@ -156,8 +156,8 @@ for i in 1 2 3; do on h$i systemctl stop gd2-etcd; done
 back() { on h1 glustercli cluster snapshot restore "$name" --yes; }
 wait_for 40 back || fail "the snapshot is not restored"
 for i in 2 3 1; do on h$i systemctl start gd2-etcd; done
-# Two of the old voters may still be a quorum of the old store: whoever is in the new epoch never takes what they have
-# for the truth. What was known before may be shown, with its age, until the new store is reached.
+# Two old voters may still form a quorum of the old store. A node in the new epoch must never treat their data as current.
+# It may show cached data, with its age, until it reaches the new store.
 third() { [ "$(on "$1" glustercli cluster status -o json | jq .epoch)" = 3 ]; }
 for i in 1 2 3; do
     wait_for 60 third h$i || fail "h$i is not in epoch 3"
@@ -174,18 +174,18 @@ said=$(on h1 glustercli peer remove h3 --yes 2>&1)
 grep -q 'bricks of volume gv0' <<<"$said" || fail "a peer with bricks leaves: $said"
 on h1 umount /mnt/gv0
 on h1 glustercli volume stop gv0 --yes && on h1 glustercli volume delete gv0 --yes || fail delete
-# What somebody has who copied its disk before.
+# Simulates a copy of h3's disk that was taken before the removal.
 copy=$LABDIR/copy
 cp -r "$(folder h3)" "$copy" && cp "$(pki h3)"/client.{pem,key} "$copy" || fail "no copy of h3's keys"
 LIMIT_ON=70 on h1 glustercli peer remove h3 --yes | grep "h3 held the cluster's CA keys" || fail "h3 does not leave, or takes keys along unsaid"
 cluster_wait h1 1
 alone() { [ "$(on h3 glustercli peer list -o name)" = h3 ]; }
 wait_for 30 alone || fail "h3 is not alone"
-# Nor can it, or its disk, sign for the cluster any more.
+# h3 must no longer have keys on disk that can sign for the cluster.
 keys_of() { on "$1" sh -c 'cd /var/lib/gd2/store/pki && find . -mindepth 2 -name "*.key" | cut -d/ -f2 | sort -u'; }
 own_keys() { [ "$(keys_of "$1")" = "$(on "$1" jq -r .cluster /var/lib/gd2/store/identity.json)" ]; }
 wait_for 30 own_keys h3 || fail "h3 keeps keys of the cluster: $(keys_of h3)"
-# What was logged before is in the journal then.
+# Flush pending log messages to the journal.
 on h3 journalctl --sync
 said=$(on h3 journalctl --no-pager -u gd2-store | grep -c 'removed from the cluster\|failed to leave the cluster')
 [ "$said" = 1 ] || fail "h3 has left the cluster $said times"
@@ -193,11 +193,11 @@ own_keys h1 || fail "h1 has keys of another cluster: $(keys_of h1)"
 boot kill h2
 silent() { [ "$(on h1 glustercli peer show h2 -o json | jq .reachable)" = false ]; }
 wait_for 30 silent || fail "h1 does not see that h2 is gone"
-# h2 may have had the only vote of two nodes.
+# h2 may have been the only voter of the two nodes.
 said=$(on h1 glustercli peer remove h2 --yes 2>&1) && fail "a dead peer leaves without --force"
 grep -q -e --force -e 'the only voter, h2, is unreachable' <<<"$said" || fail "a dead peer does not leave: $said"
 if ! LIMIT_ON=70 retry on h1 glustercli peer remove h2 --force --yes; then
-    # Then the survivor goes on by a recovery.
+    # In that case, the survivor must recover the store first.
     LIMIT_ON=60 on h1 glustercli cluster recover --yes || fail "recover with one of two"
     wait_for 30 rest_answers h1
     settle h1

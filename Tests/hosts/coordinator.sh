@@ -1,5 +1,5 @@
-# The coordinator of a create and of a delete on three nodes dies in the middle, forwards and backwards, and
-# stays dead. Another node ends the job, once, and nothing is left of it anywhere. EVERY_POINT=1 goes through all
+# When the coordinator of a create or delete dies mid-job or mid-rollback, another node finishes the job exactly once.
+# The coordinator stays down, and no state is left behind on any of the three nodes. EVERY_POINT=1 tests all
 # fail points (Tests/soak/coordinator.sh).
 . Tests/hosts/library
 cluster_start 3
@@ -9,7 +9,7 @@ settle
 for i in 1 2 3; do on h$i mkdir -p /data/b1; done
 bricks="h1:/data/b1 h2:/data/b1 h3:/data/b1"
 
-# POINT, if any, is where h1's gd2-rest ends; then nothing starts it again, its sockets included.
+# Restarts h1's gd2-rest so that it exits at POINT, if specified. After that, nothing restarts it, not even socket activation.
 rest_of_h1() {
     on h1 systemctl stop gd2-rest gd2-rest.socket gd2-rest-handover.socket gd2-rest-metrics.socket
     on h1 sh -c "rm -f /run/rest-died; mkdir -p /run/systemd/system/gd2-rest.service.d
@@ -23,7 +23,7 @@ rest_of_h1() {
 }
 exists() { on h2 glustercli volume info gv0; }
 delete_on() { settle "$1"; retry on "$1" glustercli volume delete gv0 --yes; }
-left() { # PREFIX: keys below it, as root reads them through gd2-store; nothing when it is not known
+left() { # PREFIX: counts the keys under PREFIX, read as root through gd2-store; prints nothing if the read fails
     on h2 sh -c "keys=\$(ETCDCTL_API=3 etcdctl --endpoints unix:///run/gd2/store.sock get --prefix --keys-only \
         /gluster/\$(jq -r .cluster /var/lib/gd2/store/identity.json)/$1) && echo \"\$keys\" | grep -c ."
 }
@@ -37,7 +37,7 @@ settled() {
             ! getfattr -n trusted.glusterfs.volume-id /data/b1 2>/dev/null && ! pgrep -x glusterfsd' || return 1
     done
 }
-dies_at() { # POINT create|delete [a host whose gd2-brickd is stopped, so that the steps are undone]
+dies_at() { # POINT create|delete [a host on which a step fails, so that the steps are rolled back]
     local point=$1 what=$2 stopped=${3:-} began words
     rest_of_h1 ""
     if [ "$what" = delete ]; then
@@ -50,10 +50,10 @@ dies_at() { # POINT create|delete [a host whose gd2-brickd is stopped, so that t
     fi
     wait_for 60 settled || fail "not settled before $point"
     rest_of_h1 "$point"
-    # A brick that cannot be made a second one of another volume makes the last step fail.
+    # A brick that already has another volume's ID makes the last step fail.
     [ -z "$stopped" ] || on "$stopped" setfattr -n trusted.glusterfs.volume-id -v 0x00112233445566778899aabbccddeeff /data/b1
     [ -z "$stopped" ] || words="${words% force} --allow-root-dir --allow-mount-as-brick"
-    # One that was just started refuses changes as long as its view is not current.
+    # A gd2-rest that has just started rejects changes until its view is current.
     dead() { on h1 test -e /run/rest-died; }
     asked() { on h1 glustercli volume $words --timeout 10 >"$LABDIR/said" 2>&1; [ $? != 7 ] || dead; }
     wait_for 30 asked
@@ -74,7 +74,7 @@ if [ -n "${EVERY_POINT:-}" ]; then
         case $point in rest-finish) ;; *) dies_at $point create;; esac
         dies_at $point delete
     done
-    # The third step fails: all three are undone, the last first.
+    # The third step fails, so all three are rolled back in reverse order.
     for point in rest-undo rest-undo@2 rest-undo@3 rest-undone rest-undone@2 rest-undone@3; do dies_at $point create h3; done
     dies_at rest-finish create h3
 else

@@ -82,7 +82,7 @@ gd2 volume bitrot rep enable
 gd2 volume bitrot rep signing-time 1
 gd2 volume bitrot rep scrub-throttle aggressive
 check write 'echo precious >/mnt/rep/signed'
-# The signer takes its time, so the rest of this check follows below.
+# Signing is slow, so this check continues further down.
 
 feature Rebalance
 check write 'for n in {1..30}; do echo $n >/mnt/dist/$n; done'

@@ -1,6 +1,6 @@
-# An installation without packages: a host on which nothing of gd2 is installed, and the built checkout. The commands of
-# docs/operators/README.md, "Without packages", are run there as they stand, except those that build; then a first volume is created,
-# mounted, written and read, and `make uninstall` removes everything but what was configured and stored.
+# Installs gd2 from the built checkout on a clean host, without packages. The commands in docs/operators/README.md,
+# "Without packages", are run verbatim, except for the build commands. Then a first volume is created, mounted, written
+# and read, and `make uninstall` removes everything except configuration and state.
 . Tests/hosts/library
 on() { timeout -k 1 $((30 * PATIENCE)) Tests/hosts/boot exec h1 "$@" </dev/null; }
 here() { on sh -c "cd '$PWD' && $1"; }
@@ -9,7 +9,7 @@ fail() {
     on journalctl --no-pager -u 'gd2-*' -n 60 | cut -c1-300
     exit 1
 }
-installed() { # what of gd2 there is
+installed() { # lists gd2's installed files
     on sh -c 'find /usr /etc/logrotate.d /etc/systemd -xdev ! -type d \( -path "*/gd2/*" -o -name "gd2*" -o -name "glustercli*" \)
         find /usr -xdev -name "gluster-bricks*"' | grep -v "^$PWD/"
 }
@@ -17,7 +17,7 @@ installed() { # what of gd2 there is
 touch "$LABDIR/bare"
 # Under Tests/debian13, the toolchain is a separate mount.
 LABBIND="$PWD $(realpath "$(dirname "$(realpath "$(command -v swift)")")/..")" boot start 1 || fail boot
-# The host's root is made of this machine's, on which gd2 may be installed.
+# The host's root is an overlay of this machine's root, where gd2 may be installed.
 here "make -s uninstall" || fail "uninstall of what this machine has"
 [ -z "$(installed)" ] || fail "this is there before anything is installed: $(installed)"
 
@@ -29,9 +29,9 @@ while read -r command; do
     say "# $command"
     case $command in
     "make install"*)
-        # As built for the tests, which is no release.
+        # Install the test build instead of a release build.
         here "make -s install BIN='$BIN'" || fail "$command"
-        # What is installed needs nothing of the checkout.
+        # The installed files must not depend on the checkout.
         on mount -t tmpfs none "$PWD" || fail "the checkout cannot be hidden"
         ;;
     # The store takes a moment to start.

@@ -1,7 +1,7 @@
-"""What clients do, without a pause: HTTP reads, GETSPEC, PORTBYBRICK, file writes.
+"""Generates continuous client load: HTTP reads, GETSPEC, PORTBYBRICK and file writes.
 
-Usage: load.py FILE. Runs until FILE exists; FILE.rounds has how often each of them was done, at least. Ends with 1 at
-the first refused connection, wrong answer or I/O error.
+Usage: load.py FILE. Runs until FILE exists. FILE.rounds holds the lowest completion count of these operations.
+Exits with 1 at the first refused connection, wrong response or I/O error.
 """
 import http.client
 import json
@@ -14,7 +14,7 @@ import time
 
 HOST, PORT, VOLUME, MOUNT = "198.51.100.1", 24007, "gv0", "/mnt/gv0"
 END = sys.argv[1]
-LIMIT = 60.0  # Seconds for an answer: what waits for a program that is restarted is no error.
+LIMIT = 60.0  # Response timeout in seconds. Waiting for a daemon to restart is not an error.
 counts, longest, errors = {}, {}, []
 
 

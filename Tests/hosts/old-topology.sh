@@ -1,21 +1,21 @@
-# Three hosts, a replicated volume on them. A node without quorum gives clients a volfile only when a
-# peer with bricks of the volume confirms its generation; when the others went on without it, a node
-# that boots alone starts its brick and gives clients nothing, until it knows what they know.
+# A node without quorum serves a client volfile only if another node with bricks of the volume confirms its generation.
+# If the topology changed while a node was down and it boots alone, it starts its brick but serves no client volfile
+# until it has caught up. The test uses a replicated volume on three hosts.
 . Tests/hosts/library
 NAME='volfile withheld: topology not confirmed'
-# The volfile that root of a host is given for the volume.
+# Prints the volfile that root on a host receives for the volume.
 spec() { on "$1" python3 /data/getspec.py "${2:-gv0}"; }
 served() { spec "$1" | grep -q '^volume gv0$'; }
-# The first answer counts, not that there is none yet.
+# Only the first response counts. No response yet does not count as a refusal.
 answered() { text=$(spec "$1" 2>&1); grep -q -e '^volume gv0$' -e '^refused: ' <<<"$text"; }
 refused() { local text; wait_for 20 answered "$1"; grep -q '^refused: -1' <<<"$text"; }
 mounts() { on "$1" sh -c 'mkdir -p /mnt/t; timeout 20 mount -t glusterfs h1:/gv0 /mnt/t && cat /mnt/t/f; umount /mnt/t' | grep -q one; }
-# What was logged before is in the journal when --sync ends.
+# --sync flushes pending log messages to the journal.
 said() { on "$1" sh -c 'journalctl --sync; journalctl --no-pager -b -u gd2-pmap' | grep "$NAME" | grep -c -- "$2"; }
 etcd_off() { on "$1" systemctl mask -q --now gd2-etcd; }
 etcd_on() { on "$1" systemctl unmask -q gd2-etcd && on "$1" systemctl start gd2-etcd; }
 no_quorum() { on "$1" glustercli volume set gv0 user.x 1 2>&1 | grep -qE 'voters ((is|are) reachable \(quorum is|reachable, [0-9]+ required)'; }
-# A view that was current lately counts as current: a new gd2-pmap has none.
+# A recently current view still counts as current. Restart gd2-pmap to discard it.
 forget() { on "$1" systemctl restart gd2-pmap; }
 cluster_of() { on "$1" cat /var/lib/gd2/store/identity.json | jq -r .cluster; }
 is_generation() { [ "$(store "$1" get "$volumes/$id/head" --print-value-only | jq .generation)" = "$2" ]; }
@@ -27,7 +27,7 @@ cluster_join h3
 settle
 for i in 1 2 3; do on h$i mkdir -p /data/b1; cp Tests/e2e/getspec.py "$LABDIR/h$i/data/"; done
 on h1 glustercli volume create gv0 replica 3 h1:/data/b1 h2:/data/b1 h3:/data/b1 force || fail create
-# Two healers that meet at a directory may both take it for not healed: they look again soon, not after 600 s.
+# Two self-heal daemons that race on a directory may both leave it unhealed. Retry soon instead of after 600 s.
 on h1 glustercli volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
 on h1 glustercli volume start gv0 || fail start
 on h1 sh -c 'mkdir -p /mnt/gv0; mount -t glusterfs h1:/gv0 /mnt/gv0 && echo one >/mnt/gv0/f' || fail mount
@@ -60,7 +60,7 @@ wait_for 30 served h1 || fail "h2 answers again, and h1 serves no volfile"
 etcd_on h2
 boot start 3 >/dev/null || fail boot
 cluster_wait h1 3 90
-# When gd2-pmap restarts, the client may move on to that of h2.
+# When gd2-pmap restarts, the client may fail over to h2's gd2-pmap.
 told() { for i in 1 2; do on h$i journalctl --no-pager -b -u gd2-pmap; done | grep 'volfile changed'; }
 wait_for 20 told || fail "the client that was refused is not told that there is a volfile again"
 [ "$(on h1 cat /mnt/gv0/f)" = one ] || fail "the mounted client was disturbed"
@@ -104,7 +104,7 @@ wait_for 20 no_mount || fail "a mount of the announcement is left"
 for i in 2 3; do wait_for 20 served h$i || fail "h$i does not serve the new generation"; done
 
 say "h1 boots alone"
-sleep 1 # Views are on disk 0.1 s after a change; nothing else is waited for.
+sleep 1 # Views are written to disk 0.1 s after a change. This sleep waits only for that.
 on h2 systemctl mask -q gd2-etcd
 boot stop h2 h3
 boot start 1 >/dev/null || fail boot

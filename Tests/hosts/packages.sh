@@ -1,6 +1,6 @@
-# The Debian packages: nothing starts with their installation, one command starts all, an upgrade and a downgrade are not noticed by
-# a client that writes, and programs that cannot read the store are not installed. glusterd is left alone until it is stopped; then
-# its volume is imported. After a purge, which leaves bricks alone, it serves the volume again.
+# The Debian packages install, upgrade, downgrade and purge without disturbing a writing client. Installation starts nothing, one
+# command starts everything, and a version that cannot read the store is rejected. glusterd is left alone until it is stopped
+# and its volume is imported. A purge leaves the bricks running, and glusterd then serves the volume again.
 . Tests/hosts/library
 on() { timeout -k 1 $((60 * PATIENCE)) Tests/hosts/boot exec h1 "$@" </dev/null; }
 fail() { echo "FAILED: $*"; on journalctl --no-pager -n 60 | cut -c1-300; exit 1; }
@@ -11,8 +11,8 @@ LABBIND=$PWD boot start 1 || fail boot
 on make -s -C "$PWD" uninstall || fail "uninstall of what this machine has"
 data=$LABDIR/h1/data
 COMPRESSION=none packaging/make-deb "$BIN" "$data/first" 1.0 || fail "the packages are not built"
-# The same with another version, and what else SED changes.
-variant() { # FOLDER VERSION [SED-SCRIPT-FOR-PREINST]
+# Repackages the first build with another version, and optionally edits its preinst.
+variant() { # DIRECTORY VERSION [SED-SCRIPT-FOR-PREINST]
     mkdir "$data/$1" && dpkg-deb -R "$data/first/gd2_"*.deb "$data/tree" && sed -i "s/1\.0/$2/" "$data/tree/DEBIAN/control" &&
         sed -i "${3:-}" "$data/tree/DEBIAN/preinst" && dpkg-deb -Znone -b "$data/tree" "$data/$1/gd2.deb" && rm -rf "$data/tree" ||
         fail "no package $2"
@@ -27,7 +27,7 @@ on mount -t glusterfs h1:/old /mnt/old && on sh -c 'echo old >/mnt/old/file' || 
 glusterd=$(on systemctl show -P MainPID glusterd)
 
 say "installation"
-# The README's own commands, but for the questions that apt asks.
+# Run the README's commands, but without apt's prompts.
 commands=$(awk '/^## / { on = /^## Install$/ } on && sub(/^    /, "")' README.md)
 for command in "apt install ./gd2_*.deb" "systemctl enable --now gd2.target" "glustercli status"; do
     grep -qxF "$command" <<<"$commands" || fail "the README does not say: $command"
@@ -63,7 +63,7 @@ boot exec h1 sh -c 'while [ ! -e /data/enough ]; do echo x >>/mnt/gv0/file || ec
 pids() { on sh -c 'pgrep -x glusterfsd; pgrep -x etcd'; }
 on systemctl restart etcd.service || fail "an upgrade of Debian's etcd would fail"
 before=$(pids) brick=$(on pgrep -x glusterfsd)
-replaced() { # VERSION: it is installed, and nobody has noticed
+replaced() { # VERSION: checks that it is installed, and that bricks and the client were not disturbed
     [ "$(on dpkg-query -W -f '${Version}' gd2)" = "$1" ] || fail "$1 is not installed"
     wait_for 30 well || fail "not well with $1: $(well)"
     [ "$(pids)" = "$before" ] || fail "bricks or etcd were restarted for $1"

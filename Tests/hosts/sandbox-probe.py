@@ -1,7 +1,7 @@
-"""Tries what the sandbox of a unit has to refuse, and prints a line for each: refused, allowed, or unknown.
+"""Tries operations that a unit's sandbox must deny, and prints one line for each: refused, allowed, or unknown.
 
-Runs as the program of a copy of the unit (sandbox.sh), so with its user, groups, capabilities, file system
-and system calls. Usage: sandbox-probe.py UNIT OTHER-PID ADDRESS
+Runs in a copy of the unit (sandbox.sh), so it has the unit's user, groups, capabilities, file system view
+and system call filter. Usage: sandbox-probe.py UNIT OTHER-PID ADDRESS
 """
 import ctypes
 import errno
@@ -73,7 +73,7 @@ def connect():
         connection.settimeout(2)
         try:
             connection.connect((address, 24007))
-        except TimeoutError as error:  # what IPAddressDeny= drops
+        except TimeoutError as error:  # IPAddressDeny= drops the packets
             raise OSError(errno.EPERM, "dropped") from error
 
 
@@ -86,7 +86,7 @@ def open_socket(family, kind=socket.SOCK_DGRAM, protocol=0):
 
 
 def mounts(options):
-    """Mount points whose own flags have one of options, but for the kernel's file systems."""
+    """Yields the mount points that have the flag `options`, except kernel file systems."""
     with open("/proc/self/mountinfo", encoding="utf-8") as file:
         for line in file:
             fields = line.split()

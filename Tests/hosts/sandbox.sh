@@ -1,6 +1,6 @@
-# Exposure of the running units, and what a daemon in its sandbox cannot do: read others' secrets and
-# state, write elsewhere, open other sockets, make other system calls, call what is another's. Then all
-# units again, with a volume that is written to.
+# Checks each unit's exposure score, and that its sandbox denies everything the daemon does not need. That covers other daemons'
+# secrets, state and RPCs, writes elsewhere, other sockets and other system calls. Then all units are restarted while a
+# volume is in use.
 . Tests/hosts/library
 on() { timeout -k 1 $((30 * PATIENCE)) Tests/hosts/boot exec h1 "$@"; }
 failed=0
@@ -24,7 +24,7 @@ tables() { on journalctl --no-pager -u gd2-rest | grep -q 'using the option tabl
 wait_for 60 tables || fail "the xlators are not read within the sandbox"
 on jq -e .version /var/lib/gd2/store/etcd.version || fail "etcd is not asked for its version within the sandbox"
 
-# One brick's file system is mounted when gd2-brickd runs already.
+# One brick's file system is mounted after gd2-brickd has started.
 on sh -c 'mkdir -p /mnt/disk && mount -t tmpfs disk /mnt/disk && mkdir /data/b1 /data/b2'
 settle h1
 on glustercli volume create gv0 replica 3 h1:/data/b1 h1:/data/b2 h1:/mnt/disk/b3 force || fail create
@@ -44,7 +44,7 @@ on glustercli snapshot delete s1 --yes && on glustercli volume delete snapped --
 say "exposure"
 limit() { case $1 in gd2-brickd) echo 40;; *) echo 20;; esac; }
 for unit in $units; do
-    # --threshold is in tenths, and a unit beyond it is an error.
+    # --threshold is in tenths. The command fails if the unit exceeds it.
     level=$(on systemd-analyze security --no-pager --threshold="$(limit $unit)" $unit.service); status=$?
     echo "  $(tail -n 1 <<<"$level")"
     [ $status = 0 ] || wrong "$unit is exposed more than $(limit $unit) tenths"
@@ -72,7 +72,7 @@ for unit in $units; do
     own=${unit#gd2-}; own=${own/etcd/store}
     [ "$(on ls /proc/$p/root/var/lib/gd2)" = "$own" ] || wrong "$unit sees $(on ls /proc/$p/root/var/lib/gd2)"
 done
-# A host whose systemd may not raise limits has libdispatch's complaint about nice -4.
+# If the host's systemd cannot raise limits, libdispatch logs a warning about nice -4.
 if on grep -q '^Max nice priority *24' "/proc/$(pid gd2-rest)/limits"; then
     on journalctl --no-pager -u 'gd2-*' | grep 'thread priority' && wrong "libdispatch complains"
 else
@@ -82,10 +82,10 @@ fi
 say "in the sandbox of each unit"
 cp Tests/hosts/sandbox-probe.py "$LABDIR/h1/data/probe.py"
 on sh -c 'chmod 755 /data; chmod 644 /data/probe.py; echo x >/tmp/sandbox-marker; chmod 644 /tmp/sandbox-marker'
-may() { # what a unit may do of what the probe tries
+may() { # prints the probe's operations that a unit is allowed to perform
     case $1 in
     gd2-store|gd2-etcd)
-        # It speaks to other nodes.
+        # These units connect to other nodes.
         printf '%s\n' 'read store/pki/client-ca.key' 'read store/pki/client.key' 'connect elsewhere' \
             'read store/pki/server.key' 'read store/identity.json' 'socket inet' 'socket inet6';;
     gd2-rest) printf '%s\n' 'read rest/view' 'read rest/https.key' 'read rest/auth' 'writable-mount /run/gd2/rest';;
@@ -98,7 +98,7 @@ may() { # what a unit may do of what the probe tries
     [ $1 = gd2-store ] && echo 'socket netlink'
     if [ $1 != gd2-brickd ]; then
         local own=${1#gd2-}
-        # /tmp and /var/tmp are the unit's own.
+        # The unit has a private /tmp and /var/tmp.
         printf 'writable-mount %s\n' /tmp /var/tmp "/var/lib/gd2/${own/etcd/store}"
         printf 'run %s\n' own-state temporary
     fi
@@ -106,7 +106,7 @@ may() { # what a unit may do of what the probe tries
 }
 for unit in $units; do
     other=$(pid gd2-pmap); [ $unit = gd2-pmap ] && other=$(pid gd2-rest)
-    # The unit itself, but for its program, its sockets, and what goes with a daemon.
+    # Copy the unit, replacing its program and dropping its sockets and daemon-only settings.
     on sh -c "sed -E '/^(Requires|Wants|After|Also|WantedBy|Conflicts|Type|Restart.*|WatchdogSec|ExecReload|ExecStopPost|KillMode)=/d;
             s|^RuntimeDirectory=.*|&\\nRuntimeDirectoryPreserve=yes|;
             /^\\[Install\\]/d; s|^ExecStart=.*|Type=oneshot\\nStandardOutput=truncate:/data/$unit.out\\nStandardError=inherit\\nExecStart=/usr/bin/python3 -I /data/probe.py ${unit#gd2-} $other $address|' \
@@ -128,9 +128,9 @@ as() { # UNIT COMMAND...: as that unit's user, with its groups, in its mount and
 }
 prefix=/gluster/$(on jq -r .cluster /var/lib/gd2/store/identity.json)
 peer=$(on jq -r .peer /var/lib/gd2/store/identity.json)
-# A program says its build with each call; etcdctl can't, so that it is refused as an older program.
+# Every daemon sends its build with each call. etcdctl cannot, so it is rejected as an older program.
 build="$(on gd2-pmap --version) 1 $(on glustercli cluster version -o json | jq .newest)"
-etcd() { # UNIT ARGUMENTS...: the gRPC status of what etcdctl would send with them
+etcd() { # UNIT ARGUMENTS...: sends the request that etcdctl would send, and prints the gRPC status
     local unit=$1 method; shift
     method=$(python3 Tests/hosts/store-request.py "$LABDIR/h1/data/request" "$@") || return
     as $unit curl -s -m 5 -o /dev/null -D - --http2-prior-knowledge --unix-socket /run/gd2/store.sock \
@@ -182,7 +182,7 @@ gives 7 gd2-pmap brickd.sock $brickd/Ask
 gives 7 gd2-rest brickd.sock $brickd/SignedIn
 gives 7 gd2-rest brickd.sock $brickd/SignedOut
 gives 7 gd2-rest brickd.sock $brickd/WatchPorts
-gives 3 gd2-store brickd.sock $brickd/RunStep # for other nodes; no transaction is named
+gives 3 gd2-store brickd.sock $brickd/RunStep # allowed on behalf of other nodes, but no transaction is named
 gives 7 gd2-store brickd.sock $brickd/SignedIn
 gives 7 gd2-store brickd.sock $brickd/WatchPorts
 gives 3 gd2-rest brickd.sock $brickd/VolumeStatus # allowed, but no volume is named
@@ -238,7 +238,7 @@ wait_for 20 on curl -sf --unix-socket /run/gd2/rest.sock http://x/v1/plugins/tal
 on systemctl stop tally
 scraped() { [ "$(on curl -s --unix-socket /run/gd2/rest.sock http://x/metrics | grep -c '^gd2_program_up.* 1.0$')" = 4 ]; }
 wait_for 20 scraped || wrong "gd2-rest does not get the metrics of all programs"
-# From elsewhere, though the units may not make such connections themselves.
+# Other hosts can connect, even though the units cannot open such connections themselves.
 there() { timeout -k 1 30 Tests/hosts/boot exec h2 "$@"; }
 for scheme in http https; do
     code=$(there curl -sk -m 5 -o /dev/null -w '%{http_code}' $scheme://$address:24007/v1/volumes)
@@ -246,7 +246,7 @@ for scheme in http https; do
 done
 there sh -c "mkdir -p /mnt/there && mount -t glusterfs $address:/gv0 /mnt/there && cat /mnt/there/file && umount /mnt/there" ||
     wrong "another host cannot mount the volume"
-# The key is root's; gd2-pmap is restarted when it comes.
+# The key is owned by root. gd2-pmap is restarted when the key appears.
 PKI=$LABDIR/pki . Tests/e2e/pki.sh
 on sh -c 'cd $0 && openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=gluster \
     -keyout glusterfs.key -out glusterfs.pem 2>/dev/null && cp glusterfs.pem glusterfs.ca' "$SSL_DIRECTORY" || fail "certificates"
@@ -264,19 +264,19 @@ for unit in $units; do
     wait_for 20 peers || fail "REST after a restart of $unit"
     on sh -c "echo $unit >>/mnt/gv0/file" || fail "write after a restart of $unit"
 done
-# The table of options is read anew when the kept one is gone.
+# The option table is read from the xlators again if the cache is missing.
 on systemctl stop gd2-rest; on rm /var/lib/gd2/rest/xlators; on journalctl --rotate; on journalctl -q --vacuum-time=1s
 on systemctl start gd2-rest || fail "start of gd2-rest"
 wait_for 30 tables || fail "the xlators are not read again"
 on sh -c 'kill -9 $(pgrep -x glusterfsd | head -n 1)'
-# It is shown as online until its end is noticed.
+# The killed brick is shown as online until its exit is detected.
 started_again() {
     local now; now=$(on pgrep -x glusterfsd | sort | xargs)
     [ "$(wc -w <<<"$now")" = 3 ] && [ "$now" != "$bricks" ] && online
 }
 wait_for 60 started_again || fail "a killed brick is not started again"
 on sh -c "[ \$(wc -l </mnt/gv0/file) = 6 ]" || fail "the file is not whole"
-# A disk is wiped and mounted again: gd2-brickd sees the new one, and may mark it.
+# When a disk is wiped and remounted, gd2-brickd must see the new mount and be able to set the volume ID.
 on glustercli volume profile gv0 start || wrong "profile start"
 on glustercli volume profile gv0 info cumulative | grep -q "No. of calls" || wrong "no brick says what it has done"
 [ "$(on glustercli volume statedump gv0 mem -o name | grep -c '\.dump\.')" -ge 3 ] || wrong "bricks do not write their state"
@@ -284,10 +284,10 @@ on glustercli volume reset-brick gv0 h1:/mnt/disk/b3 start || fail "reset-brick 
 on sh -c 'umount /mnt/disk && mount -t tmpfs disk /mnt/disk && mkdir /mnt/disk/b3' || fail "the disk of a stopped brick is held"
 on glustercli volume reset-brick gv0 h1:/mnt/disk/b3 commit || fail "reset-brick commit"
 wait_for 60 on cmp -s /data/b1/file /mnt/disk/b3/file || wrong "the new disk is not filled"
-# The client that ends split brains reaches the bricks, which gd2-brickd itself may not.
+# glfsheal, which resolves split brain, must be able to connect to the bricks, although gd2-brickd itself cannot.
 heal() { on glustercli volume heal gv0 split-brain latest-mtime /none 2>&1; }
 grep -q "No such file" <<<"$(heal)" || wrong "glfsheal asks no brick: $(heal)"
-# gd2-pmap reads in its own /proc who is at the other end of a connection from this node.
+# gd2-pmap uses its own /proc to identify the owner of a local connection.
 clients() { on curl -sf --unix-socket /run/gd2/rest.sock http://x/v1/volumes/gv0/clients; }
 trusted() { clients | jq -e --arg a "$address" 'any(.[]; .trusted and (.address | startswith($a)))'; }
 wait_for 20 trusted || wrong "root's mount is no trusted client: $(clients)"
@@ -295,7 +295,7 @@ on umount /mnt/gv0
 on glustercli volume stop gv0 --yes || fail stop
 on glustercli volume delete gv0 --yes || fail delete
 [ -z "$(on pgrep -x glusterfsd)" ] || fail "bricks run on"
-# The disk is not held by a daemon's own mount namespace; what a delete leaves there is removed after it.
+# No daemon's mount namespace may keep the disk busy. Cleanup of the brick continues after the delete returns.
 wait_for 20 on umount /mnt/disk || wrong "the disk cannot be unmounted"
 for unit in $units; do
     on grep -q ' /mnt/disk ' "/proc/$(pid $unit)/mountinfo" && wrong "$unit still has the disk mounted"

@@ -1,13 +1,13 @@
-"""Knocks at ports of hosts without what opens them, and says when one gives anything away.
+"""Connects to the test hosts' ports without valid credentials, and reports any port that leaks data.
 
-Usage: scan.py CERTIFICATES HOST:PORT...; exit status 1 when a port answered with more than TLS's own refusal.
+Usage: scan.py CERTIFICATES HOST:PORT...; exits with 1 if a port responds with more than a TLS alert.
 
-CERTIFICATES is a folder of pairs NAME.pem and NAME.key, each of which must open nothing: one for all ports, or one
-for a port alone where NAME ends with its number, as in expired-2380. Keys of join tokens (NAME.token, the text of
-one) must not either. $PEER is the id of a peer, whose name a certificate of nobody bears.
+CERTIFICATES is a directory of NAME.pem and NAME.key pairs, all of which must be rejected. A pair is tried on every port,
+or on one port if NAME ends with its number, as in expired-2380. Keys from join tokens (NAME.token, the token's text)
+must also be rejected. $PEER is a peer ID, used as the name in a self-signed certificate.
 
-A pair told-NUMBER is that of a removed peer, which is let through TLS to be told so by a refusal of its calls: before
-it calls, it has to be answered by HTTP/2's own first word, SETTINGS, and nothing else; after HTTP, GOAWAY may follow.
+A pair named told-NUMBER belongs to a removed node. It passes the TLS handshake so that its calls can fail with the reason.
+Before its first call, it must receive only HTTP/2's initial SETTINGS frame. After an HTTP/1.1 request, GOAWAY may follow.
 """
 import base64
 import glob
@@ -21,9 +21,9 @@ import tempfile
 PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\x00\x00\x00\x04\x00\x00\x00\x00\x00"
 REQUEST = b"GET /members HTTP/1.1\r\nHost: x\r\n\r\n"
 ALERT = 0x15
-# Frames of HTTP/2.
+# HTTP/2 frame types.
 SETTINGS, GOAWAY = 4, 7
-# ECPrivateKey of RFC 5915 on P-256, the key between the two.
+# The DER bytes before and after the key in a P-256 ECPrivateKey (RFC 5915).
 KEY_BEGIN, KEY_END = bytes.fromhex("30310201010420"), bytes.fromhex("a00a06082a8648ce3d030107")
 
 
@@ -34,7 +34,7 @@ def connect(host, port):
 
 
 def plain(host, port, text):
-    """What the port says to somebody without TLS, its alerts left out."""
+    """Returns the port's response to a plaintext request, ignoring TLS alerts."""
     try:
         with connect(host, port) as peer:
             peer.sendall(text)
@@ -45,7 +45,7 @@ def plain(host, port, text):
 
 
 def tls(host, port, files):
-    """What it says within TLS to somebody with the certificate in `files`, or with none."""
+    """Returns the port's response over TLS to a client with the certificate in `files`, or with no certificate."""
     said = b""
     for protocol, text in (("h2", PREFACE), ("http/1.1", REQUEST)):
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
@@ -67,7 +67,7 @@ def tls(host, port, files):
 
 
 def refused_later(host, port, files):
-    """What a removed peer is answered that it should not be."""
+    """Returns any response that a removed node receives but should not."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
@@ -82,14 +82,14 @@ def refused_later(host, port, files):
                 peer.sendall(text)
                 while part := peer.recv(1000):
                     said += part
-                    # A busy host takes its time for the first word; then all that it says comes.
+                    # A busy host can be slow to send the first bytes, but the rest follows quickly.
                     peer.settimeout(1)
         except OSError:
             pass
         kinds, rest = set(), said
         while len(rest) >= 9:
             size = int.from_bytes(rest[:3], "big")
-            # Of GOAWAY what is longer is text.
+            # A GOAWAY frame longer than 8 bytes contains debug text.
             kinds.add(rest[3] if rest[3] != GOAWAY or size == 8 else None)
             rest = rest[9 + size:]
         if SETTINGS not in kinds or not kinds <= may or rest:
@@ -98,7 +98,7 @@ def refused_later(host, port, files):
 
 
 def certificate(folder, name, *more):
-    """A certificate that somebody made himself; `more` goes to openssl."""
+    """Creates a self-signed certificate. `more` is passed to openssl."""
     key, pem = f"{folder}/{name}.key", f"{folder}/{name}.pem"
     subprocess.run(
         ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
@@ -107,7 +107,7 @@ def certificate(folder, name, *more):
 
 
 def token(folder, path):
-    """What a node shows that joins by the token in `path`: a certificate that the token's key signs."""
+    """Creates the certificate that a joining node presents, signed with the key of the token in `path`."""
     with open(path, encoding="ascii") as text:
         secret = text.read().split()[-1].removeprefix("gd2-1-")
     raw = base64.urlsafe_b64decode(secret + "=" * (-len(secret) % 4))
@@ -122,10 +122,10 @@ def token(folder, path):
 
 
 def pairs(given, folder):
-    """Certificates by their names: made here, and those of the folder `given`."""
+    """Returns certificates by name: generated ones, and those in the directory `given`."""
     found = {
         "one's own": certificate(folder, "nobody", "-days", "2"),
-        # Bears a peer's id as its name, as a certificate of the cluster would.
+        # Uses a peer ID as its name, as a cluster certificate would.
         "one's own in a peer's name": certificate(folder, os.environ.get("PEER", "peer"), "-days", "2"),
     }
     for path in sorted(glob.glob(f"{given}/*.pem")):

@@ -21,7 +21,7 @@ def text(field, value):
 
 
 def keys(words):
-    """Key and end of the range: as etcdctl, all keys for an empty prefix."""
+    """Encodes the key and the range end. As in etcdctl, an empty prefix selects all keys."""
     key = words[-1].encode()
     if words[0] != "--prefix":
         return text(1, key)

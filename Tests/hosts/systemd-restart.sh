@@ -1,5 +1,5 @@
-# One host with systemd: install, start, create, mount; then each unit is restarted in turn under a
-# loop of HTTP requests, GETSPEC and PORTBYBRICK calls and file writes; then a reboot.
+# On one host with systemd, each unit is restarted in turn under client load, and then the host reboots. The load consists of
+# HTTP requests, GETSPEC and PORTBYBRICK calls, and file writes.
 . Tests/hosts/library
 on() { timeout -k 1 $((30 * PATIENCE)) Tests/hosts/boot exec h1 "$@"; }
 fail() {
@@ -28,7 +28,7 @@ on systemctl --no-pager list-units 'gluster-*' | head -n 8
 on ps -o user=,comm= -C gd2-store,gd2-rest,gd2-pmap,gd2-brickd,etcd
 bricks=$(on pgrep -x glusterfsd | sort | tr '\n' ' ')
 
-# A path that systemd and a shell would read otherwise; a unit's name and its command line have it as it is.
+# This path has characters that systemd or a shell would expand. The unit's name and command line must preserve them.
 odd='/data/c$HOME${x}%n;b'
 on mkdir "$odd"
 on glustercli volume create gv1 "h1:$odd" force || fail "create with an odd path"
@@ -56,7 +56,7 @@ on glustercli volume delete gv1 --yes || fail "delete of gv1"
 cp Tests/hosts/load.py "$LABDIR/h1/data/load.py"
 boot exec h1 python3 /data/load.py /data/load-ends >"$LABDIR/load.out" 2>&1 & load=$!
 rounds() { cat "$LABDIR/h1/data/load-ends.rounds" 2>/dev/null || echo 0; }
-further() { # ROUNDS: all that the load does was done a hundred times since
+further() { # ROUNDS: waits until every operation of the load has completed 100 more times
     local want=$(($1 + 100))
     more() { [ "$(rounds)" -ge $want ]; }
     wait_for 20 more || { cat "$LABDIR/load.out"; fail "the load does not go on"; }
@@ -96,7 +96,7 @@ boot stop h1; boot start 1 || fail "third boot"
 on mkdir -p /mnt/gv0
 mounted() { on sh -c 'mountpoint -q /mnt/gv0 || timeout 10 mount -t glusterfs 198.51.100.1:/gv0 /mnt/gv0; mountpoint -q /mnt/gv0'; }
 wait_for 60 mounted || fail "no mount without the store"
-# The mount may be there before two of its bricks are, and refuses to write until then.
+# The mount may succeed before two bricks are connected, and it rejects writes until then.
 works() { on sh -c 'echo works >/mnt/gv0/without-store && grep -x works /mnt/gv0/without-store'; }
 wait_for 30 works || fail "no I/O without the store"
 on umount /mnt/gv0

@@ -1,5 +1,5 @@
-# Three hosts move from Debian's glusterd to gd2 one by one, return half way, and move again. Both sides refuse changes
-# meanwhile, no brick is restarted, and clients see no error. KILLS=n: programs are killed during the first n tries of each step.
+# Three hosts migrate from Debian's glusterd to gd2 one by one, roll back halfway, and migrate again. Both sides reject changes
+# meanwhile, no brick restarts, and clients see no error. KILLS=n kills daemons during the first n attempts of each step.
 . Tests/hosts/library
 LIMIT_ON=60
 RANDOM=${SEED:=$RANDOM}
@@ -9,7 +9,7 @@ g() { local host=$1; shift; on "$host" gluster --mode=script "$@"; }
 for i in 1 2 3; do
     on h$i sh -c "printf 'UUID=%s\noperating-version=%s\n' $(cat /proc/sys/kernel/random/uuid) ${OP_VERSION:-100000} >/var/lib/glusterd/glusterd.info
         systemctl enable -q --now glusterd" || fail "no glusterd on h$i"
-    # Without gd2-pmap, whose port is taken.
+    # gd2-pmap does not start, because glusterd has its port.
     suite_start h$i 2>/dev/null
 done
 g h1 peer probe h2 && g h1 peer probe h3 || fail probe
@@ -63,7 +63,7 @@ on h1 /usr/lib/gd2/gluster volume info rep | grep "^Brick2: h2:/data/rep" || fai
 on h1 glustercli volume add-brick rep h{1,2,3}:/data/more force || fail add-brick
 on h3 touch /data/enough
 for writer in "${writers[@]}"; do wait "$writer" || fail "a client saw an error"; done
-# Rebalance finds the bricks of its node by the id that they were started with.
+# Rebalance finds its node's bricks by the node ID that they were started with.
 on h1 glustercli volume rebalance rep start force && on h1 glustercli volume rebalance rep wait || fail rebalance
 [ -n "$(find "$LABDIR/h1/data/more/w" -type f -size +0)" ] || fail "no file has left glusterd's bricks"
 boot stop h2 >/dev/null; boot start 3 >/dev/null || fail reboot

@@ -1,6 +1,6 @@
-# One host with systemd, at an administrator's hands: a wrong setting stops its unit and is named at
-# once, gd2.target stops and restarts the daemons but no brick, all units restart together by the
-# pattern that one types, and nothing that runs is removed.
+# The systemd units behave as an administrator expects. An invalid setting stops its unit and is reported immediately.
+# gd2.target stops and restarts the daemons but not the bricks. All units can be restarted with one glob pattern, and
+# uninstall is refused while gd2 is running.
 . Tests/hosts/library
 fail() {
     echo "FAILED: $*"

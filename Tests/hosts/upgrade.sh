@@ -28,7 +28,7 @@ unpack() { # HOST TREE
     on "$1" sh -c 'rm -rf /usr/lib/systemd/system/gd2[-.]* /usr/lib/systemd/system/etcd.service.d/gd2.conf; mkdir -p /etc/gd2' &&
         tar -C "$2" --exclude=usr/share -c usr | on "$1" tar -C / -x --no-overwrite-dir
 }
-runs() { # HOST TREE: whether the host's daemons are those that the tree's units start
+runs() { # HOST TREE: true if the host's daemons are the programs that the tree's units start
     local name program pid
     for name in $DAEMONS; do
         program=$(sed -n 's|^ExecStart=/usr/sbin/\([^ ]*\).*|\1|p' "$2/usr/lib/systemd/system/$name.service")
@@ -45,8 +45,8 @@ set_back() { switch "$1" "$old"; }
 version() { on "$1" glustercli cluster version -o json | jq -e "$2"; }
 schema() { version "$1" .version; }
 bricks() { on "$1" pgrep -x glusterfsd | sort | tr '\n' ' '; }
-# A release may not report what `settle` reads, or take the key that `retry` passes. So changes are repeated while they are
-# refused as unavailable (exit status 7), and each refusal is printed.
+# An older release may not report what `settle` reads, or accept the key that `retry` passes. So changes are retried while they
+# fail as unavailable (exit status 7), and each failure is printed.
 [ -z "${RELEASED:-}" ] || settle() { :; }
 change() { # HOST ARGS...
     local host=$1 status; shift
@@ -71,7 +71,7 @@ first=$(schema h1) || fail "cannot read the schema"
 before=$(for i in 1 2 3; do bricks h$i; done)
 
 mkdir "$LABDIR/load"
-writes() { # I: files through the mount of hI, each read again
+writes() { # I: writes files through the mount on hI, and reads each one back
     on "h$1" python3 - <<'PY'
 import os, time
 end, n = time.monotonic() + 3600, 0
@@ -86,7 +86,7 @@ while time.monotonic() < end and not os.path.exists("/data/stop"):
 print(n, "cycles")
 PY
 }
-changes() { # I: what was acknowledged last is in load/hI
+changes() { # I: changes an option repeatedly, and saves the last acknowledged value in load/hI
     local n=0
     while [ ! -e "$LABDIR/load/stop" ]; do
         n=$((n + 1))
@@ -102,7 +102,7 @@ for i in 1 2 3; do
     LIMIT_ON=1200 writes $i >"$LABDIR/load/io$i" 2>&1 & loads+=($!)
     changes $i & loads+=($!)
 done
-further() { # HOST: it acknowledges two more changes
+further() { # HOST: waits for it to acknowledge two more changes
     local i=${1#h} from
     from=$(cat "$LABDIR/load/h$i")
     more() { [ "$(cat "$LABDIR/load/h$i")" -ge $((from + 2)) ]; }
@@ -115,7 +115,7 @@ if [ -n "${RELEASED:-}" ]; then
     for step in "upgrade h1" "upgrade h2" "set_back h2" "set_back h1"; do
         $step || fail "$step"
         cluster_wait h1 3 90; for j in 1 2 3; do further h$j; done
-        # A transaction across both versions, begun by each.
+        # Run a transaction across both versions, once with each version as the coordinator.
         for j in 1 3; do
             change h$j volume create mixed h{1,2,3}:/data/mixed force && change h$j volume delete mixed --yes || fail "a volume after $step"
             for k in 1 3; do wait_for 30 on h$k sh -c '! glustercli volume info mixed' || fail "h$k keeps the volume"; done
@@ -157,7 +157,7 @@ cluster_wait h1 3 90
 
 touch "$LABDIR/load/stop"; for i in 1 2 3; do on h$i touch /data/stop; done
 wait "${loads[@]}"
-# h2 sees what h1 and h3 acknowledged a moment later.
+# Changes that h1 and h3 acknowledged reach h2 after a short delay.
 has() { got=$(on h2 glustercli volume get gv0 "user.h$1" -o json | jq -r '.. | .value? // empty' | head -n 1); [ "${got:-0}" -ge "$2" ]; }
 for i in 1 2 3; do
     grep -q "cycles" "$LABDIR/load/io$i" || fail "I/O on h$i: $(cat "$LABDIR/load/io$i")"

@@ -1,7 +1,7 @@
-"""Asks a real glusterd what it does with every option: capture.py FOLDER (see `capture`).
+"""Records how a real glusterd handles every option. Usage: capture.py DIRECTORY (see `capture`).
 
-Writes FOLDER/VOLUME (what glusterd stored of each volume, and its volfiles) and FOLDER/answers.json
-(each answer; for what is accepted also the lines of the volfiles that change).
+Writes DIRECTORY/VOLUME (glusterd's stored state and volfiles for each volume) and DIRECTORY/answers.json
+(each response and, for accepted values, the volfile lines that change).
 """
 import glob, json, os, re, shutil, subprocess, sys
 
@@ -15,14 +15,14 @@ LAYOUTS = {
     "rep": ("replica 3", 6), "disp": ("disperse 3 redundancy 1", 6), "dist": ("", 2),
     "full": ("replica 3", 3), "stopped": ("replica 3", 6),
 }
-# What `volume set all` takes.
+# The options that `volume set all` accepts.
 CLUSTER = [
     "cluster.server-quorum-ratio", "cluster.enable-shared-storage", "cluster.op-version",
     "cluster.max-op-version", "cluster.brick-multiplex", "cluster.max-bricks-per-process",
     "glusterd.vol_count_per_thread", "cluster.localtime-logging", "cluster.daemon-log-level",
     "cluster.brick-graceful-cleanup",
 ]
-# glusterd looks at a value only if its xlator is in a graph: here nearly all are.
+# glusterd validates a value only if its xlator is in a graph. These options enable nearly all xlators.
 FULL = [
     "performance.read-ahead on", "performance.readdir-ahead on", "performance.io-cache on",
     "performance.nl-cache on", "performance.client-io-threads on", "features.shard on",
@@ -30,7 +30,7 @@ FULL = [
     "features.cloudsync on", "network.compression on", "debug.trace client",
     "debug.error-gen client", "debug.delay-gen client",
 ]
-# Values that only together are refused, or that a started feature takes.
+# Values that are rejected only in combination, or accepted only when a feature is enabled.
 TOGETHER = {
     "rep": [
         "performance.cache-max-file-size 1MB performance.cache-min-file-size 2MB",
@@ -51,7 +51,7 @@ TOGETHER = {
         "cache-size 64MB", "eager-lock on",
         "cluster.quorum-type fixed cluster.quorum-count 2",
         "cluster.quorum-type auto", "cluster.data-self-heal-algorithm full",
-        # Not taken back by a reset, so they stay to the end.
+        # A reset does not remove these options, so they stay set until the end.
         "user.xlator.x abc", "user.note abc",
     ],
     "disp": ["disperse.other-eager-lock off disperse.eager-lock on"],
@@ -86,7 +86,7 @@ def options(name):
 
 
 def paths(name):
-    """Its volfiles, and those of the node's daemons if it alone has them."""
+    """Returns the volume's volfile paths, plus those of the node's daemons if only this volume uses them."""
     if name == "all":
         return []
     found = glob.glob(f"{WORK}/vols/{name}/*.vol")
@@ -96,7 +96,7 @@ def paths(name):
 
 
 def volfiles(name):
-    """The lines of each, blank ones left out."""
+    """Returns the non-blank lines of each volfile."""
     return {os.path.basename(path): [line for line in open(path).read().split("\n") if line]
             for path in paths(name)}
 
@@ -112,7 +112,7 @@ def blocks(lines):
 
 
 def change(old, new, value):
-    """What of a volfile changes: from which line on how many lines are replaced by which."""
+    """Returns the changes to a volfile as hunks: start line, number of lines replaced, and new lines."""
     hunks, start = [], 0
     if [b[0] for b in blocks(old)] == [b[0] for b in blocks(new)]:
         for before, after in zip(blocks(old), blocks(new)):
@@ -137,7 +137,7 @@ def hunk(old, new, start):
 
 
 class Pool:
-    """Each text once."""
+    """Stores each distinct item once."""
 
     def __init__(self):
         self.items, self.numbers = [], {}
@@ -154,7 +154,7 @@ class Capture:
     def __init__(self):
         self.glusterd = Glusterd()
         self.outcomes, self.changes, self.groups = Pool(), Pool(), Pool()
-        # By key (or by several pairs): by volume: value and number of the outcome.
+        # Maps a key (or several key-value pairs), then a volume, to values and their outcome numbers.
         self.answers = {}
 
     def ask(self, name, pairs):
@@ -188,7 +188,7 @@ class Capture:
     def restore(self, name, keys):
         for key in keys:
             self.glusterd.reset(name, key, force=True)
-        # Some options are set on all volumes, or bring others with them.
+        # Some options apply to all volumes, or set other options as a side effect.
         for volume in self.base:
             self.put_back(volume)
 
@@ -243,7 +243,7 @@ class Capture:
 
 
 def thinned(name, key, values):
-    """Where neither layout nor graph plays a part, few values have to be tried on each volume."""
+    """If neither the layout nor the graph affects an option, a few values per volume are enough."""
     part = key.split(".")[0]
     if part in ("cluster", "disperse", "glusterd"):
         wanted = name in ("rep", "disp", "dist") or name == "all" and key in CLUSTER

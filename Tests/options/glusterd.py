@@ -1,4 +1,4 @@
-"""glusterd's command socket: what the gluster CLI sends, without a process for each command."""
+"""A client for glusterd's command socket. It sends the gluster CLI's requests without starting a process for each."""
 import socket, struct
 
 CLI, SET, RESET = (1238463, 2), 12, 20
@@ -43,11 +43,11 @@ class Glusterd:
         return data
 
     def call(self, procedure, pairs):
-        """What glusterd says: 0 or its error number, and its message."""
+        """Returns glusterd's result (0 or an error number) and its message."""
         self.xid += 1
         root = opaque(struct.pack(">IIIII", 0, 0, 0, 0, 8) + b"\0" * 8)
         body = struct.pack(">6I", self.xid, 0, 2, *CLI, procedure)
-        # AUTH_GLUSTERFS_V2, as the CLI has it: pid, uid, gid, groups, lock owner.
+        # AUTH_GLUSTERFS_V2, as the CLI sends it: pid, uid, gid, groups, lock owner.
         body += struct.pack(">I", 390039) + root + struct.pack(">II", 0, 0)
         body += opaque(gf_dict(pairs))
         self.socket.sendall(struct.pack(">I", 0x80000000 | len(body)) + body)

@@ -1,6 +1,6 @@
-# Sets each value of Tests/options/values.txt that is accepted on a volume of one layout, starts its
-# bricks with it, mounts it, writes and reads; fails with those that keep bricks or clients off. Takes
-# ten minutes for a layout, so no other test runs it: docs/operators/options.md has the results.
+# Sets each accepted value from Tests/options/values.txt on a volume, then starts, mounts, writes and reads the volume.
+# Fails with the values that break bricks or clients. It takes ten minutes per layout, so no other test runs it.
+# The results are in docs/operators/options.md.
 #
 #   VERBOSE=1 LAYOUT=replicate Tests/e2e/run Tests/options/try.sh      or disperse, distribute
 #   KEYS='^performance' ...                                            only these keys
@@ -16,7 +16,7 @@ distribute) count= ;;
 esac
 # shellcheck disable=SC2086
 cli volume create gv0 $count localhost:/run/bricks/{a,b,c} force || fail create
-# An option counts where its xlator is in a graph.
+# An option takes effect only if its xlator is in a graph.
 for key in performance.{read-ahead,readdir-ahead,nl-cache,client-io-threads,io-cache,quick-read} \
     features.{shard,trash,leases,selinux,sdfs,tag-namespaces,cache-invalidation,acl} \
     changelog.changelog geo-replication.indexing; do
@@ -29,7 +29,7 @@ serves() {
         dd if=/dev/zero of=/run/mnt/g bs=64k count=9 status=none && [ "$(wc -c </run/mnt/g)" = 589824 ] && rm /run/mnt/g
 }
 export -f serves
-# Why the volume is of no use; nothing when it is.
+# Prints why the volume is unusable, or nothing if it works.
 why_not() {
     cli volume stop gv0 --yes >/dev/null 2>&1
     timeout 20 "$BIN/glustercli" volume start gv0 2>&1 >/dev/null | grep . && return
@@ -40,7 +40,7 @@ why_not() {
     umount -l /run/mnt 2>/dev/null
     kill "$(cat /run/client.pid 2>/dev/null)" 2>/dev/null
 }
-# Those that do so by what they mean, or by what the machine has.
+# Options that are expected to make the volume unusable, either by design or on this machine.
 meant='^(client\.ssl|server\.(ssl|allow-insecure|root-squash|all-squash)|features\.(read-only|worm|barrier)|transport\.address-family|performance\.(io-|quick-read-)?cache-size)$'
 found=0 tried=0
 try() { # KEY VALUE

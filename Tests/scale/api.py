@@ -1,4 +1,4 @@
-"""gd2-rest on its socket, and figures."""
+"""A client for gd2-rest's socket, and measurement helpers."""
 import http.client, json, os, socket, time
 
 class API(http.client.HTTPConnection):
@@ -12,7 +12,7 @@ class API(http.client.HTTPConnection):
         self.sock.connect(self.path)
 
     def call(self, method, path, body=None):
-        """The answer, and the milliseconds that it took."""
+        """Returns the response and the latency in milliseconds."""
         began = time.monotonic()
         try:
             self.request(method, "/v1" + path, None if body is None else json.dumps(body))

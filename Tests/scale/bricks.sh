@@ -1,8 +1,9 @@
-# BRICKS (1200) bricks of one node start after a reboot, alone and multiplexed: none is lost, and the one that a client waits for is early.
+# All BRICKS (1200) bricks of one node start after a reboot, with and without multiplexing. Bricks that a client is waiting for
+# start early.
 . Tests/e2e/node.sh
 count=$((${BRICKS:-1200} / 4))
 ulimit -n 100000 2>/dev/null
-# Each brick makes 256 folders, and removing them one by one would take minutes.
+# Each brick creates 256 directories, and removing them one by one would take minutes.
 truncate -s 20G "$E2E_DISK/disk" && mkfs.xfs -q "$E2E_DISK/disk" && mount -o loop "$E2E_DISK/disk" /run/bricks || fail "no disk"
 node_start
 post() { local out; out=$(curl -s --fail-with-body --unix-socket /run/gd2/rest.sock "http://x/v1/volumes$1" -d "$2") || fail "$*: $out"; }
@@ -13,14 +14,14 @@ for i in $(seq "$count"); do
     post "/v$i/start" {}
 done
 online() { [ "$(cli volume status all -o json | grep -c '"online" *: *true')" = $((count * 4)) ] || { sleep 3; return 1; }; }
-running() { pgrep -x -r D,R,S glusterfsd; } # Nobody collects ended processes in this namespace.
+running() { pgrep -x -r D,R,S glusterfsd; } # Zombies are not reaped in this namespace.
 none_runs() { ! running; }
 reboot() { # TITLE
     node_hold gd2-brickd
     kill -9 $(running)
     wait_for 60 "the bricks' end" none_runs || fail "bricks do not end"
     node_hold gd2-pmap
-    rm /run/glusterd.socket # By its age gd2-pmap knows of a boot, and keeps clients waiting.
+    rm /run/glusterd.socket # gd2-pmap detects a boot from this socket's age, and then makes clients wait.
     node_release gd2-pmap
     wait_for 60 pmap listens /run/glusterd.socket
     local began; began=$(milliseconds)

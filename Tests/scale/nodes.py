@@ -1,7 +1,7 @@
-"""The changes and the figures of nodes.sh.
-Usage: nodes.py change FILE       changes options as often a second as the file says, and prints when and how long
+"""Load generation and measurements for nodes.sh.
+Usage: nodes.py change FILE       changes options at the rate per second in FILE, and prints each time and latency
        nodes.py used              prints CPU seconds and megabytes of this node's gd2-store and etcd
-       nodes.py report FOLDER FROM_MS TO_MS PROCESSES"""
+       nodes.py report DIRECTORY FROM_MS TO_MS PROCESSES"""
 import collections, glob, sys, threading, time
 from api import API, cpu_seconds, megabytes, quantile
 
@@ -20,7 +20,7 @@ def change(volume):
         sys.stdout.flush()
         while (left := due + pause() - time.time()) > 0:
             time.sleep(min(left, .2))
-        due = time.time() + max(left, -1)  # A slow answer is made up for.
+        due = time.time() + max(left, -1)  # Catch up after a slow response.
 
 def report(folder, begin, end, processes):
     found = collections.defaultdict(lambda: collections.defaultdict(list))

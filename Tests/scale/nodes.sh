@@ -1,6 +1,6 @@
-# VOTERS (3) real voters, a real node without a member, and PEERS (1000) nodes in all, the others simulated. While RATE (20) changes a
-# second are made, a third restarts, a voter is lost, the network is cut in half, and all are upgraded. After each, every node is online
-# and has the newest change. STEADY (30) seconds are measured.
+# A cluster of PEERS (1000) nodes handles RATE (20) changes per second through restarts, voter loss, a partition and an upgrade.
+# VOTERS (3) voters and one node without an etcd member are real, and the rest are simulated. After each event, every node must
+# be online and have the newest change. Steady state is measured for STEADY (30) seconds.
 . Tests/e2e/nodes.sh
 voters=${VOTERS:-3} total=${PEERS:-1000} steady=${STEADY:-30} groups=(1 2 3 4 5 6)
 own=$((voters + 1)) folder=$E2E_DISK/scale
@@ -16,7 +16,7 @@ joins $own
 for v in 0 1 2 3; do must volume create v$v h$own:/run/bricks/v$v force >/dev/null; done
 on 1 bash -c 'cat /var/lib/gd2/store/pki/$(jq -r .cluster /var/lib/gd2/store/identity.json)/node-ca.pem' >"$folder/ca.pem"
 
-# Each group is a process in a network namespace of its own, with the addresses 10.(100 + GROUP).0.0/16.
+# Each group is a process in its own network namespace, with the addresses 10.(100 + GROUP).0.0/16.
 for g in "${groups[@]}"; do
     mkdir "$folder/$g"
     ip netns add g$g && ip link add s$g type veth peer name eth0 netns g$g && ip link set s$g master br0 up || fail "no network for group $g"
@@ -36,7 +36,7 @@ group_kill() { kill -9 "${pids[$1]}"; wait "${pids[$1]}" 2>/dev/null; }
 
 online() { [ "$(on $own curl -sf --unix-socket /run/gd2/rest.sock http://x/v1/peers | jq 'map(select(.online)) | length')" = "$1" ]; }
 slowly() { "$@" || { sleep 2; return 1; }; }
-has_change() { # GROUP MS: one that was made after that time
+has_change() { # GROUP MS: true if the group has received a change made after that time
     tail -n 50 "$folder/$1.out" | awk -v since="$2" '$1 == "arrived" && $2 >= since { found = 1 } END { exit !found }'
 }
 all_follow() { # GROUP...

@@ -1,5 +1,6 @@
-# Seven real nodes, three of them voters, lose power in a random order (SEED), ROUNDS (2) times each. After each loss all others name
-# the same owner for every role, and no node has more than its share plus one. It prints how long that took.
+# Measures how quickly roles are reassigned when a node loses power. Seven real nodes, three of them voters, fail in a random
+# order (SEED), ROUNDS (2) times each. After each failure, the remaining nodes must agree on the owner of every role, and no
+# node may have more than its share plus one.
 . Tests/e2e/nodes.sh
 count=7 seed=${SEED:-$RANDOM}
 for i in $(seq $count); do mkdir -p "$E2E_DISK/h$i"; echo 'voters-max = 3' >"$E2E_DISK/h$i/settings"; done
@@ -15,7 +16,7 @@ for volume in gv0 gv1; do
 done
 
 roles() { on "$1" curl -sf -m 2 --unix-socket /run/gd2/rest.sock http://x/v1/cluster/roles | jq -c '[.roles[].node]'; }
-# Prints the owners that NODE names, if they are spread over all nodes but LOST.
+# Prints the role owners that NODE reports, if they are balanced over all nodes except LOST.
 spread() { # NODE LOST
     roles "$1" | jq -ce --arg lost "h$2" --argjson up $((count - ($2 > 0))) 'select(length == 14 and all(. != null and . != $lost)
         and (group_by(.) | length == $up and all(length <= (14 / $up | floor) + 1)))'
@@ -35,7 +36,7 @@ for lost in $(awk -v seed="$seed" 'BEGIN { srand(seed) } { print rand(), $1 }' <
     wait_for 60 "all nodes" agree 0 || fail "$(cli_on 1 cluster roles)"
     settle 1 2 3
     kind=$(cli_on 1 cluster members -o json | jq -r --arg name "h$lost" '[.members[] | select(.name == $name).role][0] // "no voter"')
-    # Anywhere between two check-ins.
+    # Fail at a random point between two check-ins.
     sleep "$((RANDOM % 4)).$((RANDOM % 10))"
     began=$(milliseconds)
     off "$lost"

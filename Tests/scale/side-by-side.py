@@ -1,4 +1,4 @@
-"""The same changes on two nodes in turn. Usage: side-by-side.py VOLUMES ROOT_OF_ONE ROOT_OF_THE_OTHER"""
+"""Times the same changes on two nodes alternately. Usage: side-by-side.py VOLUMES FIRST_ROOT SECOND_ROOT"""
 import collections, sys
 from api import API, quantile, spread
 
@@ -7,7 +7,7 @@ nodes = [API(f"{root}/run/gd2/rest.sock") for root in sys.argv[2:]]
 for api, count in zip(nodes, counts):
     for number in range(count):
         api.create(f"v{number}")
-    api.close()  # gd2-rest closes it after a while
+    api.close()  # gd2-rest closes idle connections
 times = collections.defaultdict(lambda: ([], []))
 for round in range(500):
     name = f"m{round}"

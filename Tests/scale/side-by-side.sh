@@ -1,5 +1,5 @@
-# Two nodes, one with 100 and one with VOLUMES (5000) volumes, take the same changes in turn. So a machine whose speed drifts
-# does not change their ratio.
+# Compares the latency of changes on a node with 100 volumes and a node with VOLUMES (5000). The nodes alternate, so drift in
+# the machine's speed does not affect the ratio.
 . Tests/e2e/nodes.sh
 nodes_start 2
 for i in 1 2; do

@@ -1,4 +1,4 @@
-"""What changes and restarts cost with 100 and with many volumes. Usage: volumes.py VOLUMES CHURN"""
+"""Measures changes and restarts with 100 volumes and with many. Usage: volumes.py VOLUMES CHURN"""
 import os, shutil, signal, socket, struct, sys, time
 from concurrent.futures import ThreadPoolExecutor
 from api import API, megabytes, spread
@@ -14,7 +14,7 @@ def four_at_once(numbers, change):
             change(own, number)
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(part, [numbers[first::4] for first in range(4)]))
-    api.close()  # gd2-rest closes it after a while
+    api.close()  # gd2-rest closes idle connections
 
 def fill(first, last):
     four_at_once(range(first, last + 1), lambda api, number: api.create(f"v{number}"))

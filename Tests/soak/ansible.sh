@@ -1,5 +1,5 @@
-# Ansible's modules for GlusterFS call gluster: a playbook has the same results with gd2 as with glusterd,
-# and changes nothing the second time.
+# A playbook that uses Ansible's GlusterFS modules has the same results with gd2 as with glusterd, and is idempotent.
+# The modules call the gluster command.
 command -v ansible-playbook >/dev/null || { echo "FAILED: needs the package ansible, which make setup-all installs"; exit 1; }
 ansible-galaxy collection list gluster.gluster 2>/dev/null | grep -q "^gluster.gluster " ||
     { echo "skipped: needs the Ansible collection gluster.gluster, which Debian 13 does not package"; exit 0; }

@@ -1,5 +1,5 @@
-# Six nodes, of which two vanish without a word: each read command answers in time, on both sides of
-# the cut, at once and later; changes go on where a quorum is, and are refused at once elsewhere.
+# When two of six nodes are blackholed, every read command responds promptly on both sides of the partition. This holds both
+# right away and later. Changes succeed on the side with quorum, and fail immediately on the other side.
 . Tests/e2e/nodes.sh
 cluster_start 6
 bricks=$(for i in 1 2 3 4 5 6; do echo "h$i:/run/bricks/a"; done)
@@ -18,7 +18,7 @@ may() { # COMMAND:STATUS
     esac
 }
 answer() { cli_on "$@" >"$E2E_DISK/answer" 2>"$E2E_DISK/err"; }
-# NODE WHAT: each command ends without waiting for who is away; what must be told by the store itself may fail as fast.
+# NODE WHAT: no command may wait for unreachable nodes. Commands that need the store itself may fail, but just as quickly.
 reads() {
     local command end
     while IFS= read -r -d '|' command; do

@@ -1,4 +1,4 @@
-# All that a node may meet, on each program: disks, files, ports, programs that are missing.
+# Injects every node fault into each daemon: failed disks, damaged files, ports in use and missing programs.
 FAULTS="port_in_use missing_etcd missing_glusterfsd"
 for name in pmap brickd rest; do FAULTS+=" damaged_views:$name:cut:bent:empty:folder read_only_disk:$name"; done
 FAULTS+=" full_disk:pmap full_disk:brickd read_only_store full_store_disk damaged_identity unreadable_identity lost_identity

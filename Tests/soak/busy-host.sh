@@ -1,5 +1,4 @@
-# A busy host is slow, not dead: with ten endless loops a core every change succeeds, and doctor takes no
-# node for broken.
+# With ten busy loops per core, every change succeeds and the doctor does not report any slow node as failed.
 . Tests/e2e/nodes.sh
 cluster_start 3
 

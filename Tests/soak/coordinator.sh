@@ -1,3 +1,3 @@
-# The coordinator of a create and of a delete dies at each of gd2-rest's fail points, and stays dead.
+# The coordinator of a create or delete dies at each of gd2-rest's fail points, and stays down.
 EVERY_POINT=1
 . Tests/hosts/coordinator.sh

@@ -1,5 +1,5 @@
-# The calls of GlusterD2's CSI driver on thin pools of LVM: a claim, its snapshot, and a claim from that. With a kernel of its
-# own (with-lvm), on one node.
+# Replays the calls of GlusterD2's CSI driver on LVM thin pools: a claim, its snapshot, and a claim from that snapshot.
+# Runs on one node with its own kernel (with-lvm).
 [ -e /dev/ubda ] || exec Tests/e2e/with-lvm 3G "$0"
 PATIENCE=20
 . Tests/e2e/node.sh
@@ -16,7 +16,7 @@ csi snapshot snapshot-1 pvc-1
 echo second >/run/mnt/file && umount /run/mnt || fail write
 csi create pvc-2 400000000 lvm 1 snapshot-1
 mount -t glusterfs localhost:pvc-2 /run/mnt && grep first /run/mnt/file && umount /run/mnt || fail "the clone"
-# A deletion that was cut off.
+# Simulate an interrupted deletion.
 cli snapshot deactivate snapshot-1 --yes || fail deactivate
 csi unsnapshot snapshot-1
 csi delete pvc-1

@@ -27,7 +27,7 @@ cli volume create copies replica 3 h{1,2,3}:/data/copies force && cli volume sta
 cli volume create ec disperse 3 redundancy 1 h{1,2,3}:/data/ec force && cli volume start ec || fail ec
 for i in 1 2 3; do
     cp Tests/e2e/writer.py "$LABDIR/h$i/data/"
-    # systemd stays, because the hosts cannot reboot into a newer one.
+    # systemd is not upgraded, because the hosts cannot reboot into a newer version.
     cat >"$LABDIR/h$i/data/upgrade-glusterfs" <<PROGRAM
 #!/bin/sh -e
 rsync -a --force --delay-updates --exclude=/lib/systemd --exclude=/local --exclude=/share --exclude=/include $trixie/usr/ /usr/

@@ -1,4 +1,4 @@
-# VOLUMES (500) volumes by size are created and deleted by ten clients, while gd2-rest and gd2-brickd are killed at random.
+# Ten clients create and delete VOLUMES (500) volumes by size, while gd2-rest and gd2-brickd are killed at random.
 # Afterwards no brick, mount or limit is left.
 . Tests/e2e/nodes.sh
 . Tests/e2e/pools

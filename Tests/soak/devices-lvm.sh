@@ -1,5 +1,5 @@
-# Volumes by size on thin pools of LVM and on XFS with project quota: disks with data, growth, a restored snapshot, a pool
-# that fills, a disk that is pulled, and nothing left. With a kernel of its own (with-lvm), on one node.
+# Tests volumes created by size on LVM thin pools and on XFS with project quotas. It covers non-empty disks, growth, a snapshot
+# restore, a full pool, a pulled disk and cleanup. Runs on one node with its own kernel (with-lvm).
 [ -e /dev/ubda ] || exec Tests/e2e/with-lvm 5G "$0"
 PATIENCE=20
 . Tests/e2e/node.sh

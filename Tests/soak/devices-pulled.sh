@@ -1,4 +1,4 @@
-# A disk fails while a client writes and verifies, and one command rebuilds its brick on another. Then a node is drained.
+# A disk fails while a client writes and verifies, and one command rebuilds its brick on another disk. Then a node is drained.
 . Tests/e2e/nodes.sh
 . Tests/e2e/pools
 cluster_start 3
@@ -10,7 +10,7 @@ on 1 python3 Tests/e2e/writer.py /run/mnt/files /run/enough & writer=$!
 wait_for 30 files on 2 bash -c 'ls /run/a/brick-*/files/*' || fail "the client writes nothing"
 
 say "the disk of h2 is pulled"
-# A loop device that is in use cannot be detached, but it can lose all its sectors.
+# A loop device that is in use cannot be detached, but it can be truncated to zero size.
 on 2 bash -c 'disk=$(findmnt -no SOURCE /run/a) && truncate -s 0 /run/bricks/a.disk && losetup -c $disk' || fail pull
 found() { cli_on 1 doctor -o json | jq -e '.findings | any(.code == "DEVICE_FAILED")'; }
 wait_for 60 finding found || fail "$(cli_on 1 doctor)"

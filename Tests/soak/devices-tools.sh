@@ -1,5 +1,5 @@
-# The drivers of LVM and XFS: a missing disk in another group, a locale with a decimal comma, a missing copy, and the size
-# of bricks with project quotas. With a kernel of its own (with-lvm). CASES selects some of the cases.
+# Tests the LVM and XFS drivers with a missing disk in another group, a decimal-comma locale, a missing snapshot copy, and
+# project quota sizes. Runs with its own kernel (with-lvm). CASES selects some of the cases.
 [ -e /dev/ubda ] || exec Tests/e2e/with-lvm 5G "$0"
 PATIENCE=20
 . Tests/e2e/node.sh

@@ -1,3 +1,3 @@
-# A webhook's receiver and a stream's reader are away for ten minutes, and miss no event.
+# A webhook receiver and a stream reader are disconnected for ten minutes, and miss no events.
 GAP_SECONDS=600
 . Tests/e2e/webhooks.sh

@@ -1,6 +1,6 @@
-"""Faults on a cluster of hosts, by seed; then its invariants, against the real store and processes.
+"""Injects seeded random faults into a cluster, then checks its invariants against the real store and processes.
 
-Usage: faults.py CLIENT-HOST, within Tests/soak/faults.sh, which has made the cluster.
+Usage: faults.py CLIENT-HOST. Tests/soak/faults.sh creates the cluster and runs this script.
 """
 import concurrent.futures
 import hashlib
@@ -23,7 +23,7 @@ UNFINISHED = ("still in progress", "is still running", "unfinished job", "brick 
 
 
 def run(host, *words, limit=30):
-    """Exit status and output of a command on a host; 124 when it did not end in time."""
+    """Runs a command on a host and returns its exit status and output. The status is 124 on a timeout."""
     try:
         done = subprocess.run(
             ["timeout", "-k", "1", str(limit), BOOT, "exec", host, *words], capture_output=True,
@@ -34,7 +34,7 @@ def run(host, *words, limit=30):
 
 
 def soon(*words):
-    """As run, and again for 20 s while the store takes no changes (exit status 7)."""
+    """Like run, but retries for 20 s while the store is unavailable (exit status 7)."""
     end = time.time() + 20
     while True:
         done = run(*words)
@@ -52,7 +52,7 @@ def say(text):
 
 
 class Faults:
-    """What is broken now, and how it is mended."""
+    """Injects faults, tracks the active ones, and repairs them."""
 
     def __init__(self, seed):
         self.random = random.Random(seed)
@@ -65,7 +65,7 @@ class Faults:
             return [host for host in HOSTS if host not in self.broken]
 
     def step(self):
-        """Breaks one more host, or mends one."""
+        """Breaks one more host, or repairs one."""
         broken = sorted(self.broken)
         if broken and (len(broken) >= DOWN_MAX or self.random.random() < 0.4):
             self.mend(self.random.choice(broken))
@@ -109,8 +109,8 @@ class Faults:
 
 
 class Volumes:
-    """What was acknowledged of volumes: a set of states each may be in, more than one when an
-    answer was lost. A state is None (no such volume) or (started, cache size)."""
+    """Tracks the states that each volume may be in, based on acknowledged changes. A lost response
+    leaves more than one. A state is None (the volume does not exist) or (started, cache size)."""
 
     def __init__(self, faults):
         self.faults = faults
@@ -119,14 +119,14 @@ class Volumes:
         self.stop = threading.Event()
 
     def loop(self, name):
-        """Changes one volume again and again: each has its own order of changes by the seed."""
+        """Changes one volume repeatedly. The seed gives each volume its own sequence of changes."""
         choices = random.Random(f"{SEED} {name}")
         while not self.stop.is_set():
             self.change(name, choices)
             time.sleep(choices.uniform(0, 0.5))
 
     def change(self, name, choices):
-        """One change of one volume, asked at one of the hosts that are well."""
+        """Requests one change to a volume from a healthy host."""
         host = choices.choice(self.faults.well() or HOSTS)
         kind = choices.choice(["create", "start", "set", "stop", "delete"])
         before = self.may[name]
@@ -163,7 +163,7 @@ class Volumes:
             say(f"  {kind} {name} at {host}: {status} {error.strip()[:160]}")
 
     def wrong(self):
-        """What is so now and may not be. The view of the host that is asked may be late."""
+        """Describes the volumes that are in an unexpected state. The queried host's view may lag."""
         errors = []
         for name, states in self.may.items():
             status, out, error = run(HOSTS[0], "glustercli", "volume", "info", name, "-o", "json")
@@ -238,7 +238,7 @@ def members_not_well():
 
 
 def leftovers():
-    """Journals and locks in the store, as root reads them through gd2-store."""
+    """Returns the journals and locks in the store, read as root through gd2-store."""
     script = ("ETCDCTL_API=3 etcdctl --endpoints unix:///run/gd2/store.sock get --prefix --keys-only "
               "/gluster/$(jq -r .cluster /var/lib/gd2/store/identity.json)/")
     status, out, error = run(HOSTS[0], "sh", "-c", script)
@@ -255,7 +255,7 @@ def volumes_of(host):
 
 
 def bricks_wrong():
-    """Marks and processes on each host against the volumes that there are."""
+    """Compares the volume ID xattrs and brick processes on each host with the existing volumes."""
     wrong = []
     volumes = volumes_of(HOSTS[0])
     for host in HOSTS:
@@ -286,7 +286,7 @@ def address(host):
 
 
 def ports_wrong():
-    """A port that a volume's status names is one that its brick listens on."""
+    """Checks that each brick listens on the port that the volume's status reports."""
     wrong = []
     for name, volume in volumes_of(HOSTS[0]).items():
         if volume["state"] != "Started":

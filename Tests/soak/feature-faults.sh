@@ -1,5 +1,5 @@
-# Snapshots are taken and deleted, and quota is switched and set, while the coordinator's gd2-rest, a gd2-brickd or a whole host dies at
-# each stage. Each change is finished or undone, and a client's fsync never stays behind a barrier.
+# The coordinator's gd2-rest, a gd2-brickd or a whole node dies at each stage of snapshot and quota changes. Each change
+# completes or is rolled back, and a client's fsync never stays blocked by a barrier.
 . Tests/e2e/nodes.sh
 cluster_start 3
 B=/run/btrfs
@@ -21,7 +21,7 @@ copies_agree() {
     for i in 1 2 3; do [ "$(on $i bash -c "ls $B/.gd2-snapshots 2>/dev/null | wc -l")" = "$count" ] || return 1; done
 }
 ends() { on "$1" grep -c -- "-- $3 ended with 137" "/run/gd2-node/$2.log"; } # NODE PROGRAM POINT
-# With WHOLE, the host goes down when its program has reached the point, and comes back a moment later.
+# With WHOLE, the whole node goes down when its program reaches the fail point, and then boots again.
 dies() { # NODE PROGRAM POINT COMMAND...
     local node=$1 program=$2 point=$3 before; shift 3
     before=$(ends "$node" "$program" "$point")

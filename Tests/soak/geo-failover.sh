@@ -1,5 +1,5 @@
-# FILES (10000) are geo-replicated without root, with a node killed at each site. Then the copy takes over, is changed,
-# and gives its changes back. Both trees are the same each time.
+# FILES (10000) files are geo-replicated without root, with a node killed at each site. Then the secondary takes over, is
+# modified, and fails back. Both trees must match after each step.
 . Tests/e2e/nodes.sh
 . Tests/e2e/sites
 nodes_start 4

@@ -1,5 +1,5 @@
-# A volume grows from 1x3 to 2x3 on three hosts, with a full rebalance, and then loses its first set. In the middle of
-# each a host loses its power. A client writes and reads all the time; no file is lost or doubled.
+# A volume grows from 1x3 to 2x3 on three hosts, with a full rebalance, and then its first set is removed. A host loses power
+# during each operation. A client writes and reads throughout, and no file is lost or duplicated.
 . Tests/hosts/library
 cluster_start 3
 for i in 2 3; do cluster_join h$i; done

@@ -1,3 +1,3 @@
-# One node becomes three while it is changed: no change is refused.
+# A cluster grows from one node to three during continuous changes, and no change is rejected.
 GROW_TO=3
 . Tests/e2e/growth.sh

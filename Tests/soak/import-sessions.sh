@@ -1,4 +1,4 @@
-# A session of geo-replication between two glusterds continues when gd2 takes the first site over.
+# A geo-replication session between two glusterd sites continues when gd2 takes over the primary site.
 . Tests/e2e/nodes.sh
 . Tests/e2e/sites
 nodes_start 2

@@ -1,4 +1,4 @@
-# Snapshots that glusterd took on LVM come along: they are activated, restored and deleted. Then SNAPSHOTS (50) more fit the pool.
+# LVM snapshots taken by glusterd are imported, activated, restored and deleted. Then SNAPSHOTS (50) more must fit in the pool.
 [ -e /dev/ubda ] || exec Tests/e2e/with-lvm 3G "$0"
 PATIENCE=20
 . Tests/e2e/node.sh

@@ -1,11 +1,12 @@
-# VOLUMES (1000) replicated volumes run multiplexed on one node, are summed up for heals, and come back after their processes are killed.
+# VOLUMES (1000) replicated volumes run multiplexed on one node, appear in the heal summary, and recover after their processes
+# are killed.
 . Tests/e2e/node.sh
 count=${VOLUMES:-1000}
 node_start
 cli volume set all cluster.brick-multiplex on || fail multiplex
 post() { curl -sSf -o /dev/null --unix-socket /run/gd2/rest.sock "http://x/v1/volumes$1" -d "$2" || fail "$*"; }
 for i in $(seq "$count"); do
-    # Each self-heal daemon is a process of its own.
+    # Disable the self-heal daemon, which would be a separate process for each volume.
     post "" '{"name": "v'$i'", "force": true, "options": {"cluster.self-heal-daemon": "off"}, "subvols": [{"type": "replicate", "replica": 2,
         "bricks": [{"peerid": "localhost", "path": "/run/bricks/a'$i'"}, {"peerid": "localhost", "path": "/run/bricks/b'$i'"}]}]}'
     post "/v$i/start" {}

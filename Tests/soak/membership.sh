@@ -1,5 +1,5 @@
-# Five hosts: the cluster grows 1, 2, 3, 5 and shrinks 3, 2, 1, while members die and come back. As
-# long as most voters live something can be changed, and the voters become what they should be.
+# A cluster grows to five hosts and shrinks back to one, while members fail and return. Changes succeed
+# as long as a majority of voters is up, and the voter set converges to the expected size.
 . Tests/hosts/library
 [ -n "${SEED:-}" ] || SEED=$RANDOM
 RANDOM=$SEED
@@ -10,8 +10,8 @@ on h1 glustercli volume create w h1:/data/b force >/dev/null || fail create
 
 changes() { on "$1" glustercli volume set w performance.cache-size $((RANDOM % 900 + 10))MB; }
 can_change() { wait_for 30 changes "$1" || fail "$1 cannot change anything: $2"; }
-# A host that is not h1 dies for a moment, and the others go on.
-dies() { # among h2 to hN
+# Briefly fails a host other than h1, and checks that changes still succeed.
+dies() { # N: picks one of h2 to hN
     local host=h$((RANDOM % ($1 - 1) + 2)) ways=(kill cut etcd) way
     way=${ways[RANDOM % 3]}
     events=$((events + 1))
@@ -29,8 +29,8 @@ comes h4; cluster_wait h1 3; for _ in 1 2; do dies 4; cluster_wait h1 3 90; done
 comes h5; cluster_wait h1 5 90
 for _ in 1 2 3 4 5 6; do dies 5; cluster_wait h1 5 120; done
 say "a voter is gone for good: another takes its place"
-# Refused as long as a voter that was just killed is not back: that would be one less of what is up.
-# A removal that was begun goes on, whatever its client is told.
+# A removal is rejected until a recently killed voter is back, because it would reduce the number of live voters.
+# Once started, a removal continues even if its client gets an error.
 out() { on h1 glustercli peer list -o json | jq -e --arg name "$1" 'all(.[]; .name != $name)'; }
 leaves() { { out "$1" || LIMIT_ON=70 on h1 glustercli peer remove "$1" --yes; } && events=$((events + 1)) && say "event $events: $1 has left"; }
 wait_for 60 leaves h5 || fail "h5 does not leave"

@@ -1,6 +1,6 @@
-# Clients of other GlusterFS versions mount volumes, write, read, and follow a changed option. Versions that Debian no longer has
-# get their volfile by op-version, until the volume has an option that they don't know.
-# CLIENTS=folders of other Debians, as from: debootstrap --variant=minbase --include=glusterfs-client bullseye FOLDER
+# Clients of other GlusterFS versions mount volumes, write, read, and apply a changed option. Versions that Debian no longer ships
+# are simulated by op-version, and get a volfile until the volume uses an option that they do not support.
+# CLIENTS=root directories of other Debian releases, from: debootstrap --variant=minbase --include=glusterfs-client bullseye DIR
 . Tests/e2e/node.sh
 ip address add 10.9.0.1/32 dev lo
 node_start

@@ -1,7 +1,7 @@
-# Three servers with nothing but Debian and systemd: the time from `apt install` to a mounted volume, then a new package on one
-# server after the other, and new packages of etcd and GlusterFS as unattended upgrades bring them. A client on each server writes
-# and reads all the time and sees no error, and no unit fails.
-# DEBIAN=folder made by debootstrap, to use it again.
+# Times `apt install` to a mounted volume on minimal Debian hosts, then upgrades packages on the three hosts in turn. gd2 is
+# upgraded first, then etcd and GlusterFS, as unattended upgrades would do. A client on each host writes and reads throughout
+# and sees no error, and no unit fails.
+# DEBIAN=directory reuses a root that debootstrap created.
 . Tests/hosts/library
 LIMIT_ON=300
 nothing_failed() { local all; all=$(on "$1" systemctl --failed --no-legend) && [ -z "$all" ] || fail "$1 after $2: failed units: $all"; }
@@ -17,7 +17,7 @@ if [ ! -e "$LABROOT/etc/debian_version" ]; then
     command -v debootstrap >/dev/null || apt-get install -y debootstrap || fail "no debootstrap"
     debootstrap --variant=minbase --include=systemd,dbus "$(. /etc/os-release; echo "$VERSION_CODENAME")" "$LABROOT" || fail debootstrap
 fi
-# The servers have no way to a mirror: they find what gd2 depends on in apt's cache.
+# The hosts cannot reach a mirror, so download gd2's dependencies into apt's cache first.
 cp "$first" "$LABROOT/tmp/gd2.deb"
 chroot "$LABROOT" apt-get install -qqdy --no-install-recommends /tmp/gd2.deb curl etcd-client || fail "the dependencies are not fetched"
 rm "$LABROOT/tmp/gd2.deb"
@@ -43,7 +43,7 @@ for i in 2 3; do
     cluster_join h$i
 done
 on h2 test -x /usr/bin/pkill || fail "the package does not install pkill, which a geo-replication failover runs"
-# `settle` needs these programs. The other two servers keep only the package's dependencies.
+# `settle` needs these programs. The other two hosts keep only the package's dependencies.
 on h1 apt-get install -qqy --no-install-recommends curl etcd-client || fail "installation of curl and etcdctl"
 cluster_wait h1 3
 for i in 1 2 3; do on h$i mkdir -p /data/gv0 /mnt/gv0; done
@@ -70,7 +70,7 @@ for i in 1 2 3; do
     unharmed "upgrade of h$i"
 done
 for i in 1 2 3; do
-    # The same version again: the packages' scripts do what they do for a newer one.
+    # Reinstalling the same version runs the same maintainer scripts as an upgrade.
     on h$i apt-get install -qqy --reinstall etcd-server glusterfs-server glusterfs-client glusterfs-common || fail "etcd and GlusterFS on h$i"
     unharmed "upgrade of etcd and GlusterFS on h$i"
 done

@@ -1,5 +1,5 @@
-# GlusterFS is upgraded on three hosts with systemd, while a client on each writes and verifies. The program fails on one node,
-# and gd2-rest and gd2-brickd are restarted while it runs on another.
+# GlusterFS is upgraded on three hosts with systemd, while a client on each writes and verifies. The upgrade program fails on
+# one node, and gd2-rest and gd2-brickd are restarted while it runs on another.
 . Tests/hosts/library
 LIMIT_ON=600
 cluster_start 3
@@ -20,7 +20,7 @@ for i in 1 2 3; do
         "pgrep -x glusterfsd && exit 9" "[ ! -e /data/broken ] || { echo no mirror; exit 100; }" \
         "echo run >>/data/runs" "while [ -e /data/slow ]; do sleep 1; done" "[ ! -e /data/install ] || exec /data/install" \
         >/etc/gd2/upgrade-glusterfs && chmod +x /etc/gd2/upgrade-glusterfs' || fail "h$i"
-    # PACKAGES: a folder with packages of GlusterFS, and a program `install` for them.
+    # PACKAGES is a directory with GlusterFS packages and an `install` program that installs them.
     [ -z "${PACKAGES:-}" ] || cp -a "$PACKAGES"/* "$LABDIR/h$i/data/"
 done
 touch "$LABDIR/h2/data/broken" "$LABDIR/h3/data/slow"

@@ -1,8 +1,8 @@
-# gd2-store is told to end ROUNDS times (1,000) while programs call it, and ends in order each time.
+# gd2-store gets SIGTERM ROUNDS (1,000) times under load, and shuts down cleanly each time.
 . Tests/e2e/node.sh
 node_start
 cli volume create gv0 127.0.0.1:/run/bricks/b1 force --create-brick-dir || fail create
-load() { # new streams all the time: changes, lists, and calls that begin during the end
+load() { # opens new streams continuously: changes, lists, and calls that start during the shutdown
     while [ ! -e "$RUN/load-ends" ]; do
         "$BIN/glustercli" volume set gv0 user.n $RANDOM --timeout 2
         "$BIN/glustercli" cluster status

@@ -1,6 +1,6 @@
-# A volume on three hosts gets a third copy, grows, shrinks, has a brick replaced and a disk wiped, and is multiplexed and back.
-# In the middle of each, the coordinator's gd2-rest, a gd2-brickd or a whole host is killed (VICTIMS). Each change is finished or
-# undone, and a client that writes and verifies all the time sees no error.
+# A volume on three hosts gains a third replica, grows, shrinks, has a brick replaced and a disk wiped, and toggles multiplexing.
+# During each operation, the coordinator's gd2-rest, a gd2-brickd or a whole host is killed (VICTIMS). Each change completes or
+# is rolled back, and a client that writes and verifies throughout sees no error.
 . Tests/hosts/library
 LIMIT_ON=200
 RANDOM=${SEED:=$RANDOM}
@@ -21,12 +21,12 @@ no_jobs() { on h1 glustercli job list -o json | jq -e 'all(.state != "running" a
 recover() {
     wait_for 120 no_jobs || fail "jobs are left: $(cli job list)"
     settle
-    # A client is back at a brick within 3 s, and misses it until then.
+    # A client can take 3 s to reconnect to a brick, and the brick misses its writes until then.
     back() { [ "$(cli volume status $V connections -o json | jq 'all(.clients | any(.kind == "fuse"))')" = true ]; }
     wait_for 60 back && cli wait volume $V --for healed --timeout 300 >/dev/null || fail "$(cli volume status $V)"
     kill -0 $writer || fail "the client saw an error"
 }
-struck() { # WORDS of a job: it is repeated if it was undone
+struck() { # ARGUMENTS...: kills the victim during this job, and repeats the job if it was rolled back
     local job
     job=$(cli volume "$@" --async) || fail "$*"
     strike
@@ -53,7 +53,7 @@ for victim in ${VICTIMS:-rest brickd host}; do
     cli volume rebalance $V start force && moved || fail rebalance
     for state in "on 1" "off 0"; do
         cli volume set all cluster.brick-multiplex ${state% *} || fail multiplex
-        # While it is the turn of h3: losing it during another's restart would be two copies at once.
+        # Wait for h3's turn. Losing h3 while another node restarts its bricks would take two replicas offline at once.
         last() { cli cluster restarts -o json | jq -e '[.[].bricks[]] | all(test("(h3|\\.3):"))' | grep true; }
         [ $victim != host ] || { wait_for 120 last && recover; } || fail "$(cli cluster restarts)"
         strike
@@ -61,7 +61,7 @@ for victim in ${VICTIMS:-rest brickd host}; do
         recover
     done
     cli volume remove-brick $V h{1,2,3}:$B-a start && moved || fail remove-brick
-    # GlusterFS counts a file that the client writes to while it moves as failed. Then commit asks for another pass.
+    # GlusterFS counts a file as failed if the client writes to it during migration. The commit then requires another pass.
     for pass in $(seq 5); do
         cli volume remove-brick $V h{1,2,3}:$B-a commit --dry-run; [ $? != 3 ] || break
         cli volume remove-brick $V h{1,2,3}:$B-a start && cli volume rebalance $V wait || fail "pass $pass"

@@ -1,5 +1,5 @@
-# A node has one watch at etcd, whoever follows the store on it: its own four daemons, and four more
-# through store.sock. Who is late or slow misses nothing.
+# Each node has a single etcd watch, shared by its four daemons and four more watchers on store.sock. Late or slow watchers
+# miss no changes.
 . Tests/e2e/nodes.sh
 nodes_start 2
 line=$(cli_on 2 peer pair) || fail "peer pair"
@@ -14,7 +14,7 @@ watchers() {
         awk '$1 == "etcd_debugging_mvcc_watcher_total" {print $2}'
 }
 say "watchers at the voter: $(watchers)"
-# The learner does not serve, so both nodes' watches are at h1's etcd.
+# The learner does not serve clients, so both nodes watch h1's etcd.
 few() { [ "$(watchers)" = 2 ]; }
 wait_for 40 "one watch a node" few || fail "$(watchers) watches at the voter for two nodes"
 
@@ -30,7 +30,7 @@ for n in 1 2; do wait_for 20 "h$n" seen $n || fail "h$n has not seen the last ch
 say "a daemon that comes back late"
 on 2 bash -c '. Tests/e2e/node.sh; node_hold gd2-rest'
 for n in $(seq 21 40); do cli_on 1 volume set gv0 user.n "$n" >/dev/null || fail "set $n"; done
-# More than the node keeps; and a daemon that does not read meanwhile.
+# Make more changes than the node buffers, while one daemon is not reading.
 prefix=/gluster/$(on 1 jq -r .cluster /var/lib/gd2/store/identity.json)
 pmap=$(on 2 cat /run/gd2-node/gd2-pmap.pid)
 on 2 kill -STOP "$pmap"
