@@ -1,6 +1,7 @@
 import Testing
 
-/// The rules of the house that a machine can check (docs/architecture.md, CONTRIBUTING.md).
+/// The project conventions that can be checked automatically (docs/architecture.md,
+/// CONTRIBUTING.md).
 @Suite struct TidyTests {
     private let manifest: Manifest
     private let sources: [SourceTree.File]
@@ -20,7 +21,7 @@ import Testing
         }
     }
 
-    @Test func foldersHaveAtMostFifteenFiles() {
+    @Test func directoriesHaveAtMostFifteenFiles() {
         let directories = Dictionary(grouping: sources + tests) { file in
             file.path.split(separator: "/").dropLast().joined(separator: "/")
         }
@@ -29,7 +30,7 @@ import Testing
         }
     }
 
-    @Test func noFileIsLongerThan400LinesNorWiderThan100Columns() {
+    @Test func filesStayWithin400LinesAnd100Columns() {
         for file in sources + tests {
             #expect(file.lineCount <= 400, "\(file) has \(file.lineCount) lines")
             for (number, line) in file.lines.enumerated()
@@ -39,7 +40,7 @@ import Testing
         }
     }
 
-    @Test func nothingStandsInTheSourcesThatTheHouseForbids() {
+    @Test func sourcesContainNoForbiddenConstructs() {
         let forbidden = [
             "fatalError(", "try!", "@unchecked Sendable", "FIXME", "Task {", "Task{", "Task(",
             "Task.detached", "Task.init", "Task.immediate",
@@ -54,7 +55,7 @@ import Testing
         }
     }
 
-    /// Only a release build crashes on it (docs/internals/build.md).
+    /// A task-local function crashes only in release builds (docs/internals/build.md).
     @Test func noTaskLocalHoldsAFunction() {
         for file in sources {
             for line in file.lines where line.contains("@TaskLocal") && line.contains("->") {
@@ -63,7 +64,7 @@ import Testing
         }
     }
 
-    /// Whether `word` stands there by itself: `addTask {` is no `Task {`.
+    /// Whether `word` occurs outside a longer identifier: `addTask {` does not match `Task {`.
     private func has(_ line: Substring, _ word: String) -> Bool {
         line.ranges(of: word).contains { range in
             guard range.lowerBound > line.startIndex else { return true }
@@ -72,7 +73,8 @@ import Testing
         }
     }
 
-    /// To wake a task waits for whoever cancels it, and his handler may wait for the same lock.
+    /// Waking a task blocks while the task is being cancelled, and the cancellation handler may be
+    /// waiting for the same lock.
     @Test func noTaskIsWokenUnderALock() {
         for file in sources {
             var depth: Int?
@@ -89,7 +91,7 @@ import Testing
         }
     }
 
-    /// Imports within a layer, which the layers do not allow, and why they are there.
+    /// Exceptions to the rule against imports within a layer, with their reasons.
     private static let sideways: [String: Set<String>] = [
         "BrickFormat": ["HostSystem"],
         "Certificates": ["HostSystem", "Networks"],
@@ -97,12 +99,12 @@ import Testing
         "LocalGRPC": ["EventLoops", "Traces"],
         "Processes": ["HostSystem"],
         "XlatorTables": ["HelperProgram", "HostSystem"],
-        "Volgen": ["VolumeOptions"],  // The option map says which xlator an option is of.
+        "Volgen": ["VolumeOptions"],  // The option map assigns each option to an xlator.
         "Disks": ["Feature"],  // The drivers run their programs through `NodeTools`.
-        "Feature": ["RESTAPI"],  // Dry runs answer with that contract's type.
-        "GD2Client": ["RESTAPI"],  // The client of that contract.
+        "Feature": ["RESTAPI"],  // Dry runs return a REST API type.
+        "GD2Client": ["RESTAPI"],  // The client of the REST API.
         "StoreAPI": ["EtcdAPI"],  // The gateway passes etcd's own messages.
-        "StoreMirror": ["StoreAPI"],  // A view is of what that contract gives.
+        "StoreMirror": ["StoreAPI"],  // A view holds values from the store API.
         "VolumeData": ["Feature", "RESTAPI"],
         "FeatureModel": ["FeatureAPI"],
         "FeatureControl": ["FeatureAPI", "FeatureModel"],
@@ -127,7 +129,7 @@ import Testing
         }
     }
 
-    @Test func theListOfSidewaysImportsIsNotLongerThanNeeded() {
+    @Test func everyAllowedSidewaysImportIsUsed() {
         for (target, names) in Self.sideways {
             let imported = sources.filter { manifest.target(of: $0)?.name == target }
                 .flatMap(imports)
@@ -135,7 +137,7 @@ import Testing
         }
     }
 
-    @Test func valuesAndCoresDoNoInputOrOutput() {
+    @Test func valueAndCoreLayersDoNoIO() {
         let forbidden: Set = [
             "Foundation", "FoundationEssentials", "Glibc", "Logging", "Synchronization",
         ]
@@ -182,7 +184,7 @@ import Testing
         "HelperProgram": "runs programs; XlatorTablesTests",
     ]
 
-    @Test func whatLiesBelowTheServicesHasTests() {
+    @Test func targetsBelowTheServicesHaveTests() {
         for target in manifest.targets where target.layer.height < Manifest.Layer.feature.height {
             let lines = sources.filter { manifest.target(of: $0)?.name == target.name }
                 .map(logicLines).reduce(0, +)
@@ -216,7 +218,7 @@ import Testing
         }
     }
 
-    /// Lines that are neither empty nor a comment nor an import.
+    /// Counts the lines that are not blank, comments or imports.
     private func logicLines(_ file: SourceTree.File) -> Int {
         let imported = imports(of: file).count
         return file.lines.count { line in

@@ -1,7 +1,7 @@
 import Glibc
 
-/// What libFuzzer calls with bytes that it made up, and valid bytes that it begins with. Where a
-/// parser traps, or a claim about it does not hold, the process ends, and the bytes are kept.
+/// A function that libFuzzer calls with generated input, and the valid seeds to start from. If a
+/// parser traps or an invariant fails, the process exits and the input is saved.
 struct FuzzTarget {
     let seeds: @Sendable () -> [[UInt8]]
     let run: @Sendable ([UInt8]) -> Void
@@ -29,7 +29,7 @@ struct FuzzTarget {
         "xlators": FuzzTarget(seeds: XlatorsTarget.seeds, run: XlatorsTarget.run),
     ]
 
-    /// The one that `FUZZ_TARGET` names; without it all are listed, and the process ends.
+    /// The target named by `FUZZ_TARGET`. If there is none, lists all targets and exits.
     static let chosen: FuzzTarget = {
         let name = getenv("FUZZ_TARGET").map { String(cString: $0) } ?? ""
         guard let target = all[name] else {
@@ -39,7 +39,7 @@ struct FuzzTarget {
         return target
     }()
 
-    /// Each seed becomes a file below `folder`.
+    /// Writes each seed to a file in `directory`.
     func writeSeeds(to directory: String) {
         for (number, seed) in seeds().enumerated() {
             guard let file = fopen("\(directory)/seed-\(number)", "w") else {
@@ -69,7 +69,7 @@ public func testOneInput(_ start: UnsafePointer<UInt8>?, _ count: Int) -> CInt {
     return 0
 }
 
-/// What holds for every input. With -O a `precondition` would not say what did not.
+/// Checks an invariant. With -O, `precondition` would not print which invariant failed.
 func check(
     _ holds: Bool, _ claim: @autoclosure () -> String, file: StaticString = #fileID,
     line: UInt = #line
@@ -77,7 +77,7 @@ func check(
     guard holds else { fatalError("does not hold: \(claim())", file: file, line: line) }
 }
 
-/// For what threw though it was made of what had been accepted.
+/// Reports an error from an operation that must succeed because its input was already accepted.
 func never(
     _ error: any Error, _ claim: String, file: StaticString = #fileID, line: UInt = #line
 ) -> Never {
@@ -85,12 +85,12 @@ func never(
 }
 
 extension [UInt8] {
-    /// The same bytes, not from 0 on.
+    /// The same bytes in a slice whose start index is not 0.
     var shifted: ArraySlice<UInt8> { ([0, 0, 0] + self)[3...] }
 
     var text: String { String(decoding: self, as: UTF8.self) }
 
-    /// What stands between bytes that are in no text.
+    /// The strings separated by 0xff, a byte that never occurs in UTF-8.
     var texts: [String] {
         split(separator: 0xff, omittingEmptySubsequences: false).map { Array($0).text }
     }
@@ -99,6 +99,6 @@ extension [UInt8] {
 }
 
 extension String {
-    /// Without Unicode's equivalences.
+    /// Compares bytes, ignoring Unicode canonical equivalence.
     func isSame(as other: String) -> Bool { utf8.elementsEqual(other.utf8) }
 }

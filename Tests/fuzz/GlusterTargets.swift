@@ -40,7 +40,7 @@ enum GlusterTarget {
                     xdr.put(opaque: dict.bytes)
                 }
         }
-        // Of an old client, and with a dict that is damaged behind a good pair.
+        // A request from an old client, and one whose dict is corrupt after a valid pair.
         seeds.append(
             [0]
                 + bytes { xdr in
@@ -92,7 +92,7 @@ enum GlusterTarget {
 
     private static func checkGetSpec(_ request: GetSpecRequest, _ arguments: [UInt8]) {
         check(request.key.utf8.count <= 4_096, "a key is bounded")
-        // The short way through the dict says what the long one does.
+        // The fast path through the dict must agree with the full parser.
         var xdr = XDRReader(arguments)
         _ = try? xdr.uint32()
         _ = try? xdr.string(limit: 4_096)
@@ -115,7 +115,7 @@ enum GlusterTarget {
         do {
             check(try GetSpecRequest(from: &again) == request, "what is written is read equal")
         } catch {
-            // A name that was no UTF-8 grows when it is repaired.
+            // A name with invalid UTF-8 grows when it is repaired.
             check(copy.count > 64 << 10, "what is written is read: \(error)")
         }
         let id = VolfileID(request.key)

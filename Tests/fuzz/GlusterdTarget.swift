@@ -1,6 +1,6 @@
 @testable import FeatureNode
 
-/// Files of glusterd, which may be cut or edited by hand.
+/// glusterd's files, which may be truncated or edited by hand.
 enum GlusterdTarget {
     static func seeds() -> [[UInt8]] {
         [Array("type=2\ncount=2\nperformance.cache-size=32MB\nbrick-1=h2:-b\nbrick-0=h1:-b\n".utf8)]

@@ -9,14 +9,14 @@ import VolumeOptions
 @testable import StoreAPI
 @testable import XlatorTables
 
-/// A peer's invalid values are dropped when it is read, and its list of them is not written back.
+/// Decoding a peer drops its invalid values, and the list of those values is not encoded.
 private func written<Value>(_ value: Value) -> Value {
     var peer = value as? Peer
     peer?.removeInvalidValues()
     return peer as? Value ?? value
 }
 
-/// Decodes as gd2-rest does; what comes out is encoded and decoded equal. Nil: it is refused.
+/// Decodes as gd2-rest does and checks that the value round-trips. Returns nil for rejected input.
 private func decoded<Value: Codable & Hashable>(_ type: Value.Type, _ bytes: [UInt8]) -> Value? {
     let value: Value
     do { value = try JSONDecoder().decode(type, from: Data(bytes)) } catch {
@@ -30,7 +30,7 @@ private func decoded<Value: Codable & Hashable>(_ type: Value.Type, _ bytes: [UI
     return value
 }
 
-/// Bodies of the REST API; the first byte says of which type.
+/// REST API bodies. The first byte selects the type.
 enum JSONTarget {
     private static let types: [(seed: String, run: @Sendable ([UInt8]) -> Void)] = [
         (#"{"options": {"performance.cache-size": "1MB", "a.b": "c"}}"#, of(VolOptionReq.self)),
@@ -68,7 +68,7 @@ enum JSONTarget {
 
     static func seeds() -> [[UInt8]] {
         types.enumerated().map { [UInt8($0.offset)] + Array($0.element.seed.utf8) }
-            // One letter of many accents.
+            // A single character with many combining accents.
             + [[12] + Array(long(accents: 5_000).utf8)]
     }
 
@@ -87,7 +87,7 @@ enum JSONTarget {
         { _ = decoded(type, $0) }
     }
 
-    /// Whatever a message quotes, an answer is short.
+    /// An error response stays short, regardless of what its message quotes.
     @Sendable private static func refusal(_ bytes: [UInt8]) {
         guard let response = decoded(ErrorResponse.self, bytes) else { return }
         for entry in response.errors {
@@ -100,7 +100,7 @@ enum JSONTarget {
     }
 }
 
-/// Records of the store; the first byte says of which type.
+/// Store records. The first byte selects the type.
 enum StoredTarget {
     private static let types: [@Sendable ([UInt8]) -> Void] = [
         of(VolumeHead.self), of(StoredLayout.self), of(StoredBricks.self), of(StoredOptions.self),
@@ -152,7 +152,7 @@ enum StoredTarget {
                 let plain = try RecordCoding.encode(value)
                 let equal = try RecordCoding.encode(RecordCoding.decode(type, from: plain))
                 check(equal == plain, "equal values have equal bytes")
-                // What is skipped is not looked at, and may be no UTF-8.
+                // Skipped fields are not validated and may contain invalid UTF-8.
                 guard (try? RecordCoding.decode(JSONValue.self, from: bytes)) != nil else {
                     return
                 }
@@ -166,7 +166,7 @@ enum StoredTarget {
     }
 }
 
-/// What the helper writes, and what an xlator's child does.
+/// The output of the helper, and of the child process that loads an xlator.
 enum XlatorsTarget {
     static func seeds() -> [[UInt8]] {
         var option = XlatorOption(keys: ["eager-lock", "old-*"], type: .bool)

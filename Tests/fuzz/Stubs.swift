@@ -1,2 +1,2 @@
-/// Stands for RESTControl's own, which needs packages: its file of checks extends it.
+/// A stub for RESTControl's type, which needs other packages. The file with its checks extends it.
 enum PeerChanges {}

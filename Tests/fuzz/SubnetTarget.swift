@@ -1,6 +1,6 @@
 import Networks
 
-/// A subnet as somebody types it.
+/// A subnet as a user types it.
 enum SubnetTarget {
     static func seeds() -> [[UInt8]] {
         ["10.0.1.0/24", "10.0.1.0/255.255.255.0", "fd00:1::/64", "::ffff:10.0.1.7", " 10.0.1.7 /0"]

@@ -5,7 +5,7 @@ import VolumeOptions
 @testable import Formats
 @testable import RESTControl
 
-/// A volfile's text, and values that come from anywhere.
+/// Volfile text, and untrusted option values.
 enum VolfileTarget {
     static func seeds() -> [[UInt8]] {
         let text = """
@@ -66,7 +66,7 @@ enum VolfileTarget {
     }
 }
 
-/// Names that stand in paths, keys and volfiles.
+/// Names that appear in paths, keys and volfiles.
 enum NamesTarget {
     static func seeds() -> [[UInt8]] {
         [
@@ -171,7 +171,7 @@ enum OptionsTarget {
             "network.frame-timeout 30min", "features.snapshot-directory .snaps",
             "performance.cache-priority *.log:1,*.db:5", "#a on", "#b 1",
         ]
-        // One letter of many accents.
+        // A single character with many combining accents.
         let long = "performance.cache-size a" + String(repeating: "\u{301}", count: 3_000)
         return groups + (pairs + [long]).map { Array($0.utf8) } + [[UInt8](texts: pairs)]
     }
@@ -184,7 +184,7 @@ enum OptionsTarget {
                 name: name(arguments[0]), value: arguments.count > 1 ? String(arguments[1]) : ""
             )
         }
-        // To say what is like a name takes long: once is enough.
+        // Suggesting similar names is slow, so stop at the first unknown option.
         for (name, value) in pairs {
             guard checkOne(name, value, isGlobal: false) else { return }
         }
@@ -198,14 +198,14 @@ enum OptionsTarget {
         } catch { checkRefusal(error) }
     }
 
-    /// What begins with `#` is some key, whatever follows: few bent names are one.
+    /// Maps any text that starts with `#` to a valid key, because few mutated names are valid.
     private static func name(_ text: Substring) -> String {
         guard text.utf8.first == UInt8(ascii: "#") else { return String(text) }
         let entries = OptionTable.standard.entries
         return entries[text.utf8.reduce(0) { ($0 * 31 + Int($1)) % entries.count }].key
     }
 
-    /// False: there is no such option.
+    /// Returns false if the option does not exist.
     private static func checkOne(_ name: String, _ value: String, isGlobal: Bool) -> Bool {
         let table = OptionTable.standard
         do throws(OptionError) {

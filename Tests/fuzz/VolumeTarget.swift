@@ -9,7 +9,7 @@ import VolumeOptions
 @testable import Formats
 @testable import RESTControl
 
-/// From the body of a creation to volfiles.
+/// Covers the path from a create request to the volume's volfiles.
 enum VolumeTarget {
     private static let peers = (1...4).map { PeerID(high: 0, low: $0) }
     private static let table = OptionTable.standard
@@ -69,7 +69,7 @@ enum VolumeTarget {
             head: head, topology: topology, options: CreateOptions.options(for: topology.layout))
     }
 
-    /// As gd2-rest makes it; whatever names a peer names one of four.
+    /// Builds the topology as gd2-rest does. Every peer ID maps to one of four nodes.
     private static func topology(_ request: VolCreateReq) -> Topology? {
         var subvolumes: [VolumeSpec.Subvolume] = []
         for subvolume in request.subvols ?? [] {
@@ -129,7 +129,7 @@ enum VolumeTarget {
 
     private static func below(_ path: BrickPath) -> [UInt8] { Array("\(path)/".utf8) }
 
-    /// Each is read back equal, so nothing in it was left out.
+    /// Checks that each volfile round-trips, which proves that nothing was omitted.
     static func checkVolfiles(of volume: Volume) {
         let context = VolgenContext(
             hosts: Dictionary(uniqueKeysWithValues: peers.map { ($0, "n\($0.low)") }),
@@ -148,7 +148,7 @@ enum VolumeTarget {
     }
 }
 
-/// The same numbers for the same input.
+/// A deterministic generator, so that the same input gives the same result.
 private struct Row: RandomNumberGenerator {
     private var number: UInt64 = 0
 

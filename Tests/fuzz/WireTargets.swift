@@ -3,7 +3,7 @@ import GlusterRPC
 
 @testable import PmapService
 
-/// Reads what the first bytes ask for; writes it, and reads it again.
+/// Reads the XDR types that the first bytes select, then checks that the values round-trip.
 enum XDRTarget {
     static func seeds() -> [[UInt8]] {
         var xdr = XDRWriter()
@@ -54,7 +54,7 @@ enum XDRTarget {
     }
 }
 
-/// A stream gives the same records in however many pieces it comes.
+/// A stream decodes to the same records regardless of how it is split.
 enum RecordsTarget {
     private static let limit = 300
 
@@ -108,7 +108,7 @@ enum RecordsTarget {
     }
 }
 
-/// The head of a record, and the answers to it.
+/// The header of an RPC record, and the replies to it.
 enum RPCTarget {
     static func seeds() -> [[UInt8]] {
         let header = CallHeader(xid: 7, program: 14_398_633, version: 2, procedure: 2)
@@ -152,7 +152,7 @@ enum RPCTarget {
         }
     }
 
-    /// `status` is that of a failure.
+    /// `status` is the expected status if the reply is a failure.
     private static func checkAnswer(_ answer: Answer, _ xid: UInt32, _ status: UInt32) {
         switch (answer, try? Message(answer.record(xid: xid))) {
         case (.success(let body), .reply(xid, .success(let read))?):
@@ -163,7 +163,7 @@ enum RPCTarget {
     }
 }
 
-/// The bytes that are peeked at.
+/// The bytes that gd2-pmap peeks at to detect a connection's protocol.
 enum FirstBytesTarget {
     static func seeds() -> [[UInt8]] {
         [

@@ -1,8 +1,8 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// What GET /v1/volumes/NAME and GETSPEC are measured by (Tests/bench/run); a package of its own, so
-// that no other build builds it.
+// Baselines for the GET /v1/volumes/NAME and GETSPEC benchmarks (Tests/bench/run). This is a
+// separate package so that other builds skip it.
 let package = Package(
     name: "bare",
     dependencies: [

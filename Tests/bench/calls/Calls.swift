@@ -5,9 +5,9 @@ import GlusterModel
 import StoreAPI
 import StoreSchema
 
-/// What a creation asks of the other programs and nothing else, timed: a write through gd2-store, a
-/// call of gd2-brickd about a volume that it does not have, a write. Once for each line of standard
-/// input; prints the milliseconds.
+/// Times only the calls that a volume creation makes to other daemons: a write through gd2-store, a
+/// gd2-brickd call about an unknown volume, and a second write. Runs once per line of standard
+/// input and prints the time in milliseconds.
 @main
 struct Calls {
     let store: StoreClient
@@ -42,7 +42,7 @@ struct Calls {
         }
         try await onEventLoop { try await chain() }
         while readLine() != nil {
-            // On the loop of the connections, as gd2-rest's changes are.
+            // Run on the connections' event loop, as changes in gd2-rest do.
             let took = try await onEventLoop {
                 try await ContinuousClock().measure { try await chain() }
             }

@@ -9,14 +9,14 @@ import Transaction
 
 @testable import BrickService
 
-/// GD2's checks of a brick's directory (gd2-api 9.3), on real directories. Marks are trusted
-/// extended attributes, which root alone sets.
+/// GD2's checks of a brick directory (gd2-api 9.3), on real directories. The volume ID is a trusted
+/// extended attribute, which only root can set.
 @Suite(.enabled(if: geteuid() == 0, "trusted extended attributes need root"))
 struct BrickDirectoryTests {
     private static let volume = VolumeID(high: 1, low: 1)
     private static let other = VolumeID(high: 2, low: 2)
     private static let volumeID = "trusted.glusterfs.volume-id"
-    /// Below /var/tmp, which is on the root file system more often than not.
+    /// The test directories are in /var/tmp, which is usually on the root file system.
     private static let anywhere = BrickFlags(allowRootDirectory: true)
 
     private func withFolder(_ body: (String) throws -> Void) throws {
@@ -36,7 +36,7 @@ struct BrickDirectoryTests {
         #expect(foreseen == nil, "of the dry run")
     }
 
-    /// What a dry run says, which leaves all as it was.
+    /// Returns the error of a dry run, and checks that the dry run changed nothing.
     private func examine(
         _ path: String, _ flags: BrickFlags, others: [String] = []
     ) -> GD2Error? {
@@ -96,7 +96,7 @@ struct BrickDirectoryTests {
             try check(directory + "/c", BrickFlags(force: true))
             #expect(FileManager.default.fileExists(atPath: brick))
             #expect(FileManager.default.fileExists(atPath: directory + "/c"))
-            // Only the last component is made.
+            // Only the last path component is created.
             expectRefusal(directory + "/x/y", BrickFlags(force: true), "cannot be created")
         }
     }
@@ -110,7 +110,7 @@ struct BrickDirectoryTests {
 
     @Test func check4AMountPointIsRefused() {
         expectRefusal("/proc", BrickFlags(), "is a mount point")
-        // Allowed, it fails at the next check that it does not pass.
+        // With mount points allowed, a later check fails instead.
         expectRefusal("/proc", BrickFlags(allowMountAsBrick: true), "extended attributes")
     }
 
@@ -151,7 +151,7 @@ struct BrickDirectoryTests {
         }
     }
 
-    @Test func check7OurOwnMarkOfARunBeforeIsNone() throws {
+    @Test func check7AcceptsOurOwnVolumeIDFromAnEarlierRun() throws {
         try withFolder { dir in
             try directory(dir).mark(Self.volume)
             try check(dir, Self.anywhere)
@@ -187,7 +187,7 @@ struct BrickDirectoryTests {
         }
     }
 
-    /// Also by another path: GD1 looks at real paths, too.
+    /// Overlap is also detected through a different path. GD1 compares real paths too.
     @Test func check8ABrickBelowASymbolicLinkIsTheBrick() throws {
         try withFolder { dir in
             let (brick, link) = (dir + "/real/b", dir + "/link/b")
@@ -196,7 +196,7 @@ struct BrickDirectoryTests {
                     atPath: made, withIntermediateDirectories: true)
             }
             guard symlink(dir + "/real", dir + "/link") == 0 else { throw POSIXError(.EIO) }
-            // As every brick of a volume is.
+            // Every brick of a volume has a volume ID.
             try directory(brick).mark(VolumeID(high: 9, low: 9))
             let force = BrickFlags(force: true)
             let pairs = [
@@ -212,7 +212,7 @@ struct BrickDirectoryTests {
                 }
                 #expect(sibling?.message.contains("of the same volume") == true)
             }
-            // A name that only begins alike is another place.
+            // A name that only shares a prefix is a different directory.
             try check(dir + "/b2", force, others: [link, brick])
         }
     }
@@ -231,7 +231,7 @@ struct BrickDirectoryTests {
         }
     }
 
-    @Test func undoOfAMadeDirectoryTakesItAwayAndAnyUndoKeepsFiles() throws {
+    @Test func undoRemovesACreatedDirectoryButNeverFiles() throws {
         try withFolder { dir in
             let brick = dir + "/b"
             try check(brick, BrickFlags(allowRootDirectory: true, createBrickDirectory: true))
@@ -249,7 +249,7 @@ struct BrickDirectoryTests {
         }
     }
 
-    @Test func undoKeepsADirectoryThatWasThereBefore() throws {
+    @Test func undoKeepsAPreexistingDirectory() throws {
         try withFolder { dir in
             let brick = dir + "/b"
             try FileManager.default.createDirectory(
@@ -264,7 +264,7 @@ struct BrickDirectoryTests {
         }
     }
 
-    @Test func undoOfAMadeDirectoryThatWasNotMarkedYetTakesItAway() throws {
+    @Test func undoRemovesACreatedDirectoryThatHasNoVolumeIDYet() throws {
         try withFolder { dir in
             let brick = dir + "/b"
             try check(brick, BrickFlags(force: true))
@@ -273,7 +273,7 @@ struct BrickDirectoryTests {
         }
     }
 
-    @Test func undoPutsBackTheMarkThatForceWroteOver() throws {
+    @Test func undoRestoresTheVolumeIDThatForceOverwrote() throws {
         try withFolder { dir in
             let directory = try directory(dir)
             try directory.mark(Self.other)
@@ -285,7 +285,7 @@ struct BrickDirectoryTests {
         }
     }
 
-    @Test func whatOnlyAnUndoNeedsGoesBeforeABrickStarts() throws {
+    @Test func undoStateIsRemovedBeforeABrickStarts() throws {
         try withFolder { dir in
             let brick = dir + "/b"
             try check(brick, BrickFlags(allowRootDirectory: true, createBrickDirectory: true))
@@ -296,7 +296,7 @@ struct BrickDirectoryTests {
         }
     }
 
-    @Test func theMarksOfAnotherVolumeStay() throws {
+    @Test func undoKeepsTheIDOfAnotherVolume() throws {
         try withFolder { dir in
             let directory = try directory(dir)
             try directory.mark(Self.other)
@@ -305,7 +305,7 @@ struct BrickDirectoryTests {
         }
     }
 
-    @Test func aFullBrickKeepsWhatGlusterFSKnowsOfItsFilesAndALinkIsNotFollowed() throws {
+    @Test func unmarkKeepsTheMetadataOfANonEmptyBrickAndDoesNotFollowLinks() throws {
         try withFolder { dir in
             let (brick, outside) = (dir + "/b", dir + "/outside")
             for path in [brick, outside] {

@@ -23,7 +23,7 @@ import Testing
             }
     }
 
-    @Test func whatGoesComesAndIsRestartedIsTold() throws {
+    @Test func emitsEventsWhenBricksStopStartOrRestart() throws {
         let old = Self.report((.online, 10), (.online, 11), (.offline, 0), (.online, 13))
         let new = Self.report((.online, 10), (.online, 12), (.online, 14), (.failed, 0))
         #expect(

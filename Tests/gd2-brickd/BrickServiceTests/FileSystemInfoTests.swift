@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct FileSystemInfoTests {
     @Test(arguments: [("/b", "two"), ("/b/1", "two"), ("/b/10", "ten"), ("/bb", "root")])
-    func aBrickIsOnTheLastOfTheLongestMountsAboveIt(path: String, source: String) {
+    func picksTheLastMountWithTheLongestMatchingPath(path: String, source: String) {
         let table = """
             root / ext4 rw 0 0
             one /b xfs rw 0 0

@@ -36,7 +36,7 @@ import Testing
         FirewallChange.Place(port: port, interfaces: interfaces)
     }
 
-    @Test func portsAreOpenedOnceClosedAndOpenedAfterAReload() throws {
+    @Test func opensPortsOnceClosesUnusedOnesAndReopensAfterAReload() throws {
         let firewall = FakeFirewall()
         let own = Opening(zone: "eth0", port: 24_007)
         firewall.ports = [own]
@@ -62,7 +62,7 @@ import Testing
         #expect(done.opened.count == 1)
     }
 
-    @Test func portsAreForTheNetworksThatNeedThem() throws {
+    @Test func portsAreLimitedToTheNetworksThatNeedThem() throws {
         var state = ClusterState()
         let id = PeerID(high: 0, low: 1)
         state.identity = StoreIdentity(

@@ -30,7 +30,7 @@ import Testing
             })
     }
 
-    @Test func knownQuestionIsAnswered() async throws {
+    @Test func respondsToAKnownQuery() async throws {
         let reply = await Self.ask("demo.repeat", "2")
         #expect(String(decoding: reply.answer, as: UTF8.self) == #""xx1""#)
         #expect(reply.error.isEmpty && !reply.unknown)
@@ -49,7 +49,7 @@ import Testing
         #expect(!handlers.source(of: "unknown").programs.contains("gd2-pmap"))
     }
 
-    @Test func unknownQuestionIsReportedAsSuch() async {
+    @Test func reportsAnUnknownQuery() async {
         #expect(await Self.ask("demo.other", "2").unknown)
         #expect(
             await NodeHandlers([], tools: Tools()).reply(to: .with { $0.question = "demo.repeat" })

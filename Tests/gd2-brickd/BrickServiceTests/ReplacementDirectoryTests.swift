@@ -11,7 +11,7 @@ import Transaction
 
 @testable import BrickService
 
-/// Directories that take another brick's place, on real directories.
+/// Tests replacement bricks on real directories.
 @Suite(.enabled(if: geteuid() == 0, "trusted extended attributes need root"))
 struct ReplacementDirectoryTests {
     private static let volume = VolumeID(high: 1, low: 1)
@@ -27,7 +27,7 @@ struct ReplacementDirectoryTests {
         BrickDirectory.read(name, path)
     }
 
-    @Test func anEmptyOneIsMarkedUntilTheOthersKnow() throws {
+    @Test func aReplacementIsFlaggedAsEmptyUntilItIsSettled() throws {
         try withFolder { _, brick in
             for _ in 0..<2 {
                 try brick.checkEmpty()
@@ -45,7 +45,7 @@ struct ReplacementDirectoryTests {
         }
     }
 
-    @Test(arguments: [true, false]) func anUndoLeavesItAsItWas(isHalf: Bool) throws {
+    @Test(arguments: [true, false]) func undoRestoresTheDirectory(isHalf: Bool) throws {
         try withFolder { directory, brick in
             try brick.markEmpty(Self.volume)
             if !isHalf { try brick.mark(Self.volume) }
@@ -56,7 +56,7 @@ struct ReplacementDirectoryTests {
         }
     }
 
-    @Test func anUndoGivesTheMarkOfAnotherVolumeBack() throws {
+    @Test func undoRestoresTheIDOfAnotherVolume() throws {
         try withFolder { directory, brick in
             try brick.mark(Self.other)
             try brick.markEmpty(Self.volume)
@@ -67,7 +67,7 @@ struct ReplacementDirectoryTests {
     }
 
     @Test(arguments: ["file", ".hidden", ".glusterfs/00"])
-    func oneThatHoldsAnythingIsRefused(name: String) throws {
+    func rejectsANonEmptyDirectory(name: String) throws {
         try withFolder { directory, brick in
             let path = "\(directory)/\(name)"
             try FileManager.default.createDirectory(
@@ -77,7 +77,7 @@ struct ReplacementDirectoryTests {
         }
     }
 
-    @Test func whatAFileSystemHasByItselfDoesNotCount() throws {
+    @Test func systemDirectoriesDoNotCountAsContent() throws {
         try withFolder { directory, brick in
             for name in ["lost+found", ".glusterfs"] {
                 try FileManager.default.createDirectory(
@@ -87,7 +87,7 @@ struct ReplacementDirectoryTests {
         }
     }
 
-    @Test func whatAnEarlierLifeLeftAccusesNobody() throws {
+    @Test func clearsStaleAttributesFromEarlierUse() throws {
         try withFolder { directory, brick in
             let stale = ["trusted.afr.gv0-client-1", "trusted.glusterfs.dht", "trusted.gfid"]
             for name in stale + ["trusted.mine"] { setxattr(directory, name, "x", 1, 0) }
@@ -112,7 +112,7 @@ struct ReplacementDirectoryTests {
         }
     }
 
-    /// What a reset finds: nothing, a brick as it was, or what GlusterFS itself had in one.
+    /// A reset can find an empty directory, an intact brick, or only GlusterFS's internal files.
     @Test(
         arguments: [
             ([], false), (["lost+found"], false), ([".glusterfs/00", "file"], true),
@@ -160,12 +160,12 @@ struct ReplacementDirectoryTests {
     }
 
     @Test(arguments: [(2, false), (3, true), (4, true), (nil, true)] as [(Int?, Bool)])
-    func aFenceIsOverWhenTheChangeIsKnown(generation: Int?, isOver: Bool) throws {
+    func aFenceIsLiftedOnceTheNodeSeesTheChange(generation: Int?, isOver: Bool) throws {
         let (fence, state) = try Self.state(generation: generation)
         #expect(LiftedFences.isOver(fence, state) == isOver)
     }
 
-    @Test func aVolumeThatCannotBeReadIsNotGone() throws {
+    @Test func anUnreadableVolumeIsNotTreatedAsDeleted() throws {
         var (fence, state) = try Self.state(generation: nil)
         state.unreadableVolumes = [fence.volume]
         fence.generation = 1
@@ -173,7 +173,7 @@ struct ReplacementDirectoryTests {
     }
 }
 
-/// A new brick waits for the end of the one in whose place it comes.
+/// A new brick waits for the brick that it replaces to stop.
 @Suite struct OldBrickWaitTests {
     private static func view(_ operation: TransactionRecord.Operation) throws -> MirrorView {
         let identity = StoreIdentity(
@@ -193,13 +193,13 @@ struct ReplacementDirectoryTests {
         return MirrorView(identity: identity, revision: 1, values: MirroredValues([value]))
     }
 
-    @Test func aJournalOfTheVolumesReplacementIsWaitedFor() throws {
+    @Test func waitsForAReplacementInTheSameVolume() throws {
         let view = try Self.view(.replaceBrick)
         #expect(BrickAnnouncer.isReplacing(VolumeID(high: 1, low: 1), view))
         #expect(!BrickAnnouncer.isReplacing(VolumeID(high: 9, low: 9), view))
     }
 
-    @Test func othersAreNot() throws {
+    @Test func doesNotWaitForOtherOperations() throws {
         let id = VolumeID(high: 1, low: 1)
         #expect(try !BrickAnnouncer.isReplacing(id, Self.view(.deleteVolume)))
         #expect(!BrickAnnouncer.isReplacing(id, MirrorView()))

@@ -3,7 +3,7 @@ import Testing
 
 @testable import BrickService
 
-/// What a node says of its volumes, and when.
+/// What a node reports about its volumes, and when.
 @Suite struct ReporterTests {
     @Test(arguments: [
         (VolumeState.started, true, BrickReport.Phase.online, false),
@@ -11,7 +11,7 @@ import Testing
         (.stopped, true, .offline, false), (.stopped, false, .stopping, true),
         (.created, true, .offline, true),
     ])
-    func whoWaitsIsToldAtOnce(
+    func awaitedStatesAreReportedImmediately(
         state: VolumeState, converged: Bool, phase: BrickReport.Phase, passes: Bool
     ) {
         let report = VolumeReport(

@@ -28,7 +28,7 @@ import Testing
         return Array(bytes.prefix(Int(count)))
     }
 
-    @Test func onlyWhatNamesNeitherServerNorProtocolMayBeGlusterFS() throws {
+    @Test func onlyAHelloWithoutSNIOrALPNMayBeGlusterFS() throws {
         let look = try #require(ClientHello())
         let http = [UInt8(8)] + Array("http/1.1".utf8)
         #expect(look.isNamed(try Self.hello()) == false)
@@ -37,15 +37,15 @@ import Testing
         #expect(look.isNamed(try Self.hello(server: "h1", protocols: http)) == true)
     }
 
-    @Test func aPartIsNotJudged() throws {
+    @Test func aPartialHelloIsNotClassified() throws {
         let look = try #require(ClientHello())
         let whole = try Self.hello()
         for count in 0..<whole.count { #expect(look.isNamed(whole.prefix(count)) == nil) }
         #expect(look.isNamed(whole + [0x17, 3, 3]) == false)
     }
 
-    /// Whatever it is, it is judged at the latest when it is too long.
-    @Test func damagedOnesAreJudged() throws {
+    /// Any input is classified once it exceeds the maximum length.
+    @Test func aCorruptHelloIsEventuallyClassified() throws {
         let look = try #require(ClientHello())
         let whole = try Self.hello(server: "h1")
         var random = SplitMix(seed: 1)

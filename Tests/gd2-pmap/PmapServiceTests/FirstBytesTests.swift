@@ -16,14 +16,14 @@ import Volgen
             (Array("De".utf8), .unknown), (Array("get".utf8), .unknown),
             (Array("SSH-".utf8), .http),
             ([0x20, 0x20, 0x20], .unknown), ([0x7f, 0x45], .unknown),
-            // Too few to say.
+            // Too few bytes to decide.
             ([], nil), ([0x16], nil), (Array("G".utf8), nil),
         ] as [([UInt8], FirstBytes?)])
-    func aConnectionIsToldApart(bytes: [UInt8], kind: FirstBytes?) {
+    func detectsTheProtocol(bytes: [UInt8], kind: FirstBytes?) {
         #expect(FirstBytes(bytes) == kind)
     }
 
-    @Test func everyPairOfBytesIsDecided() {
+    @Test func anyTwoBytesAreEnoughToDecide() {
         for first in UInt8.min...UInt8.max {
             for second in UInt8.min...UInt8.max {
                 let kind = FirstBytes([first, second])
@@ -53,7 +53,7 @@ import Volgen
         (String(repeating: "v", count: 254), .client(volume: String(repeating: "v", count: 254))),
         (String(repeating: "v", count: 255), .unknown(String(repeating: "v", count: 255))),
     ])
-    func aKeyOfGETSPECIsRead(key: String, id: VolfileID) {
+    func parsesAGETSPECKey(key: String, id: VolfileID) {
         #expect(VolfileID(key) == id)
     }
 }

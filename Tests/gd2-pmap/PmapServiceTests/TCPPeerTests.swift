@@ -3,7 +3,7 @@ import Testing
 
 @testable import PmapService
 
-/// Sockets of this process, of root and of another user. Needs root, as all tests do.
+/// Uses sockets in this process that root and another user own. Needs root, as all tests do.
 @Suite struct TCPPeerTests {
     private static let nobody: uid_t = 65_534
     private let peers: TCPPeer
@@ -15,7 +15,7 @@ import Testing
     }
 
     @Test(arguments: [AF_INET, AF_INET6])
-    func rootIsTrustedAndNobodyElse(family: Int32) throws {
+    func onlyRootIsTrusted(family: Int32) throws {
         let listener = try Door()
         let root = try listener.connect(family: family, as: 0)
         let other = try listener.connect(family: family, as: Self.nobody)
@@ -36,8 +36,8 @@ import Testing
         #expect(crowd.allSatisfy { !peers.of($0.far).isTrusted })
     }
 
-    /// The kernel calls what waits for a closed connection's end root's.
-    @Test func whoHasGoneIsNotTrusted() throws {
+    /// The kernel reports root as the owner of a closed socket that is still shutting down.
+    @Test func aDisconnectedPeerIsNotTrusted() throws {
         let listener = try Door()
         let pair = try listener.connect(family: AF_INET, as: Self.nobody)
         Glibc.close(pair.near)
@@ -47,8 +47,8 @@ import Testing
         Glibc.close(pair.far)
     }
 
-    /// The kernel names who listens on a port where no connection has it.
-    @Test func whoListensIsNotTakenForWhoIsConnected() throws {
+    /// If no connection matches, the kernel returns the socket that listens on the port.
+    @Test func aListenerIsNotMistakenForAConnectedSocket() throws {
         let listener = try Door()
         let other = try Door()
         let owners = try #require(peers.owners)
@@ -65,7 +65,7 @@ import Testing
     }
 }
 
-/// A listening socket on all addresses, as gd2-pmap's.
+/// A socket that listens on all addresses, as gd2-pmap does.
 private final class Door {
     struct Failure: Error { var call: String }
 
@@ -93,7 +93,7 @@ private final class Door {
 
     deinit { Glibc.close(listener) }
 
-    /// The ends of a connection over loopback: `near` is that user's.
+    /// Returns both ends of a loopback connection. `uid` owns `near`.
     func connect(family: Int32, as uid: uid_t) throws -> (near: Int32, far: Int32) {
         let near = socket(family, Int32(SOCK_STREAM.rawValue), 0)
         guard fchown(near, uid, gid_t.max) == 0 else { throw Failure(call: "fchown") }

@@ -16,7 +16,7 @@ import Testing
         return try await helper.run(arguments, errors: .combined).output
     }
 
-    /// A certificate that is its own authority.
+    /// Creates a self-signed certificate that is also the CA.
     private static func makeCertificates(_ directory: String) async throws {
         _ = try await run(
             "/usr/bin/openssl",
@@ -28,12 +28,12 @@ import Testing
         _ = try await run("/bin/cp", [directory + "/glusterfs.pem", directory + "/glusterfs.ca"])
     }
 
-    @Test func whatIsMissingIsNamed() async throws {
+    @Test func theErrorNamesAMissingOrInvalidFile() async throws {
         try await TemporaryFolder.with { directory in
             #expect(try GlusterCertificates.load(from: directory) == nil)
             try await Self.makeCertificates(directory)
             #expect(try GlusterCertificates.load(from: directory) != nil)
-            // The first is what the unit gives in place of a file that is not there.
+            // The systemd unit substitutes "-" for a missing file.
             for (text, reason) in [
                 ("-", "missing or empty: glusterfs.key"), ("no key", "glusterfs.key:"),
             ] {
@@ -48,8 +48,8 @@ import Testing
         }
     }
 
-    /// It is closed at once by who wrote it, and must not be cut off.
-    @Test func aLongAnswerArrivesWhole() async throws {
+    /// The writer closes its end immediately, which must not truncate the response.
+    @Test func aLongResponseIsNotTruncated() async throws {
         let body = [UInt8](repeating: UInt8(ascii: "x"), count: 8 << 20)
         try await TemporaryFolder.with { directory in
             try await Self.makeCertificates(directory)
@@ -113,7 +113,7 @@ import Testing
         return (descriptor, UInt16(bigEndian: address.sin_port))
     }
 
-    @Test func aRefusalIsNamedOnceForAWhile() {
+    @Test func refusalLoggingIsRateLimited() {
         let refused = RefusedClients(log: Logger(label: "test"))
         let now = ContinuousClock.now
         #expect(refused.isNotable("10.0.0.1", "a", at: now))

@@ -7,7 +7,7 @@ import Testing
 
 @testable import RESTControl
 
-/// `?dry-run=true`: the whole validation, what would change, and not one write.
+/// `?dry-run=true` runs all validation and describes the changes, but writes nothing.
 @Suite struct DryRunTests {
     private static let create = """
         {"name": "gv0", "subvols": [{"type": "distribute", "bricks": [
@@ -19,7 +19,7 @@ import Testing
     }
 
     @Test(arguments: ["dry-run", "dry-run=true", "dry-run=1", "async=true&dry-run=yes"])
-    func aCreationIsDescribedAndNotDone(query: String) async throws {
+    func describesAVolumeWithoutCreatingIt(query: String) async throws {
         try await RESTFixture.with { rest in
             let before = await rest.store.revision
             let answer = try await rest.send(.post, "/v1/volumes?\(query)", body: Self.create)
@@ -47,7 +47,7 @@ import Testing
         (.delete, "/v1/volumes/options-group/virt", "", 400),
         (.delete, "/v1/volumes/options-group/none", "", 404),
         (.post, "/v1/volumes/options-group", #"{"name":"virt","options":[]}"#, 409),
-        // What gd2-store refuses.
+        // Requests that gd2-store rejects.
         (.post, "/v1/peers/tokens", #"{"uses":0}"#, 400),
         (.post, "/v1/peers/pair", #"{"valid-seconds":0}"#, 400),
         (.delete, "/v1/peers/tokens/t9", "", 404),
@@ -64,7 +64,7 @@ import Testing
         }
     }
 
-    @Test func aGroupIsDescribedAndNotMade() async throws {
+    @Test func describesAGroupWithoutCreatingIt() async throws {
         try await RESTFixture.with { rest in
             let before = await rest.store.revision
             let body =
@@ -101,7 +101,7 @@ import Testing
         (.post, "/v1/cluster/join", #"{"token":"good"}"#, "add", "cluster"),
         (.post, "/v1/cluster/snapshots", "", "create", "snapshot"),
     ])
-    func whatStoreChecksIsDescribedAndNotDone(
+    func describesGd2StoreChangesWithoutApplyingThem(
         method: HTTPRequest.Method, path: String, body: String, action: String, object: String
     ) async throws {
         try await RESTFixture.with { rest in
@@ -118,7 +118,7 @@ import Testing
         }
     }
 
-    @Test func aParameterThatIsNeitherTrueNorFalseIsRefused() async throws {
+    @Test func rejectsANonBooleanParameter() async throws {
         try await RESTFixture.with { rest in
             let answer = try await rest.send(
                 .post, "/v1/volumes?dry-run=maybe", body: Self.create)

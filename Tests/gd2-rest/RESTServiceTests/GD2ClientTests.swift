@@ -11,7 +11,7 @@ import Testing
 
 @testable import RESTControl
 
-/// What GD2's own client sends, and needs to see.
+/// Requests that GD2's own client sends, and the responses it expects.
 @Suite struct GD2ClientTests {
     private static func volume(_ more: String) -> String {
         """
@@ -25,7 +25,7 @@ import Testing
         ("statedump", #"{"bricks": true, "client": {"host": "", "pid": 0}}"#),
         ("options", #"{"options": {"bit-rot.scrub-state": "resume"}}"#),
     ])
-    func requestForAFeatureIsUnderstood(route: String, body: String) async throws {
+    func acceptsFeatureRequests(route: String, body: String) async throws {
         try await RESTFixture.with(features: ControlPart.features) { rest in
             try await rest.addVolume("gv0", state: .started, bricksOn: [PeerID(high: 2, low: 2)])
             let answer = try await rest.send(.post, "/v1/volumes/gv0/\(route)?dry-run", body: body)
@@ -45,7 +45,7 @@ import Testing
         }
     }
 
-    @Test func pathThatMakesTooLongFileNamesIsRefused() async throws {
+    @Test func rejectsAPathThatWouldExceedTheFileNameLimit() async throws {
         try await RESTFixture.with { rest in
             let path = "/" + String(repeating: "p", count: 250)
             let body = Self.volume(#""size": 0"#).replacing("/disk1/b", with: path)

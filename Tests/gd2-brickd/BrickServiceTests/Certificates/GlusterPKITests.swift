@@ -9,7 +9,7 @@ import Testing
     private let now = Date(timeIntervalSince1970: 1_800_000_000)
     private let month: Double = 30 * 86_400
 
-    @Test func aNodesCertificateIsRenewedWithItsKey() throws {
+    @Test func renewingANodeCertificateKeepsItsKey() throws {
         try TemporaryFolder.with { directory in
             let authority = try GlusterPKI.authority(named: "test", now: now)
             let keep = { (authority: PEMPair, now: Date) in
@@ -37,7 +37,7 @@ import Testing
         }
     }
 
-    @Test func clientsGetAKeyEach() throws {
+    @Test func eachClientGetsItsOwnKey() throws {
         let authority = try GlusterPKI.authority(named: "test", now: now)
         let made = try (0..<2).map { _ in
             try GlusterPKI.client(named: "c1", by: authority, now: now)
@@ -46,7 +46,7 @@ import Testing
         #expect(made[0].end > now + month)
     }
 
-    /// OpenSSL checks as a brick does.
+    /// Runs OpenSSL with the same checks that a brick uses.
     @Test func revokedAndRetiredClientsAreRefused() async throws {
         let now = Date()
         let (old, new) = try (

@@ -23,7 +23,8 @@ import Testing
         ),
         ("echo $LC_ALL", ClientRun(status: 0, output: "C")),
     ])
-    func statusOutputAndErrorsStayApart(command: String, expected: ClientRun) async throws {
+    func capturesStatusOutputAndErrorsSeparately(command: String, expected: ClientRun) async throws
+    {
         #expect(try await run(command) == expected)
     }
 

@@ -7,8 +7,8 @@ import TestTiming
 
 @testable import BrickService
 
-/// A node without processes of its own: what is launched runs until the test or a signal ends it,
-/// and time passes when the test says so.
+/// A node without real processes. A launched process runs until the test or a signal stops it, and
+/// the test controls the clock.
 final class FakeHost: ProcessHost {
     struct Launch: Hashable {
         var pid: Int32
@@ -20,7 +20,7 @@ final class FakeHost: ProcessHost {
         var found: [String: FoundProcess] = [:]
         var launches: [Launch] = []
         var pidNext: Int32 = 100
-        /// Which brick listens on a port; nil: that of the process which was given it.
+        /// The brick that listens on each port. Nil means whichever brick was assigned the port.
         var serving: [Int: BrickPath?] = [:]
         var refusal: String?
         var unmarked: Set<BrickPath> = []
@@ -119,7 +119,7 @@ final class FakeHost: ProcessHost {
         guard let listening = state.withLock({ $0.serving[port] }) else { return false }
         return listening == nil || listening == brick
     }
-    /// The first that is free, so that a mistake gives one twice.
+    /// Returns the first free port, so that a bug in the caller assigns the same port twice.
     func reservePort(but taken: Set<Int>, key: String?) throws(ProcessError) -> any ReservedPort {
         FakePort(port: (49_152...60_999).first { !taken.contains($0) } ?? 0)
     }

@@ -4,7 +4,7 @@ import Synchronization
 
 @testable import BrickService
 
-/// Shared processes that have whatever is listed for them, unless the test says otherwise.
+/// Shared processes that serve every brick listed for them, unless the test overrides that.
 final class FakeMultiplexer: Multiplexer {
     struct State {
         var lists: [SharedProcessID: [BrickPath]] = [:]

@@ -15,7 +15,7 @@ import Testing
             for: Topology(layout: .distribute, bricks: []))
     }
 
-    @Test func whatIsDoneIsKnownAfterARestart() throws {
+    @Test func finishedTasksSurviveARestart() throws {
         try TemporaryFolder.with { directory in
             let path = directory + "/tasks.json"
             var tasks = FinishedTasks(path: path)
@@ -37,7 +37,7 @@ import Testing
         #expect(tasks.answer(to: task("b"), "rebalance", of: other) == [:])
     }
 
-    @Test func aDamagedFileMeansThatNothingIsDone() throws {
+    @Test func aCorruptFileIsTreatedAsEmpty() throws {
         try TemporaryFolder.with { directory in
             let path = directory + "/tasks.json"
             try DurableFile.replace(path, with: Array("{".utf8))

@@ -9,7 +9,7 @@ import Volgen
 @testable import BrickService
 
 extension SupervisorTests {
-    @Test func daemonOfTheNodeServesAllVolumesThatWantIt() async throws {
+    @Test func nodeDaemonServesAllVolumesThatNeedIt() async throws {
         let supervisor = supervisor([SharedDaemon()])
         try await with(supervisor) { [host] in
             let volumes = [try volume("a", 1), try volume("b", 2, state: .stopped)]

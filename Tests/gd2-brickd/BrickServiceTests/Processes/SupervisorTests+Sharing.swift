@@ -32,7 +32,7 @@ extension SupervisorTests {
             }, sourceLocation: sourceLocation)
     }
 
-    @Test func aProcessGetsNoMoreBricksThanItMayHaveFilesFor() async throws {
+    @Test func openFileLimitCapsBricksPerProcess() async throws {
         let supervisor = Supervisor(
             host: host, command: command, plan: ProcessPlan(peer: own, daemons: []),
             incarnation: IncarnationID(high: 0, low: 1), log: .init(label: "test"), openFiles: 1_024
@@ -58,7 +58,7 @@ extension SupervisorTests {
         ("server.root-squash", [2, 2]), ("features.acl", [2, 2]), ("auth.allow", [4]),
         ("performance.io-cache", [4]),
     ])
-    func onlyOptionsOfTheWholeProcessKeepVolumesApart(key: String, counts: [Int]) async throws {
+    func onlyProcessWideOptionsKeepVolumesApart(key: String, counts: [Int]) async throws {
         let supervisor = supervisor([])
         try await with(supervisor) {
             var other = try volume("b", 2)
@@ -68,7 +68,7 @@ extension SupervisorTests {
         }
     }
 
-    @Test func sharedProcessEndsWithItsLastBrickOnly() async throws {
+    @Test func sharedProcessExitsOnlyAfterItsLastBrickStops() async throws {
         let supervisor = supervisor([])
         try await with(supervisor) {
             await supervisor.update(multiplexed([try volume("a", 1), try volume("b", 2)]))
@@ -121,7 +121,7 @@ extension SupervisorTests {
         }
     }
 
-    @Test func refusedBrickLeavesTheOthersAlone() async throws {
+    @Test func failedAttachDoesNotAffectOtherBricks() async throws {
         let supervisor = supervisor([])
         try await with(supervisor) {
             host.shared.state.withLock { $0.refuses = true }
@@ -133,7 +133,7 @@ extension SupervisorTests {
         }
     }
 
-    @Test func hungProcessIsEndedWhenABrickHasToGo() async throws {
+    @Test func hungProcessIsStoppedWhenABrickMustDetach() async throws {
         let supervisor = supervisor([])
         try await with(supervisor) {
             await supervisor.update(multiplexed([try volume("a", 1), try volume("b", 2)]))
@@ -148,7 +148,7 @@ extension SupervisorTests {
         }
     }
 
-    @Test func runningBricksMoveOnlyWhenAsked() async throws {
+    @Test func runningBricksMoveOnlyOnRequest() async throws {
         let (supervisor, volume) = (supervisor([]), try volume("a"))
         try await with(supervisor) {
             await supervisor.update(multiplexed([volume]))

@@ -8,7 +8,7 @@ import Testing
 @testable import BrickService
 
 extension SupervisorTests {
-    /// Clients of the second listener wait until somebody has signed in on the first.
+    /// Clients of the second listener wait until a client has signed in on the first.
     @Test func aBrickHasASecondPortWhereNetworksNeedTLS() async throws {
         let supervisor = supervisor()
         var state = state([try volume("gv0", on: [own])])

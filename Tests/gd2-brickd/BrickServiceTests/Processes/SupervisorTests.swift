@@ -63,7 +63,7 @@ import Volgen
         return state
     }
 
-    /// Runs `body` beside the supervisor, which ends with it.
+    /// Runs the supervisor until `body` returns.
     func with(
         _ supervisor: Supervisor, _ body: @escaping @Sendable () async throws -> Void
     ) async throws {
@@ -75,7 +75,7 @@ import Volgen
         }
     }
 
-    /// Lets time pass until `isSo`, as much as it takes.
+    /// Advances the clock until `isSo` returns true.
     func expect(
         _ what: Comment, _ isSo: @Sendable () async -> Bool,
         sourceLocation: SourceLocation = #_sourceLocation
@@ -104,7 +104,7 @@ import Volgen
         }
     }
 
-    /// Whatever else changes, and whatever is asked of the volume.
+    /// This holds even if the volume receives a start request.
     @Test func nothingRunsOnANodeInMaintenance() async throws {
         let supervisor = supervisor()
         try await with(supervisor) { [host] in
@@ -125,9 +125,9 @@ import Volgen
         }
     }
 
-    /// Clients need one that was removed until they have the new volfile; one that was replaced has
-    /// to end at once.
-    @Test func removedBrickEndsLaterThanAReplacedOne() async throws {
+    /// Clients need a removed brick until they have the new volfile. A replaced brick must stop
+    /// immediately.
+    @Test func removedBrickStopsLaterThanAReplacedOne() async throws {
         let supervisor = supervisor()
         try await with(supervisor) { [host] in
             var volume = try volume("gv0", on: [own, own, own])
@@ -155,7 +155,7 @@ import Volgen
         }
     }
 
-    @Test func nodeWithLaterBricksOnlyTakesNoPart() async throws {
+    @Test func nodeWhoseBricksAreNewerThanATaskDoesNotRunIt() async throws {
         let before = try volume("gv0", on: [other, other])
         var volume = try volume("gv0", on: [other, other, own, own])
         let plan = ProcessPlan(peer: own, daemons: Features.all.flatMap(\.daemons))
@@ -172,8 +172,8 @@ import Volgen
         }
     }
 
-    /// A daemon with a task ends when it has said that it is done; else it is started again.
-    @Test func taskIsDoneOnce() async throws {
+    /// A daemon with a task is restarted until it reports that the task is finished.
+    @Test func finishedTaskDoesNotRunAgain() async throws {
         let supervisor = supervisor()
         try await with(supervisor) { [host] in
             var volume = try volume("gv0", on: [own, own, own, own])
@@ -206,7 +206,7 @@ import Volgen
         }
     }
 
-    @Test func brickThatEndsIsStartedAgain() async throws {
+    @Test func restartsABrickThatExits() async throws {
         let supervisor = supervisor()
         try await with(supervisor) { [host] in
             await supervisor.update(state([try volume("gv0", on: [own, other])]))
@@ -239,7 +239,7 @@ import Volgen
         }
     }
 
-    @Test func outdatedViewEndsNothing() async throws {
+    @Test func staleViewStopsNoProcess() async throws {
         let socket = command.socket(key: "brick /bricks/gv0-0")
         let pid = host.addRunning(socket, port: 49_200)
         let supervisor = supervisor()
@@ -266,7 +266,7 @@ import Volgen
         }
     }
 
-    /// One that has just been started doesn't listen yet, so its port looks free.
+    /// A brick that has just started is not listening yet, so its port looks free.
     @Test func portOfARunningBrickIsNotGivenToAnother() async throws {
         _ = host.addRunning(command.socket(key: "brick /bricks/gv0-0"), port: 49_152)
         let supervisor = supervisor([])
@@ -282,7 +282,7 @@ import Volgen
         }
     }
 
-    @Test func brickIsNotOnlineBecauseAnotherAnswersOnItsPort() async throws {
+    @Test func brickIsNotOnlineWhenAnotherBrickServesItsPort() async throws {
         let path = try BrickPath(validating: "/bricks/gv0-0")
         for name in ["gv0-0", "gv0-1"] {
             _ = host.addRunning(command.socket(key: "brick /bricks/\(name)"), port: 49_200)
@@ -298,7 +298,7 @@ import Volgen
         }
     }
 
-    @Test func processOfNoVolumeIsStoppedOnceTheStoreIsKnown() async throws {
+    @Test func orphanedProcessIsStoppedOnceTheViewIsCurrent() async throws {
         let pid = host.addRunning(command.socket(key: "brick /bricks/gone"), port: 49_200)
         let supervisor = supervisor()
         await supervisor.update(state([], freshness: .stale(age: nil)))
@@ -320,7 +320,7 @@ import Volgen
             try await expect("it is online with its port") {
                 await supervisor.ports.map(\.port) == [49_200]
             }
-            // After import back.
+            // Simulate `import back`.
             var back = state([try volume("gv0", on: [own, other])])
             back.peers[own]?.isUnderGlusterd = true
             await supervisor.update(back, changed: [])
@@ -330,8 +330,9 @@ import Volgen
         }
     }
 
-    /// It would heal by a topology that may have changed while this node was down.
-    @Test func selfHealDaemonWaitsForTheStoreWhereBricksCanHaveMoved() async throws {
+    /// Otherwise the daemon would heal using a topology that may have changed while this node was
+    /// down.
+    @Test func selfHealDaemonWaitsForACurrentViewIfBricksMayHaveMoved() async throws {
         let supervisor = supervisor()
         try await with(supervisor) { [host] in
             let volume = try volume("gv0", on: [own, other])

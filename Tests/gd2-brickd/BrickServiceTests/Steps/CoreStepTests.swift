@@ -11,7 +11,7 @@ import Transaction
 
 @testable import BrickService
 
-/// What the core's own steps do before they touch a directory's marks, which needs root
+/// Covers what the core steps do before they change a directory's volume ID. Changing it needs root
 /// (`BrickDirectoryTests`).
 @Suite struct CoreStepTests {
     private static func step(at path: String) throws -> Step {
@@ -32,7 +32,7 @@ import Transaction
             as [(GD2Error?, ErrorCode)])
     func aBrickIsNotFreedWhileItsProcessRuns(why: GD2Error?, code: ErrorCode) async throws {
         try await TemporaryFolder.with { directory in
-            // What a removal that was interrupted left.
+            // Left behind by an interrupted removal.
             let left = "\(directory)/.gd2-removed-\(VolumeID(high: 4, low: 1))"
             try FileManager.default.createDirectory(
                 atPath: left, withIntermediateDirectories: false)
@@ -57,9 +57,9 @@ import Transaction
 
     private final class Counter: Sendable { let value = Mutex(0) }
 
-    /// Seen without looking at the disk of the other brick, which may be dead.
+    /// The check does not access the other brick's disk, which may have failed.
     @Test(arguments: [("new", true), ("new/below", true), ("old", false)])
-    func aPlaceInAnotherVolumesBrickIsRefused(other: String, isRefused: Bool) async throws {
+    func rejectsAPathThatOverlapsAnotherVolumesBrick(other: String, isRefused: Bool) async throws {
         try await TemporaryFolder.with { directory in
             try await StepFixture.with([]) { node in
                 try await node.addVolume(2, at: "\(directory)/\(other)")

@@ -16,7 +16,7 @@ import Testing
         FencingToken(epoch: Epoch(1), token: number)
     }
 
-    @Test func anOldTokenIsRefusedAlsoAfterARestart() throws {
+    @Test func rejectsAnOldTokenEvenAfterARestart() throws {
         try Self.withFile { path in
             var fences = Fences(path: path)
             var answers: [Bool] = []
@@ -30,7 +30,7 @@ import Testing
         }
     }
 
-    @Test func aStepIsRefusedAfterAnUndoOfTheSameCoordinatorAlsoAfterARestart() throws {
+    @Test func rejectsAStepAfterItsCoordinatorsUndoEvenAfterARestart() throws {
         try Self.withFile { path in
             var fences = Fences(path: path)
             var answers = [try fences.admits(Self.token(5), isUndo: true, for: "a")]
@@ -42,7 +42,7 @@ import Testing
         }
     }
 
-    @Test func aFileOfTheFirstVersionIsRead() throws {
+    @Test func readsTheFirstFileFormat() throws {
         try Self.withFile { path in
             let text = #"{"a": {"epoch": 1, "token": 5}}"#
             try DurableFile.replace(path, with: Array(text.utf8))
@@ -52,7 +52,7 @@ import Testing
         }
     }
 
-    @Test func withADamagedFileNoStepRunsAndTheErrorNamesIt() throws {
+    @Test func aCorruptFileBlocksStepsAndIsNamedInTheError() throws {
         try Self.withFile { path in
             try DurableFile.replace(path, with: Array("{\"volume/gv0\": ".utf8))
             var fences = Fences(path: path)
@@ -64,7 +64,7 @@ import Testing
         }
     }
 
-    @Test func eachObjectIsALineAndAPartOfTheLastIsIgnored() throws {
+    @Test func writesOneLinePerObjectAndIgnoresATruncatedLastLine() throws {
         try Self.withFile { path in
             var fences = Fences(path: path)
             for (number, object) in ["a", "b", "c"].enumerated() {
@@ -79,7 +79,7 @@ import Testing
                     try fences.admits(Self.token(4), isUndo: false, for: $0)
                 }
                 #expect(known == [false, false])
-                // Nothing is written behind the part.
+                // New lines must not be appended to the truncated line.
                 _ = try fences.admits(Self.token(9), isUndo: false, for: "c")
                 fences = Fences(path: path)
                 let refused = try fences.admits(Self.token(8), isUndo: false, for: "c")
@@ -88,7 +88,7 @@ import Testing
         }
     }
 
-    @Test func aDamagedLineThatIsNotTheLastIsSaid() throws {
+    @Test func reportsACorruptLineInTheMiddleOfTheFile() throws {
         try Self.withFile { path in
             let row = #"{"a":{"epoch":1,"token":5}}"#
             try DurableFile.replace(path, with: Array("\(row)\n{\"b\": \n\(row)\n".utf8))
@@ -99,7 +99,7 @@ import Testing
         }
     }
 
-    @Test func theFileDoesNotGrowForEver() throws {
+    @Test func theFileSizeIsBounded() throws {
         try Self.withFile { path in
             var fences = Fences(path: path)
             for number in 1...(Limits.fenceLines * 2 + 5) {

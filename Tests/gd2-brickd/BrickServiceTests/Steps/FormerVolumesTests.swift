@@ -16,7 +16,7 @@ import Transaction
     private static let peer = PeerID(high: 0, low: 1)
     private static let id = VolumeID(high: 0, low: 1)
 
-    /// A distribute volume with these bricks, all made by gd2.
+    /// A distribute volume with these bricks, all provisioned by gd2.
     private func volume(_ numbers: [Int], generation: Int = 1) throws -> Volume {
         let bricks = try numbers.map { number in
             var brick = Brick(
@@ -146,7 +146,7 @@ import Transaction
         }
     }
 
-    @Test func aBrickThatAnotherVolumeHasTakenIsNotPurged() async throws {
+    @Test func aBrickReusedByAnotherVolumeIsNotPurged() async throws {
         try await TemporaryFolder.with { directory in
             let gv0 = try volume([0])
             var (rescue, state) = (gv0, view(nil))

@@ -10,9 +10,9 @@ import Transaction
 
 @testable import BrickService
 
-/// What transactions left to this node while it was away.
+/// Cleanups that transactions queued for this node while it was unreachable.
 @Suite struct PendingCleanupsTests {
-    /// Counts pauses, and takes none.
+    /// Counts pauses without sleeping.
     private final class Pauses: Sendable {
         let count = Mutex(0)
         var clock: ServiceClock {
@@ -21,7 +21,7 @@ import Transaction
         }
     }
 
-    /// Leaves an undo at each of `paths`, and waits until the node has done all.
+    /// Queues an undo for each of `paths`, and waits until the node has run them all.
     private static func clean(
         _ paths: [String], _ action: NotedAction, _ clock: ServiceClock = .system
     ) async throws {
@@ -33,7 +33,7 @@ import Transaction
                 let key = node.keys.pendingCleanup(aborted.id, step: 0, of: StepFixture.peer)
                 try await node.put(left, at: key)
             }
-            // Not readable by this version, so it is a later one's.
+            // This version cannot decode the record, so it must belong to a later version.
             let other = node.keys.pendingCleanups(of: StepFixture.peer) + "later"
             try await node.put(["moon": "full"], at: other)
             let cleanups = PendingCleanups(
@@ -51,13 +51,13 @@ import Transaction
         }
     }
 
-    @Test func whatIsDoneIsForgotten() async throws {
+    @Test func removesFinishedCleanups() async throws {
         let action = NotedAction("mark")
         try await Self.clean(["/b/x", "/b/y"], action)
         #expect(action.done.withLock(\.self) == ["undo gv1", "undo gv2"])
     }
 
-    @Test func whatFailsIsTriedAgainAfterAPause() async throws {
+    @Test func retriesAFailedCleanupAfterAPause() async throws {
         let (pauses, failures) = (Pauses(), Pauses())
         let action = NotedAction("mark") { step, _ throws(GD2Error) in
             let isFirst = failures.count.withLock { count in
@@ -68,7 +68,7 @@ import Transaction
             if isFirst { throw GD2Error(.conflict, "its process still runs") }
         }
         try await Self.clean(["/b/x", "/b/y"], action, pauses.clock)
-        // The view may be older than what is done, so that more follows.
+        // The view may lag behind the finished cleanups, so more entries can follow.
         #expect(action.done.withLock(\.self).prefix(2) == ["undo gv2", "undo gv1"])
         #expect(pauses.count.withLock(\.self) >= 1)
     }

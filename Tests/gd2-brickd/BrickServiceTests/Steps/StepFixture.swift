@@ -14,13 +14,13 @@ import Transaction
 
 @testable import BrickService
 
-/// A step that only notes what is asked of it.
+/// A step that only records its calls.
 final class NotedAction: StepAction {
     let name: StepName
     let marksBricks: Bool
-    /// "run gv0", "undo gv0", in the order in which they ended.
+    /// Entries such as "run gv0" and "undo gv0", in order of completion.
     let done = Mutex<[String]>([])
-    /// Called before a run (true) or an undo ends; may throw.
+    /// Called before a run (true) or an undo (false) finishes. May throw.
     private let during: @Sendable (Step, Bool) async throws(GD2Error) -> Void
 
     init(
@@ -43,7 +43,7 @@ final class NotedAction: StepAction {
     }
 }
 
-/// One node's steps over a store in memory, without directories.
+/// One node's step runner on an in-memory store, without brick directories.
 struct StepFixture: Sendable {
     static let peer = PeerID(high: 2, low: 1)
     static let identity = StoreIdentity(

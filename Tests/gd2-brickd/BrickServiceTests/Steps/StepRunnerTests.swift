@@ -23,7 +23,7 @@ import Transaction
     }
 
     @Test(arguments: [false, true])
-    func aNodeThatDoesNotKnowAStepSaysWhatToUpgrade(isUndo: Bool) async throws {
+    func anUnknownStepFailsWithUpgradeAdvice(isUndo: Bool) async throws {
         try await StepFixture.with([]) { node in
             let record = try await node.journal("scrub-now")
             let error = await #expect(throws: GD2Error.self) {
@@ -37,7 +37,7 @@ import Transaction
         }
     }
 
-    @Test func aStepOfAnotherPeerIsRefused() async throws {
+    @Test func rejectsAStepForAnotherNode() async throws {
         let action = NotedAction("barrier-on")
         try await StepFixture.with([action]) { node in
             let record = try await node.journal("barrier-on", on: PeerID(high: 9, low: 9))
@@ -73,8 +73,9 @@ import Transaction
         }
     }
 
-    /// Its marks would be taken for what was there before.
-    @Test func whatWasLeftInADirectoryIsCleanedUpFirst() async throws {
+    /// Otherwise the aborted transaction's volume ID would be mistaken for the directory's original
+    /// state.
+    @Test func aPendingCleanupOfTheDirectoryRunsFirst() async throws {
         let action = NotedAction("mark", marksBricks: true)
         try await StepFixture.with([action]) { node in
             for (volume, path) in [(2, "/b/x"), (3, "/b/y")] as [(UInt64, String)] {
@@ -97,8 +98,8 @@ import Transaction
         let mayEnd = Atomic(false)
     }
 
-    /// Else the rest of the step would stay.
-    @Test func anUndoWaitsForTheEndOfItsStep() async throws {
+    /// Otherwise the rest of the step would never be undone.
+    @Test func anUndoWaitsForItsStepToFinish() async throws {
         let progress = Progress()
         let action = NotedAction("barrier-on") { _, isRun in
             guard isRun else { return progress.isUndone.store(true, ordering: .relaxed) }

@@ -9,7 +9,7 @@ import Testing
 
 @testable import BrickService
 
-/// What a delete leaves to be removed after its answer.
+/// Files that are removed in the background after a delete request has returned.
 @Suite struct TrashQueueTests {
     private static let volume = VolumeID(high: 1, low: 1)
 
@@ -22,7 +22,7 @@ import Testing
     }
 
     @Test(.enabled(if: geteuid() == 0, "trusted extended attributes need root"))
-    func aBrickThatRanIsFreeAtOnceAndItsFoldersAreGivenAway() async throws {
+    func aUsedBrickIsFreedImmediatelyAndItsDirectoriesAreQueued() async throws {
         try await withFolder { dir in
             let directory = BrickDirectory(path: try BrickPath(validating: dir))
             try directory.mark(Self.volume)
@@ -31,13 +31,13 @@ import Testing
             directory.unmark(Self.volume) { given.append($0) }
             #expect(given == ["\(dir)/.gd2-removed-\(Self.volume)"])
             #expect(directoryEntries(dir) == [".gd2-removed-\(Self.volume)"])
-            // Again, as after a crash: the mark is gone, what is left is given away once more.
+            // Repeat, as after a crash. The volume ID is gone, and the remains are queued again.
             directory.unmark(Self.volume) { FileTree.remove($0) }
             #expect(directoryEntries(dir)?.isEmpty == true)
         }
     }
 
-    @Test func whatAnEarlierRunNotedIsRemovedAndADamagedNoteCostsNothing() async throws {
+    @Test func resumesEarlierRemovalsAndIgnoresACorruptEntry() async throws {
         try await withFolder { directory in
             let left = directory + "/brick/.gd2-removed-\(Self.volume)"
             let (notes, precious) = (directory + "/notes", directory + "/precious")

@@ -8,7 +8,7 @@ import Testing
         ProcessRole.brick(VolumeID(high: 0, low: 1), index: $0)
     }
 
-    @Test func thoseThatComeLaterWaitForTheirTurn() {
+    @Test func startsBeyondTheLimitWaitInOrder() {
         var queue = StartQueue(limit: 2)
         for role in Self.roles { queue.add(role) }
         #expect(queue.admit() == Array(Self.roles[0..<2]))
@@ -19,7 +19,7 @@ import Testing
         #expect(queue.admit() == Array(Self.roles[3..<5]))
     }
 
-    @Test func oneThatIsStartedAnewTakesItsTurnAgain() {
+    @Test func aRestartedProcessGoesToTheBackOfTheQueue() {
         var queue = StartQueue(limit: 1)
         queue.add(Self.roles[0])
         #expect(queue.admit() == [Self.roles[0]])
@@ -31,7 +31,7 @@ import Testing
         #expect(queue.admit() == [Self.roles[0]])
     }
 
-    @Test func theEndOfOneThatDidNotBeginFreesNothing() {
+    @Test func removingAWaitingProcessFreesNoSlot() {
         var queue = StartQueue(limit: 1)
         queue.add(Self.roles[0])
         #expect(queue.admit() == [Self.roles[0]])
@@ -40,7 +40,7 @@ import Testing
         #expect(queue.admit().isEmpty)
     }
 
-    @Test func awaitedOnesGoFirstInTheOrderOfTheirClients() {
+    @Test func bricksWithWaitingClientsStartFirstInRequestOrder() {
         var queue = StartQueue(limit: 5)
         for role in Self.roles { queue.add(role) }
         for index in [4, 2, 4, 9] { queue.hurry { $0.index == index } }

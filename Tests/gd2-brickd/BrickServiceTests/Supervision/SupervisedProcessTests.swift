@@ -12,7 +12,7 @@ typealias Effect = SupervisedProcess.Effect
     private static let up = Event.want(up: true, request: 0)
     private static let down = Event.want(up: false, request: 0)
 
-    /// Events, each a second after the one before; then what the last one did.
+    /// Applies the events one second apart. Returns the process and the effects of the last event.
     private func run(
         _ events: [Event]
     ) -> (process: SupervisedProcess, effects: [Effect]) {
@@ -42,7 +42,7 @@ typealias Effect = SupervisedProcess.Effect
                 .down(retryAt: .seconds(2) + .milliseconds(100)), .offline
             ),
             ([up, .spawned(pid: 7), .exited("died"), .tick], [.spawn], .spawning, .starting),
-            // Unwanted while the launcher has not answered: ended as soon as it is known.
+            // Stopped while the launch is pending: terminated as soon as its PID is known.
             ([up, down], [], .spawning, .starting),
             ([up, down, .spawnFailed("late")], [], .down(retryAt: nil), .offline),
             (
@@ -56,14 +56,14 @@ typealias Effect = SupervisedProcess.Effect
             (
                 [up, .spawned(pid: 7), down, .exited("")], [], .down(retryAt: nil), .offline
             ),
-            // Wanted again while it stops: started when it has ended.
+            // Started while it is stopping: launched again after it exits.
             (
                 [up, .spawned(pid: 7), down, up], [], .stopping(pid: 7, deadline: .seconds(12)),
                 .stopping
             ),
             ([up, .spawned(pid: 7), down, up, .exited("")], [.spawn], .spawning, .starting),
             ([.adopted(pid: 9, isListening: true)], [], .online(pid: 9, since: .zero), .online),
-            // Nobody has said yet that it is not wanted.
+            // No event has requested a stop yet.
             (
                 [.adopted(pid: 9, isListening: true), .tick], [], .online(pid: 9, since: .zero),
                 .online
@@ -78,7 +78,7 @@ typealias Effect = SupervisedProcess.Effect
             ),
             ([.signedIn], [], .down(retryAt: nil), .offline),
         ] as [([Event], [Effect], Phase, BrickReport.Phase)])
-    func aPhaseFollowsFromItsEvents(
+    func eventsDetermineThePhase(
         events: [Event], effects: [Effect], phase: Phase, reported: BrickReport.Phase
     ) {
         let (process, last) = run(events)
@@ -87,7 +87,7 @@ typealias Effect = SupervisedProcess.Effect
         #expect(process.reported == reported)
     }
 
-    @Test func aStartThatHangsIsKilledButNeverWhatRanBefore() {
+    @Test func killsAHungStartButNeverAnAdoptedProcess() {
         var process = run([Self.up, .spawned(pid: 7)]).process
         #expect(process.next(on: .tick, now: .seconds(120)).isEmpty)
         #expect(process.next(on: .tick, now: .seconds(121)) == [.kill(pid: 7)])
@@ -96,7 +96,7 @@ typealias Effect = SupervisedProcess.Effect
         #expect(adopted.next(on: .tick, now: .seconds(1_000_000)).isEmpty)
     }
 
-    @Test func aProcessThatDoesNotStopIsKilledAgainAndAgain() {
+    @Test func repeatsTheKillUntilTheProcessExits() {
         var process = run([Self.up, .spawned(pid: 7), Self.down]).process
         #expect(process.next(on: .tick, now: .seconds(11)) == [])
         #expect(process.next(on: .tick, now: .seconds(12)) == [.kill(pid: 7)])
@@ -104,7 +104,7 @@ typealias Effect = SupervisedProcess.Effect
         #expect(process.next(on: .tick, now: .seconds(22)) == [.kill(pid: 7)])
     }
 
-    @Test func pausesGrowToTheLastAndFailuresAreReported() {
+    @Test func backOffGrowsToItsMaximumAndFailuresAreReported() {
         var process = SupervisedProcess()
         var now = Duration.zero
         for failure in 0..<12 {
@@ -122,7 +122,7 @@ typealias Effect = SupervisedProcess.Effect
         #expect(process.failures == 12)
     }
 
-    /// One that is wanted and has died five times in a row.
+    /// Returns a process that should be running but has died five times in a row.
     private func failed() -> SupervisedProcess {
         var process = SupervisedProcess()
         for _ in 0..<5 {
@@ -133,18 +133,18 @@ typealias Effect = SupervisedProcess.Effect
         return process
     }
 
-    @Test func aRaisedRequestTriesAtOnceWithoutItsFailures() {
+    @Test func aNewStartRequestResetsFailuresAndRetriesImmediately() {
         var process = failed()
         #expect(process.failures == 5)
         #expect(process.next(on: .want(up: true, request: 1), now: .zero) == [.spawn])
         #expect(process.failures == 0)
-        // The same request said again is no new one.
+        // Repeating the same request does not count as a new request.
         _ = process.next(on: .spawnFailed("no"), now: .zero)
         #expect(process.next(on: .want(up: true, request: 1), now: .zero) == [])
     }
 
     /// As after a stop, a repair and a start.
-    @Test func whatIsWantedAnewHasNoFailuresBehindIt() {
+    @Test func stoppingAndStartingClearsFailures() {
         var process = failed()
         #expect(process.reported == .failed)
         #expect(process.next(on: Self.down, now: .zero) == [])
@@ -153,7 +153,7 @@ typealias Effect = SupervisedProcess.Effect
         #expect(process.reported == .starting)
     }
 
-    @Test func failuresAreForgottenAfterAHealthyTime() {
+    @Test func failuresResetAfterAHealthyPeriod() {
         var process = run([Self.up, .spawnFailed("no"), .tick, .spawned(pid: 7), .signedIn]).process
         #expect(process.failures == 1)
         _ = process.next(on: .tick, now: .seconds(4 + 60))
@@ -162,9 +162,9 @@ typealias Effect = SupervisedProcess.Effect
         #expect(process.failures == 0)
     }
 
-    /// A launcher that answers late or fails, processes that die, wishes that change.
+    /// Simulates slow or failing launches, dying processes and changes of the desired state.
     @Test(arguments: [1, 2, 3, 5, 8, 13, 21, 34])
-    func nothingRunsTwiceAndAllComesToRest(seed: UInt64) {
+    func neverRunsTwiceAndAlwaysConverges(seed: UInt64) {
         var world = World(generator: SplitMix(seed: seed))
         for _ in 0..<5_000 { world.step() }
         for isWanted in [true, false, true] {
@@ -204,7 +204,7 @@ private struct World {
         }
     }
 
-    /// Nothing fails any more.
+    /// Runs without further failures until the process converges.
     mutating func rest(_ isWanted: Bool) {
         for _ in 0..<40 {
             now += .seconds(5)

@@ -45,7 +45,7 @@ import Testing
         #expect(try await probe(Self.notice, Self.notice + Self.same) == .accepted)
     }
 
-    @Test func aVolfileThatStaysNewWasRejected() async throws {
+    @Test func anUnconfirmedVolfileCountsAsRejected() async throws {
         #expect(try await probe(Self.notice) == .rejected(cause: nil, isFinal: false))
     }
 
@@ -74,7 +74,7 @@ import Testing
         }
     }
 
-    @Test func aFileNameIsNoMessage() {
+    @Test func aFileNameIsNotParsedAsAMessage() {
         for quoted in [Self.notice, Self.same, Self.failed] {
             let text = Self.line("E [posix.c:1:posix_open] 0-gv0-posix: open on /b/\(quoted)")
             #expect(FetchLog(text) == FetchLog(""))

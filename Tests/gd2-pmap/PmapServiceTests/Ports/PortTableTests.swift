@@ -5,7 +5,7 @@ import Testing
 @Suite struct PortTableTests {
     private let brick = "/bricks/wire/b1"
 
-    @Test func whatASupervisorThatIsAwaySaidIsNotAnswered() {
+    @Test func dropsTheSupervisorsPortsWhenItDisconnects() {
         var table = PortTable()
         table.replace(with: [brick: .init(port: 50_001, pid: 7)])
         #expect(table.port(of: brick) == 50_001)
@@ -14,14 +14,14 @@ import Testing
         #expect(!table.isComplete)
     }
 
-    @Test func aSignInIsAnsweredWhileTheSupervisorIsAway() {
+    @Test func servesSignedInPortsWithoutTheSupervisor() {
         var table = PortTable()
         table.signIn(brick, .init(port: 50_002, pid: 8), connection: 1)
         #expect(table.port(of: brick) == 50_002)
     }
 
-    /// No brick signs in with its port for TLS, which lasts as long as the brick.
-    @Test func furtherPortsOfASignedInBrickOutliveTheSupervisor() {
+    /// A brick never signs in with its TLS port, but that port stays valid while the brick runs.
+    @Test func extraPortsOfASignedInBrickOutliveTheSupervisor() {
         var table = PortTable()
         table.replace(with: [
             brick: .init(port: 50_001, pid: 7), "tls": .init(port: 50_002, pid: 7),
@@ -35,14 +35,14 @@ import Testing
         #expect(table.port(of: "tls") == nil)
     }
 
-    @Test func aClosedConnectionTakesItsSignInsAlong() {
+    @Test func closingAConnectionRemovesItsSignIns() {
         var table = PortTable()
         table.signIn(brick, .init(port: 50_002, pid: 8), connection: 1)
         #expect(table.close(connection: 1) == [brick])
         #expect(table.port(of: brick) == nil)
     }
 
-    @Test func aTableOlderThanASignInIsNotAnsweredAfterIt() {
+    @Test func doesNotFallBackToAnEntryOlderThanTheSignIn() {
         var table = PortTable()
         table.replace(with: [brick: .init(port: 50_001, pid: 7)])
         table.signIn(brick, .init(port: 50_002, pid: 8), connection: 1)
@@ -54,7 +54,7 @@ import Testing
         #expect(table.port(of: brick) == 50_002)
     }
 
-    @Test func aSignOutOfAnOlderConnectionChangesNothing() {
+    @Test func ignoresASignOutFromAnOlderConnection() {
         var table = PortTable()
         table.signIn(brick, .init(port: 50_002, pid: 8), connection: 1)
         table.signIn(brick, .init(port: 50_003, pid: 9), connection: 2)

@@ -30,14 +30,14 @@ import Testing
         (call(version: 3, procedure: 1), .programMismatch(low: 1, high: 2)),
         (call(program: 1, procedure: 1), .programUnavailable),
     ])
-    func everyCallIsAnsweredAsRFC5531Says(call: [UInt8], answer: Answer) async throws {
+    func repliesConformToRFC5531(call: [UInt8], answer: Answer) async throws {
         try await Connection.with(Self.dispatcher) { connection in
             try connection.send(RecordDecoder.encode(call))
             #expect(try await connection.record() == answer.record(xid: 9))
         }
     }
 
-    @Test func aCallWithoutReplyIsFollowedByTheNext() async throws {
+    @Test func aCallWithoutAReplyDoesNotBlockTheNext() async throws {
         try await Connection.with(Self.dispatcher) { connection in
             let unreachable = RecordDecoder.encode(Self.call(procedure: 3))
             try connection.send(unreachable + RecordDecoder.encode(Self.call(procedure: 0)))
@@ -45,7 +45,7 @@ import Testing
         }
     }
 
-    @Test func aRecordOfNoRPCEndsTheConnection() async throws {
+    @Test func anInvalidRecordClosesTheConnection() async throws {
         for bytes in [
             RecordDecoder.encode([1, 2, 3]), [0xff, 0xff, 0xff, 0xff],
             RecordDecoder.encode(Array(Self.call(procedure: 0).prefix(30))),
@@ -57,7 +57,7 @@ import Testing
         }
     }
 
-    @Test func anotherRPCVersionIsDeniedAndTheConnectionGoesOn() async throws {
+    @Test func deniesAnotherRPCVersionAndKeepsTheConnectionOpen() async throws {
         try await Connection.with(Self.dispatcher) { connection in
             var bent = Self.call(procedure: 0)
             bent[11] = 3
@@ -68,7 +68,7 @@ import Testing
         }
     }
 
-    @Test func callsThatWaitAreAllAnsweredAndOthersOvertakeThem() async throws {
+    @Test func asynchronousCallsAllGetRepliesAndDoNotBlockOthers() async throws {
         try await Connection.with(Self.dispatcher) { connection in
             let letter = { (byte: UInt8) in [0, 0, 0, 1, byte, 0, 0, 0] as [UInt8] }
             let calls = [
@@ -84,11 +84,11 @@ import Testing
         }
     }
 
-    @Test func whoDoesNotReadIsNotReadFromAndMissesNothing() async throws {
+    @Test func aSlowReaderGetsBackpressureAndLosesNoReplies() async throws {
         try await Connection.with(Self.dispatcher) { connection in
             let call = RecordDecoder.encode(Self.call(procedure: 6))
             var sent = 0
-            // What the sockets hold, and a little more, but not without end.
+            // The server accepts a little more than the socket buffers hold, then stops reading.
             while sent < 100_000, try await connection.sendsWhole(call) { sent += 1 }
             #expect((10..<100_000).contains(sent))
             var (answers, callBacks) = (0, 0)
@@ -96,7 +96,7 @@ import Testing
                 if record.count > 1_000 { answers += 1 } else { callBacks += 1 }
             }
             #expect(answers == sent)
-            // One for each call that was answered while it could be sent, and one for the others.
+            // One callback per call while the socket was writable, and one for all remaining calls.
             #expect(callBacks > 0 && callBacks <= answers)
             try connection.send(RecordDecoder.encode(Self.call(procedure: 0)))
             #expect(try await connection.record() == Answer.success([]).record(xid: 9))
@@ -130,11 +130,11 @@ import Testing
     ])
 }
 
-/// A client's end of a connected pair; the other end is served.
+/// The client end of a socket pair. The server runs on the other end.
 private final class Connection {
     private let socket: Int32
     private var decoder = RecordDecoder(limit: 1 << 20)
-    /// Read, and not asked for yet.
+    /// Records that were received but not yet consumed.
     private var records: [[UInt8]] = []
 
     init(socket: Int32) { self.socket = socket }
@@ -162,7 +162,7 @@ private final class Connection {
         try #require(Glibc.send(socket, bytes, bytes.count, Int32(MSG_NOSIGNAL)) == bytes.count)
     }
 
-    /// False if the socket stays full for 100 attempts. Giving up early only sends fewer calls.
+    /// False if the socket stays full for 100 attempts. Stopping early only sends fewer calls.
     func sendsWhole(_ bytes: [UInt8]) async throws -> Bool {
         var (count, attempts) = (-1, 0)
         try await until {

@@ -16,7 +16,7 @@ import Testing
             isLeader: number == 2, isHealthy: isHealthy)
     }
 
-    @Test func theClusterSaysItsVotersAndWhatIsMissing() async throws {
+    @Test func reportsVotersAndWarnings() async throws {
         try await RESTFixture.with { rest in
             try await rest.addPeer("n2", number: 7)
             try await rest.addPeer("n3", number: 8)
@@ -54,7 +54,7 @@ import Testing
         }
     }
 
-    @Test func aWellClusterHasNoWarnings() async throws {
+    @Test func aHealthyClusterHasNoWarnings() async throws {
         try await RESTFixture.with { rest in
             await rest.cluster.set(
                 members: StoreMembers(members: [Self.member(2)], plan: "", votersWanted: 1))
@@ -64,7 +64,7 @@ import Testing
         }
     }
 
-    @Test func withoutMembersTheProbesSayWhoVotes() async throws {
+    @Test func votersComeFromProbesWhenMembersAreUnavailable() async throws {
         try await RESTFixture.with { rest in
             try await rest.addPeer("n2")
             await rest.cluster.set(status: StoreStatus(available: false, message: "no quorum"))
@@ -87,7 +87,7 @@ import Testing
         }
     }
 
-    @Test func whyTheOnlyVoterDoesNotAnswerIsSaid() async throws {
+    @Test func reportsWhyTheOnlyVoterIsUnavailable() async throws {
         try await RESTFixture.with { rest in
             await rest.cluster.set(status: StoreStatus(available: false, message: "no data"))
             await rest.cluster.set(
@@ -101,7 +101,7 @@ import Testing
         }
     }
 
-    @Test func anOldOrDamagedSnapshotIsWarnedOf() async throws {
+    @Test func warnsAboutOldAndDamagedSnapshots() async throws {
         try await RESTFixture.with { rest in
             await rest.cluster.set(
                 snapshots: [
@@ -118,7 +118,7 @@ import Testing
         }
     }
 
-    @Test func membersAreNamed() async throws {
+    @Test func listsMembersByName() async throws {
         try await RESTFixture.with { rest in
             #expect(try await rest.send(.get, "/v1/cluster/members").status == 503)
             await rest.cluster.set(
@@ -130,7 +130,7 @@ import Testing
         }
     }
 
-    @Test func whatOfTheMembersIsMissingIsSaid() async throws {
+    @Test func reportsMissingMemberInformation() async throws {
         try await RESTFixture.with { rest in
             let why = "plan: n2 leads: it does not answer"
             await rest.cluster.set(
@@ -157,7 +157,7 @@ import Testing
         }
     }
 
-    @Test func anExchangeOfAuthoritiesIsShownWithWhoIsMissing() async throws {
+    @Test func showsACARotationAndItsPendingNodes() async throws {
         try await RESTFixture.with { rest in
             let lack = StoreAuthorities.PendingNode(
                 peer: PeerID(high: 7, low: 7), name: "n2", message: "it does not answer")
@@ -188,7 +188,7 @@ import Testing
         }
     }
 
-    @Test func authoritiesAreExchangedOnlyWithoutDryRun() async throws {
+    @Test func aDryRunDoesNotRotateTheCAs() async throws {
         try await RESTFixture.with { rest in
             let path = "/v1/cluster/authorities/exchange"
             let dry = try await rest.send(.post, path + "?dry-run=true")
@@ -200,7 +200,7 @@ import Testing
         }
     }
 
-    @Test func aNodeJoinsWithAGoodTokenAlone() async throws {
+    @Test func joiningRequiresAValidToken() async throws {
         try await RESTFixture.with { rest in
             let joined = try await rest.send(.post, "/v1/cluster/join", body: #"{"token":"good"}"#)
             #expect(try joined.value(JoinInfo.self).peerID == "\(Self.own)")

@@ -33,7 +33,7 @@ import Testing
         #expect(finding?.name == "n2" && finding?.why.hasSuffix("bad response") == true)
     }
 
-    @Test func aWellNodeHasNoFindings() async throws {
+    @Test func aHealthyNodeHasNoFindings() async throws {
         try await RESTFixture.with { rest in
             await rest.cluster.set(
                 states: [PeerState(peer: Self.own, isReachable: true, role: .voter)])
@@ -46,7 +46,7 @@ import Testing
 
     private struct Outage: Error {}
 
-    @Test func aProgramThatDoesNotAnswerAndARecordThatCannotBeReadAreFindings() async throws {
+    @Test func reportsAnUnresponsiveDaemonAndAnUnreadableRecord() async throws {
         let programs = [
             LocalDaemon(name: "gd2-pmap") { throw Outage() },
             LocalDaemon(name: "gd2-brickd") {},
@@ -67,7 +67,7 @@ import Testing
         }
     }
 
-    @Test func reportsAndProbesOfOtherNodesAreFindings() async throws {
+    @Test func findingsIncludeReportsAndProbesOfOtherNodes() async throws {
         try await RESTFixture.with { rest in
             try await rest.addPeer("n2", number: 7)
             try await rest.addPeer("n3", number: 8)
@@ -97,8 +97,9 @@ import Testing
         }
     }
 
-    /// Beyond nine nodes not everyone probes everyone; they are asked all the same.
-    @Test func aNodeThatAnsweredIsNotSilentThoughItIsNotProbed() async throws {
+    /// With more than nine nodes, each node probes only some nodes, but the doctor still queries
+    /// all of them.
+    @Test func anUnprobedNodeThatRespondsIsNotUnreachable() async throws {
         try await RESTFixture.with { rest in
             try await rest.addPeer("n2", number: 7)
             try await rest.addPeer("n3", number: 8)

@@ -14,7 +14,7 @@ import Testing
         return peer
     }
 
-    @Test func aPortIsTriedInTheNetworksThatNeedItAndThatBothAreIn() throws {
+    @Test func probesAPortOnlyInSharedNetworksThatNeedIt() throws {
         let map = NetworkMap([
             Network(name: "back", subnets: [try Subnet("10.0.0.0/24")]),
             Network(name: "office", subnets: [try Subnet("10.1.0.0/24")]),

@@ -42,7 +42,7 @@ import Testing
         }
     }
 
-    @Test func linesOfOneMetricStandTogether() {
+    @Test func samplesAreGroupedByMetric() {
         var all = MetricText([MetricSample("a", 1, ["p": "\"\u{301}\r\n"]), MetricSample("b", 2)])
         all.merge(MetricText([MetricSample("a", 3)]).text)
         #expect(

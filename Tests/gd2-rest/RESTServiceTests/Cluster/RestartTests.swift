@@ -23,7 +23,7 @@ import Testing
             head: head, topology: Topology(layout: layout, bricks: bricks), options: options)
     }
 
-    @Test func volumesThatNeedEveryBrickAreNotRestartedUnasked() throws {
+    @Test func restartInterruptsClientsOnlyIfEveryBrickIsNeeded() throws {
         let (two, three) = (
             SubvolumeLayout.replicate(copies: 2, arbiter: false),
             SubvolumeLayout.replicate(copies: 3, arbiter: false)
@@ -42,7 +42,7 @@ import Testing
     }
 
     @Test(arguments: [(1, 4, false), (10, 3, false), (10, 4, true), (120, 3, true)])
-    func nextBrickWaitsUntilClientsAreBackAtTheLast(seconds: Int64, clients: Int, isAllowed: Bool)
+    func nextBrickWaitsUntilClientsHaveReconnected(seconds: Int64, clients: Int, isAllowed: Bool)
         throws
     {
         let set = try volume(.replicate(copies: 3, arbiter: false)).topology.bricks
@@ -62,7 +62,7 @@ import Testing
         }
     }
 
-    @Test func opVersionNamesOnlyWhatHoldsItBack() throws {
+    @Test func opVersionErrorNamesOnlyTheBlockers() throws {
         let info = OpVersionInfo(
             set: 60_000,
             holders: [

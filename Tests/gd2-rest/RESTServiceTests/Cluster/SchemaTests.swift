@@ -8,7 +8,7 @@ import Testing
 
 @testable import RESTControl
 
-/// What a cluster with programs of several versions may do, and what it says of them.
+/// What a mixed-version cluster allows, and how it reports its versions.
 @Suite struct SchemaTests {
     private static let old = BuildReport(version: "0.0.9", lowest: 1, newest: 1)
     private static let new = SuiteBuild.current.report
@@ -22,7 +22,7 @@ import Testing
         """
     }
 
-    @Test func aThinArbiterWaitsUntilAllProgramsKnowIt() async throws {
+    @Test func aThinArbiterRequiresSupportFromAllDaemons() async throws {
         try await RESTFixture.with { rest in
             try await rest.addPeer("n2", number: 7)
             try await rest.write(schema: 1)
@@ -47,7 +47,7 @@ import Testing
         }
     }
 
-    @Test func theClusterSaysWhichProgramsHoldItBack() async throws {
+    @Test func reportsDaemonsThatBlockASchemaUpgrade() async throws {
         try await RESTFixture.with { rest in
             try await rest.addPeer("n2", number: 7)
             try await rest.write(schema: 1)
@@ -71,7 +71,7 @@ import Testing
         }
     }
 
-    @Test func theClusterSaysWhichProgramsAreTooOldForIt() async throws {
+    @Test func reportsDaemonsThatAreTooOldForTheSchema() async throws {
         try await RESTFixture.with { rest in
             try await rest.write(schema: Self.new.newest)
             try await rest.write([

@@ -6,9 +6,9 @@ import Testing
 
 @testable import RESTControl
 
-/// Whether the store takes changes, as gd2-store says it.
+/// How gd2-rest acts on gd2-store's report of whether the store is writable.
 @Suite struct WritableTests {
-    @Test func aRefusalKeepsItsReasonWhenItIsNotRepeatedInTime() async throws {
+    @Test func keepsTheOriginalErrorWhenTheRetryTimesOut() async throws {
         try await RESTFixture.with { rest in
             await rest.cluster.set(
                 status: StoreStatus(available: false, message: "the reason stands here"))
@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    @Test func changesInQuickSuccessionAskOnceAndLaterOnesAnew() async throws {
+    @Test func cachesTheWritableStatusBriefly() async throws {
         try await RESTFixture.with { rest in
             let before = await rest.cluster.statusAsked
             for zone in ["z1", "z2"] {
@@ -38,8 +38,8 @@ import Testing
         }
     }
 
-    /// As on a machine whose CPUs are busy.
-    @Test func aChangeWaitsForAGd2StoreThatAnswersLate() async throws {
+    /// Simulates a node with busy CPUs.
+    @Test func aChangeWaitsForASlowGd2Store() async throws {
         try await RESTFixture.with { rest in
             let delay = Duration.seconds(5)
             await rest.cluster.set(whenStatusIsAsked: { try await rest.clock.sleep(for: delay) })
@@ -52,7 +52,7 @@ import Testing
         }
     }
 
-    @Test func aChangeWaitsForWhatWillPass() async throws {
+    @Test func aChangeWaitsOutATransientOutage() async throws {
         try await RESTFixture.with { rest in
             await rest.cluster.set(
                 status: StoreStatus(

@@ -16,7 +16,7 @@ import Transaction
         #"{"src-peerid":"n9","src-brickpath":"/bricks/gv0","dst-peerid":"n10","#
         + #""dst-brickpath":"/bricks/new"}"#
 
-    /// One element for each write, the oldest first.
+    /// Returns one element per write, oldest first.
     private static func stored(_ rest: RESTFixture) async throws -> [StoredEvents] {
         try await rest.store.list(prefix: rest.store.identity().keys.events).values
             .sorted { $0.createRevision < $1.createRevision }
@@ -152,7 +152,7 @@ import Transaction
         #expect(event.data["speed"] == "1" && event.data["volume.name"] == "gv0")
     }
 
-    @Test func volumeOfASnapshotHasOnlyTheEventsOfTheSnapshot() async throws {
+    @Test func aSnapshotVolumeEmitsOnlySnapshotEvents() async throws {
         let events = try await Self.events { origin, call, core in
             var hidden = origin
             hidden.head.id = VolumeID(high: 9, low: 9)

@@ -20,7 +20,7 @@ import Testing
         return try answer.value([EventInfo].self)
     }
 
-    /// Those that follow `after`, as soon as there are `count`.
+    /// Waits until at least `count` events follow `after`, and returns them.
     private static func waitFor(_ count: Int, _ rest: RESTFixture, after: String? = nil)
         async throws -> [EventInfo]
     {
@@ -28,7 +28,7 @@ import Testing
         return try await events(rest, after: after)
     }
 
-    @Test func aVolumesLifeIsToldInOrder() async throws {
+    @Test func volumeLifecycleEventsArriveInOrder() async throws {
         try await RESTFixture.with(steps: SetOfThree.Nodes()) { rest in
             let peer = try await rest.store.identity().peer
             let body = """
@@ -55,7 +55,7 @@ import Testing
         }
     }
 
-    @Test func aReaderGoesOnAfterARecoveryThatTookRevisionsBack() async throws {
+    @Test func aReaderResumesAfterARecoveryRollsBackRevisions() async throws {
         try await TemporaryFolder.with { directory in
             let identity = StoreIdentity(
                 cluster: ClusterID(high: 1, low: 1), peer: PeerID(high: 2, low: 2), epoch: Epoch(1))
@@ -72,7 +72,7 @@ import Testing
                     store: store, file: directory + "/\(epoch)", log: Logger(label: "test"))
             }
             let before = try await log(Epoch(1), [.volumeCreated, .volumeStarted, .volumeStopped])
-            // As right after a start: no view has come yet.
+            // Like right after startup, the log has not received a view yet.
             let place = await before.end()
             #expect(place.last != nil)
             let after = try await log(Epoch(2), [.volumeCreated])
@@ -83,7 +83,7 @@ import Testing
         }
     }
 
-    @Test func aReaderGoesOnAtALogThatHasReadNothingYet() async throws {
+    @Test func aReaderResumesOnALogThatIsNotLoadedYet() async throws {
         try await TemporaryFolder.with { directory in
             let identity = StoreIdentity(
                 cluster: ClusterID(high: 1, low: 1), peer: PeerID(high: 2, low: 2), epoch: Epoch(1))
@@ -101,7 +101,7 @@ import Testing
         }
     }
 
-    /// What `body` says once the log knows an event.
+    /// Returns the result of `body` once the log contains an event.
     private static func reading<Answer: Sendable>(
         _ log: EventLog, _ body: @escaping @Sendable (EventLog) -> Answer
     ) async -> Answer {
@@ -113,7 +113,7 @@ import Testing
         }
     }
 
-    @Test func whoAsksForWhatFollowsAnUnknownEventIsToldSo() async throws {
+    @Test func listingAfterAnUnknownEventReturns404() async throws {
         try await RESTFixture.with { rest in
             let answer = try await rest.send(.get, "/v1/events?after=x")
             #expect(answer.status == 404)

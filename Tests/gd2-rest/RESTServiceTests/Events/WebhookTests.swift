@@ -16,7 +16,7 @@ import Testing
 struct WebhookTests {
     private static let hook = StoredWebhook(url: "http://r/", token: nil, secret: nil)
 
-    /// A log that holds as many events, and their ids.
+    /// Calls `body` with a log of `count` events and their IDs.
     private static func with(
         events count: Int, _ body: (EventLog, [String], FakeCluster) async throws -> Void
     ) async throws {
@@ -42,7 +42,7 @@ struct WebhookTests {
         await receiver.events.map { $0.headers["webhook-id"] }
     }
 
-    @Test func whatIsNotTakenComesAgainFirst() async throws {
+    @Test func retriesAFailedDeliveryBeforeLaterEvents() async throws {
         try await Self.with(events: 3) { log, ids, receiver in
             await receiver.set(webhookStatuses: [200, 503, 0])
             var delivery = Delivery(hook: Self.hook, state: nil)
@@ -51,7 +51,7 @@ struct WebhookTests {
             #expect(delivery.state.problem?.message == "http://r/ returned HTTP status 503")
             await delivery.send(log, at: .system, by: receiver)
             #expect(delivery.state.problem?.message == "no route")
-            // As another node goes on.
+            // Simulate another node taking over the delivery.
             var next = Delivery(hook: Self.hook, state: delivery.state)
             await next.send(log, at: .system, by: receiver)
             #expect(next.state.problem == nil && next.state.last == ids[2])
@@ -61,7 +61,7 @@ struct WebhookTests {
         }
     }
 
-    @Test func whatTheReceiverRefusesIsListedAndTheNextIsSent() async throws {
+    @Test func recordsARejectedEventAndSendsTheNext() async throws {
         try await Self.with(events: 2) { log, ids, receiver in
             await receiver.set(webhookStatuses: [400])
             var delivery = Delivery(hook: Self.hook, state: nil)
@@ -71,7 +71,7 @@ struct WebhookTests {
         }
     }
 
-    @Test func longHistoriesGoInSteps() async throws {
+    @Test func sendsALongBacklogInBatches() async throws {
         try await Self.with(events: Limits.eventsSent + 5) { log, ids, receiver in
             var delivery = Delivery(hook: Self.hook, state: nil)
             await delivery.send(log, at: .system, by: receiver)
@@ -82,7 +82,7 @@ struct WebhookTests {
         }
     }
 
-    @Test func whatIsNotKeptAnyMoreIsSaid() async throws {
+    @Test func reportsEventsThatExpiredBeforeDelivery() async throws {
         try await Self.with(events: 1) { log, ids, receiver in
             await receiver.set(webhookStatuses: [503])
             var hook = Self.hook
@@ -95,7 +95,7 @@ struct WebhookTests {
         }
     }
 
-    @Test func eventsAreSignedAsStandardWebhooksAre() async throws {
+    @Test func signaturesFollowTheStandardWebhooksSpec() async throws {
         let event = EventInfo(id: "e1", name: "test", data: [:], origin: "p", timestamp: "t")
         let secret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"
         let hook = StoredWebhook(url: "http://r/", token: nil, secret: secret)
@@ -103,7 +103,7 @@ struct WebhookTests {
             event, to: hook, at: Date(timeIntervalSince1970: 1_614_265_330))
         let signature = EventRequest.signature("e1", 1_614_265_330, post.body, secret: secret)
         #expect(post.headers["webhook-signature"] == signature)
-        // As Svix's libraries sign it.
+        // The signature that Svix's libraries produce.
         #expect(
             EventRequest.signature(
                 "msg_p5jXN8AQM9LWM0D4loKWxJek", 1_614_265_330, #"{"test": 2432232314}"#,
@@ -129,11 +129,11 @@ struct WebhookTests {
     @Test(arguments: [
         "hooks.example/x", "ftp://hooks.example", "http://", "", "https://me:word@hooks.example/",
     ])
-    func whatIsNoWebhookIsRefused(url: String) {
+    func rejectsAnInvalidURL(url: String) {
         #expect(throws: GD2Error.self) { try WebhookSpec(WebhookReq(url: url)) }
     }
 
-    @Test func aURLIsKnownHoweverItIsWritten() throws {
+    @Test func equivalentURLsHaveTheSameID() throws {
         let known = try WebhookSpec(WebhookReq(url: "https://hooks.example/A?b=C")).id
         #expect(try WebhookSpec(WebhookReq(url: " HTTPS://Hooks.Example/A?b=C\r\n")).id == known)
         #expect(try WebhookSpec(WebhookReq(url: "https://hooks.example/a?b=C")).id != known)

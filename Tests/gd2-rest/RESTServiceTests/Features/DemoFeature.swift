@@ -3,7 +3,7 @@ import GlusterModel
 import RESTAPI
 import StoreSchema
 
-/// A feature that makes volumes read-only, and limits something.
+/// A sample feature that makes volumes read-only and stores a file limit.
 enum DemoFeature {
     static let option = "features.read-only"
 

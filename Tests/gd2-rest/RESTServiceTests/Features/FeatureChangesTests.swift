@@ -9,7 +9,7 @@ import Testing
 
 @testable import RESTControl
 
-/// Transactions of a feature that keeps something of volumes, under names.
+/// Transactions of a feature that stores named records for volumes.
 @Suite struct FeatureChangesTests {
     private static let controller = ControlPart(
         Feature(name: "keeper"),
@@ -51,7 +51,7 @@ import Testing
         }
     }
 
-    @Test func aNameIsOneVolumesAndKeepsIt() async throws {
+    @Test func aNameBelongsToOneVolumeAndBlocksItsDeletion() async throws {
         try await Self.withVolumes(schema: 3) { rest in
             #expect(try await rest.send(.post, "/v1/volumes/gv0/keep/a").status == 200)
             #expect(try await rest.send(.post, "/v1/volumes/gv1/keep/a").status == 409)
@@ -62,8 +62,8 @@ import Testing
         }
     }
 
-    /// An older gd2-store would refuse to read them.
-    @Test func namesAreNotLookedForWhileOlderProgramsRefuseThem() async throws {
+    /// An older gd2-store would reject the read.
+    @Test func namesAreNotReadUnderAnOlderSchema() async throws {
         try await Self.withVolumes(schema: 2) { rest in
             let keys = try await rest.store.identity().keys
             let id = try await rest.send(.get, "/v1/volumes/gv0").value(VolumeInfo.self).id

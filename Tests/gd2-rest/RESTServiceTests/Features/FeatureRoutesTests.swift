@@ -48,7 +48,7 @@ import Testing
         }
     }
 
-    @Test func changeIsTriedMadeAndMadeOnlyOnce() async throws {
+    @Test func changeSupportsDryRunAndIsIdempotent() async throws {
         try await Self.withVolume { rest in
             let plan = try await rest.send(.post, Self.path + "/enable?dry-run=true")
             #expect(
@@ -65,7 +65,7 @@ import Testing
         }
     }
 
-    @Test func bodyIsDecodedAndWrongOnesAreExplained() async throws {
+    @Test func decodesBodiesAndExplainsInvalidOnes() async throws {
         try await Self.withVolume { rest in
             let wrong = try await rest.send(.post, Self.path + "/limit", body: #"{"files":"x"}"#)
             #expect(wrong.status == 400)
@@ -112,7 +112,7 @@ import Testing
         }
     }
 
-    @Test func findingsAreWarningsOfTheCluster() async throws {
+    @Test func findingsAppearAsClusterWarnings() async throws {
         try await Self.withVolume { rest in
             let cluster = try await rest.send(.get, "/v1/cluster").value(ClusterInfo.self)
             #expect(cluster.warnings.contains("volume gv0: anybody can write"))
@@ -120,7 +120,7 @@ import Testing
         }
     }
 
-    @Test func findingsFollowThoseOfTheCore() async throws {
+    @Test func featureFindingsFollowCoreFindings() async throws {
         try await Self.withVolume { rest in
             let before = try await rest.send(.get, "/v1/doctor").value(DoctorInfo.self)
             #expect(before.findings.last { $0.severity == "error" }?.code == "DEMO_OFF")

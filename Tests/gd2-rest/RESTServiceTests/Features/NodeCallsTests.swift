@@ -9,7 +9,7 @@ import Testing
 
 @testable import RESTControl
 
-/// Questions of a feature to other nodes.
+/// Queries that a feature sends to other nodes.
 @Suite struct NodeCallsTests {
     private static let query = NodeQuery<[String: Int], [String]>("demo.names")
     private static let near = PeerID(high: 7, low: 7)
@@ -32,7 +32,7 @@ import Testing
         try Gd2_Brick_V1_AskReply.with { $0.answer = Data(json.utf8) }.serializedBytes()
     }
 
-    @Test func allAnswerAtOnceAndOneFailureIsItsOwn() async throws {
+    @Test func oneNodesFailureDoesNotAffectOtherResults() async throws {
         let failure = Gd2_Brick_V1_AskReply(GD2Error(.notFound, "no such volume"))
         let answers = try await Self.answers { rest in
             await rest.cluster.set(answer: try Self.reply(#"["a","b"]"#), of: Self.near)
@@ -42,11 +42,11 @@ import Testing
         #expect(answers[Self.far] == .failure(GD2Error(.notFound, "no such volume")))
     }
 
-    @Test func olderProgramsAreNamed() async throws {
+    @Test func errorsNameOutdatedDaemons() async throws {
         let unknown = Gd2_Brick_V1_AskReply.with { $0.unknown = true }
         let answers = try await Self.answers { rest in
             await rest.cluster.set(answer: try unknown.serializedBytes(), of: Self.near)
-            // As gd2-store says of each method that it does not know.
+            // gd2-store returns this error for any unknown method.
             await rest.cluster.set(
                 failure: GD2Error(.notAllowed, "no other node may call Ask"), of: Self.far)
         }
@@ -66,7 +66,7 @@ import Testing
                             + "upgrade gd2 on that node")))
     }
 
-    @Test func gd2BrickdThatIsOlderThanTheMethodIsNamed() async throws {
+    @Test func errorNamesAGd2BrickdThatPredatesTheMethod() async throws {
         let answers = try await Self.answers { rest in
             await rest.cluster.set(
                 failure: GD2Error(
@@ -82,7 +82,7 @@ import Testing
                             + "upgrade gd2 on that node")))
     }
 
-    @Test func nodeThatIsKnownNotToAnswerIsNotAsked() async throws {
+    @Test func skipsANodeThatIsKnownToBeUnreachable() async throws {
         let answers = try await Self.answers { rest in
             await rest.cluster.set(answer: try Self.reply("[]"), of: Self.near)
             await rest.cluster.setSilent(Self.far)
@@ -100,7 +100,7 @@ import Testing
                         .unavailable, "node n3 is unreachable; see glustercli peer status")))
     }
 
-    @Test func unreadableAnswerIsAnError() async throws {
+    @Test func anUndecodableResponseIsAnError() async throws {
         let answers = try await Self.answers { rest in
             await rest.cluster.set(answer: try Self.reply(#"{"a":1}"#), of: Self.near)
             await rest.cluster.set(answer: [0xff], of: Self.far)

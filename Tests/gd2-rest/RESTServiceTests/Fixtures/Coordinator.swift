@@ -18,13 +18,13 @@ import XlatorTables
 
 @testable import RESTControl
 
-/// A store as one node sees it, which can be cut off: as far as all others can tell, the node died.
+/// One node's connection to the store. When it is cut, the node appears dead to all other nodes.
 final class CutStore: KeyValueStore {
     let store: InMemoryStore
     let peer: PeerID
     private let cut = Mutex(false)
     private let unanswered = Mutex<String?>(nil)
-    /// Every write that was made, as it was asked for.
+    /// The request of every successful write.
     let writes = Mutex<[(conditions: [Compare], operations: [StoreAPI.Operation])]>([])
 
     init(_ store: InMemoryStore, _ peer: PeerID) {
@@ -37,7 +37,7 @@ final class CutStore: KeyValueStore {
         set { cut.withLock { $0 = newValue } }
     }
 
-    /// The next write of this key is made, and its answer is lost.
+    /// The next write to this key succeeds, but its response is lost.
     func loseAnswer(toWriting key: String) { unanswered.withLock { $0 = key } }
 
     func check() throws {
@@ -98,7 +98,7 @@ final class CutStore: KeyValueStore {
     func revokeLease(_ lease: Int64) async throws { try await store.revokeLease(lease) }
 }
 
-/// One node's gd2-rest without its HTTP, over a store that others share.
+/// One node's gd2-rest without the HTTP layer, on a store shared with other nodes.
 final class Coordinator: Sendable {
     let store: CutStore
     let mirror: StoreMirror
@@ -119,7 +119,7 @@ final class Coordinator: Sendable {
         func isAway(_ peer: PeerID) async -> Bool { await nodes.isAway(peer) }
     }
 
-    /// At `point` of a transaction the node dies.
+    /// The node dies when a transaction reaches `point`.
     init(
         _ number: UInt64, _ shared: InMemoryStore, _ nodes: FakeNodes, directory: String,
         dyingAt point: String? = nil, runnerClock: ServiceClock = .system
@@ -175,7 +175,7 @@ final class Coordinator: Sendable {
         }
     }
 
-    /// A volume with a brick on each of the nodes 1 and 2.
+    /// Creates a volume with one brick on node 1 and one on node 2.
     func create(_ name: String) async throws {
         let bricks = (1...2).map {
             BrickReq(peerid: Self.peer(UInt64($0)).description, path: "/bricks/\(name)")
@@ -199,7 +199,7 @@ struct SharedCluster {
     let keys: StoreKeys
     let ends: Ends
 
-    /// How often each job ended.
+    /// Counts how many times each job finished.
     final class Ends: Sendable {
         private let counts = Mutex<[String: Int]>([:])
         func of(_ key: String) -> Int { counts.withLock { $0[key] ?? 0 } }
@@ -214,7 +214,7 @@ struct SharedCluster {
         }
     }
 
-    /// A store in `schema`; the first has no locks that come with the journal.
+    /// Runs `body` with a store at `schema`. In schema 1, locks are not acquired with the journal.
     static func with(
         schema: Int = SuiteBuild.current.newest,
         before: @escaping @Sendable (StepCommand) async throws -> Void = { _ in },

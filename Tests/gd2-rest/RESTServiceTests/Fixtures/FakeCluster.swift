@@ -9,8 +9,8 @@ import TestTiming
 
 @testable import RESTControl
 
-/// gd2-store's part of the cluster over a store in memory: it keeps peers' records as gd2-store
-/// does, and remembers what it was asked.
+/// Fakes gd2-store's cluster API on an in-memory store. It maintains peer records as gd2-store
+/// does, and records the requests it receives.
 actor FakeCluster: ClusterCalls {
     private let store: InMemoryStore
     private var replies = [
@@ -20,7 +20,7 @@ actor FakeCluster: ClusterCalls {
     private static let soundRoot = #"{"modeAndOwner":[],"hasInvalidTime":false,"isWritable":true}"#
     private let identity: StoreIdentity
     private(set) var requests: [String] = []
-    /// Whether the peers were locked when one was removed.
+    /// Whether the peers lock was held when a node was removed.
     private(set) var lockSeen = false
     var states: [PeerState]?
     private var known: [JoinToken] = []
@@ -40,7 +40,7 @@ actor FakeCluster: ClusterCalls {
         self.identity = identity
     }
 
-    /// What webhooks were sent, and what they answer before they take all.
+    /// The posts sent to webhooks, and the statuses to return before defaulting to 200.
     private(set) var events: [WebhookPost] = []
     private var webhookStatuses: [Int] = []
     func set(webhookStatuses: [Int]) { self.webhookStatuses = webhookStatuses }
@@ -50,7 +50,7 @@ actor FakeCluster: ClusterCalls {
     func set(status: StoreStatus) { statusNow = status }
     func set(snapshots: [StoreSnapshot]) { saved = snapshots }
 
-    /// After `count` more answers it says nothing more of its state.
+    /// Status requests hang after `count` more responses.
     func set(statusAnswers count: Int) { statusAnswers = count }
 
     func set(whenStatusIsAsked body: @escaping @Sendable () async throws -> Void) {
@@ -208,14 +208,14 @@ actor FakeCluster: ClusterCalls {
 
     private var answers: [PeerID: Result<[UInt8], GD2Error>] = [:]
     private var unreachable: Set<PeerID> = []
-    /// The nodes that were asked to give their bricks a root layout.
+    /// The nodes that received a request to set the root layout of their bricks.
     private(set) var rootLayouts: Set<PeerID> = []
 
     func set(answer: [UInt8], of peer: PeerID) { answers[peer] = .success(answer) }
-    /// Sets the JSON that every reachable node returns for this question.
+    /// Sets the JSON that every reachable node returns for this query.
     func set(reply: String, to query: String) { replies[query] = reply }
     func set(failure: GD2Error, of peer: PeerID) { answers[peer] = .failure(failure) }
-    /// Its calls end when their caller gives up.
+    /// Calls to this node hang until the caller cancels them.
     func setSilent(_ peer: PeerID) { unreachable.insert(peer) }
 
     func send(_ event: WebhookPost) async throws(GD2Error) -> Int {
@@ -228,7 +228,7 @@ actor FakeCluster: ClusterCalls {
     func callBrick(
         of peer: PeerID, method: String, message: [UInt8], timeout: Duration
     ) async throws(GD2Error) -> [UInt8] {
-        // Its gd2-brickd is up at once.
+        // A newly added node's gd2-brickd is up immediately.
         if peer == added { return [] }
         requests.append("\(method) of \(peer)")
         if unreachable.contains(peer) { try? await hangUntilCancelled() }

@@ -8,27 +8,27 @@ import Transaction
 
 @testable import RESTControl
 
-/// The gd2-brickds of all nodes: they read the journal, mark bricks, take marks away, and refuse
-/// who has an older lock.
+/// Fakes gd2-brickd on all nodes. It reads the journal, sets and removes the volume IDs of bricks,
+/// and rejects callers with an older lock.
 final class FakeNodes: StepTarget {
     struct Marks {
         var prepared: Set<String> = []
         /// The newest lock of each object.
         var fences: [String: FencingToken] = [:]
-        /// Tokens of those that ran or undid something.
+        /// The fencing tokens of coordinators that ran or undid a step.
         var tokens: Set<Int64> = []
-        /// Nodes that refuse to prepare.
+        /// Nodes on which the prepare step fails.
         var broken: Set<PeerID> = []
-        /// Nodes without power.
+        /// Nodes that are powered off.
         var away: Set<PeerID> = []
-        /// Nodes whose gd2-brickd does not answer, though they are there.
+        /// Nodes that are up, but whose gd2-brickd is not responding.
         var unreachable: Set<PeerID> = []
         var stepsRun = 0
     }
 
     let store: InMemoryStore
     let marks = Mutex(Marks())
-    /// Called before each step, to hold it or to see it.
+    /// Called before each step, so that a test can delay or observe the step.
     let before: @Sendable (StepCommand) async throws -> Void
 
     init(

@@ -8,7 +8,7 @@ import Testing
 @testable import RESTControl
 
 extension RESTFixture {
-    /// A peer that is in the store and seen by gd2-rest.
+    /// Adds a node to the store and waits until gd2-rest sees it.
     func addPeer(
         _ name: String, number: UInt64 = 7, metadata: [String: String] = [:]
     ) async throws {
@@ -24,7 +24,7 @@ extension RESTFixture {
         try await put([.put(key: try await store.identity().keys.alive(peer), value: [1])])
     }
 
-    /// A volume of one brick a peer, which have reported them online on port 49152.
+    /// Adds a volume with one brick per node. Each brick is reported online on port 49152.
     func addVolume(
         _ name: String, state: VolumeState = .created, bricksOn peers: [PeerID],
         layout: SubvolumeLayout = .distribute
@@ -70,12 +70,12 @@ extension RESTFixture {
             ])
     }
 
-    /// Until gd2-rest has seen that the store is away, which no view of it says.
+    /// Waits until gd2-rest detects that the store is unreachable. No view update signals this.
     func untilStale() async throws {
         try await until { mirror.view.freshness != .current }
     }
 
-    /// Until gd2-rest has heard that the store is in a later epoch than what it knows.
+    /// Waits until gd2-rest detects that the store is in a later epoch than its mirror.
     func untilRecoveryIsKnown() async throws {
         try await until { mirror.view.laterEpoch != nil }
     }

@@ -5,7 +5,7 @@ import Testing
 @testable import RESTControl
 
 extension RESTFixture {
-    /// Makes a user with a token. `volumes`: one name or pattern.
+    /// Creates a user with a token. `volumes` is a single name or pattern.
     func addUser(_ name: String, _ role: Role, volumes: String? = nil) async throws -> UserTokenInfo
     {
         let list = volumes.map { "[\"\($0)\"]" } ?? "null"

@@ -25,7 +25,7 @@ import XlatorTables
 @testable import RESTControl
 @testable import RESTGateway
 
-/// gd2-rest's answers over a store in memory; no socket, and no gd2-brickd.
+/// gd2-rest's request handling on an in-memory store, without a socket or gd2-brickd.
 struct RESTFixture {
     static let secret = Array("0123456789abcdef0123456789abcdef".utf8)
     /// Calls to the missing gd2-brickd take `read` in real time before they fail, so it is short.
@@ -37,9 +37,9 @@ struct RESTFixture {
     let nodes: NodeBricks
     /// No timeout of `nodes.local` or of the mirror expires unless a test advances this clock.
     let clock: ManualClock
-    /// What carries changes out; run only where a test wants changes.
+    /// The services that apply changes. They run only in tests that need changes.
     private let services: Services
-    /// Only a test that runs it has its writes.
+    /// Writes entries only if the test runs it.
     var audit: AuditLog { services.audit }
     var session: Session { services.session }
     /// All listed routes, in order.
@@ -65,8 +65,8 @@ struct RESTFixture {
         }
     }
 
-    /// With `steps`, changes are carried out, and those are the nodes' part. Nodes are waited for
-    /// as long as `convergence`. Heal and rebalance are loaded only together with some `features`.
+    /// With `steps`, changes are applied and `steps` stands in for the nodes. `convergence` is the
+    /// timeout for waiting on nodes. Heal and rebalance are loaded only if `features` is not empty.
     static func with(
         secret: [UInt8]? = secret, steps: (any StepTarget)? = nil,
         convergence: Duration = .untilTheTestEnds, programs: [LocalDaemon] = [],
@@ -152,7 +152,7 @@ struct RESTFixture {
                 group.addTask { try await services.jobs.run() }
             }
             _ = try await mirror.wait(for: written.revision, timeout: .untilTheTestEnds)
-            // From here on nothing is written by itself.
+            // After this point there are no background writes.
             _ = try await services.session.require()
             _ = try await mirror.wait(for: store.revision, timeout: .untilTheTestEnds)
             try await body(fixture)
@@ -189,7 +189,7 @@ struct RESTFixture {
         }
     }
 
-    /// `token` sends the request over the network with it; else it is root's, on `rest.sock`.
+    /// Sends a request, by default as root over `rest.sock`.
     func send(
         _ method: HTTPRequest.Method, _ path: String, body: String = "",
         headers: HTTPFields = [:], origin: Caller.Origin = .local(uid: 0, gid: 0)

@@ -18,7 +18,7 @@ enum SetOfThree {
 
     static func peer(_ number: UInt64) -> PeerID { PeerID(high: number, low: number) }
 
-    /// The nodes do every step; what they did is noted.
+    /// Fake nodes that accept and record every step.
     final class Nodes: StepTarget {
         let steps = Mutex<[String]>([])
         let isBroken: Bool
@@ -49,7 +49,7 @@ enum SetOfThree {
                 "gv0", state: state, bricksOn: holders.map(peer), layout: layout)
             for number in holders + [10] where !unreachable.contains(number) {
                 try await rest.setAlive(peer(number))
-                // That of n10 says nothing of its directories either.
+                // n10 gets no canned response, so queries about its directories fail too.
                 guard number != 10 else { continue }
                 let state = BrickState(
                     report: BrickReport(
@@ -87,7 +87,8 @@ enum SetOfThree {
         return (try RecordCoding.decode(VolumeHead.self, from: value.value), value)
     }
 
-    /// The nodes do what the new head wants, and say so; by default, that of a new topology.
+    /// Waits for a new head (by default, a new topology) and reports that the nodes converged on
+    /// it.
     static func report(
         _ rest: RESTFixture, by numbers: [UInt64],
         when isNew: (VolumeHead) -> Bool = { $0.generation == 2 }

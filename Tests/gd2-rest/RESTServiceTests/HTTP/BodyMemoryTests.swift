@@ -7,11 +7,11 @@ import Testing
 
 @testable import RESTGateway
 
-/// The memory for bodies is bounded, and asked for before they are read.
+/// Memory for request bodies is bounded, and is reserved before a body is read.
 @Suite struct BodyMemoryTests {
     private static let large = Limits.smallBodyBytes + 1
 
-    /// A body that counts how many of its parts are asked for.
+    /// A body that counts its unread parts.
     private final class Parts: Sendable {
         private let left: Mutex<Int>
         private let part: ByteBuffer
@@ -44,7 +44,7 @@ import Testing
             body: parts.body)
     }
 
-    @Test func aBodyWithoutRoomIsRefusedUnreadAndSmallOnesAreTaken() async throws {
+    @Test func whenMemoryIsFullRejectsLargeBodiesUnreadButAcceptsSmallOnes() async throws {
         let room = BodyMemory(atMost: 2 * Self.large)
         var shares = [BodyMemoryLease(of: room), BodyMemoryLease(of: room)]
         for index in shares.indices { try shares[index].grow(to: Self.large) }
@@ -55,7 +55,7 @@ import Testing
         }
         #expect(error?.code == .unavailable)
         #expect(parts.count == 1)
-        // A few words are taken all the same.
+        // A small body is still accepted.
         let small = try await request(Parts(1, of: 100), length: 100).collect(&share)
         #expect(small.readableBytes == 100)
         share.giveBack()
@@ -64,7 +64,7 @@ import Testing
         #expect(taken.readableBytes == Self.large)
     }
 
-    @Test func aBodyOfUnknownLengthIsCutOffWhereTheRoomEnds() async throws {
+    @Test func stopsReadingABodyOfUnknownLengthAtTheMemoryLimit() async throws {
         let room = BodyMemory(atMost: 4 * Self.large)
         let parts = Parts(100, of: 16 << 10)
         var share = BodyMemoryLease(of: room)
@@ -73,13 +73,13 @@ import Testing
         }
         #expect(error?.code == .unavailable)
         #expect(parts.count == 100 - 17)
-        // All of it is there again.
+        // Releasing the lease frees all the memory.
         share.giveBack()
         var whole = BodyMemoryLease(of: room)
         try whole.grow(to: 4 * Self.large)
     }
 
-    @Test func aBodyThatGrowsLeavesTheRoomOfSmallOnes() throws {
+    @Test func aGrowingBodyLeavesMemoryForSmallBodies() throws {
         let room = BodyMemory(atMost: 2 * Self.large)
         var (growing, small) = (BodyMemoryLease(of: room), BodyMemoryLease(of: room))
         try growing.grow(to: 1_000)
@@ -94,7 +94,7 @@ import Testing
         try small.grow(to: 2 * Self.large)
     }
 
-    @Test func aLengthAboveTheLimitIsTooLargeUnread() async throws {
+    @Test func rejectsAnOversizedContentLengthWithoutReading() async throws {
         let parts = Parts(1, of: 1)
         var share = BodyMemoryLease(of: BodyMemory())
         let error = await #expect(throws: GD2Error.self) {
@@ -104,8 +104,8 @@ import Testing
         #expect(parts.count == 1)
     }
 
-    /// Whatever becomes of a request, its room is free again: a few more than there is room for.
-    @Test func roomIsGivenBackAfterEachRequest() async throws {
+    /// Even a failed request frees its memory. Sends a few more requests than would fit at once.
+    @Test func memoryIsReleasedAfterEachRequest() async throws {
         try await RESTFixture.with { rest in
             let body = #"{"name":""# + String(repeating: "x", count: 1 << 20)
             for _ in 0..<(Limits.bodiesBytes / (1 << 20) + 2) {

@@ -17,7 +17,7 @@ import Testing
 @Suite struct ConventionTests {
     private static let own = [PeerID(high: 2, low: 2)]
 
-    @Test func onlyOneOfSeveralChangesWithTheSameTagIsMade() async throws {
+    @Test func onlyOneConcurrentChangeWithTheSameETagSucceeds() async throws {
         try await RESTFixture.with { rest in
             try await rest.addVolume("gv0", bricksOn: Self.own)
             let tag = try #require(try await rest.send(.get, "/v1/volumes/gv0").headers[.eTag])
@@ -59,7 +59,7 @@ import Testing
         }
     }
 
-    @Test func aLongListComesInPartsAndIsWhole() async throws {
+    @Test func aLongListIsStreamedCompletely() async throws {
         try await RESTFixture.with { rest in
             let names = (0...RESTControl.Limits.volumesSentInOneGo).map { "v\(1_000 + $0)" }
             for name in names { try await rest.addVolume(name, bricksOn: Self.own) }
@@ -69,7 +69,7 @@ import Testing
         }
     }
 
-    @Test func longAnswersAreCompressedForClientsThatAcceptIt() async throws {
+    @Test func longResponsesAreCompressedForClientsThatAcceptIt() async throws {
         try await RESTFixture.with { rest in
             func get(_ headers: HTTPFields) async throws -> Data {
                 try await rest.send(.get, "/endpoints", headers: headers, origin: .network("")).body
@@ -89,7 +89,7 @@ import Testing
         }
     }
 
-    @Test func overloadFromTheNetworkLeavesRoomForLocalCallers() async throws {
+    @Test func networkOverloadDoesNotBlockLocalCallers() async throws {
         let (load, remote) = (RequestLoad(atMost: 1), Caller(origin: .network("")))
         let refusal = try await load.admitting(remote) {
             try await load.admitting(Caller(origin: .local(uid: 0, gid: 0))) {}

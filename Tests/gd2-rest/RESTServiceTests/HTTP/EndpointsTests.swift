@@ -54,7 +54,7 @@ import Testing
         Doctor GET /v1/doctor - DoctorInfo
         """
 
-    @Test func routesOf010AreListedAsTheyWere() async throws {
+    @Test func routesFromVersion010AreUnchanged() async throws {
         try await RESTFixture.with { rest in
             let listed = try await rest.send(.get, "/endpoints").value([Endpoint].self)
             let lines = listed.map { endpoint in

@@ -6,9 +6,10 @@ import Testing
 
 @testable import RESTControl
 
-/// Bodies that no client of ours sends.
+/// Request bodies that our own clients never send.
 @Suite struct HostileBodyTests {
-    /// Two bricks are no replica 3: what is bent and still JSON makes no volume either.
+    /// Two bricks are too few for replica 3, so a mutation that is valid JSON still creates no
+    /// volume.
     private static let create = """
         {"name": "gv9", "transport": "tcp", "force": false, "replica": 3,
          "options": {"performance.cache-size": "1MB"}, "metadata": {"a": "b"},
@@ -25,7 +26,7 @@ import Testing
         (.post, "/v1/cluster/options", #"{"options": {"no.such": "1"}}"#, 13),
         (.delete, "/v1/volumes/gv0/options", #"{"options": ["a"], "all": false}"#, 14),
     ])
-    func aBentBodyIsAnErrorOfTheClient(
+    func aMutatedBodyIsAClientError(
         method: HTTPRequest.Method, path: String, good: String, seed: UInt64
     ) async throws {
         try await RESTFixture.with { rest in
@@ -47,7 +48,7 @@ import Testing
         #"{"name": "v\u0000", "subvols": []}"#, #"{"name": "\ud800", "subvols": []}"#,
         #"{"name": "v", "name": "w", "subvols": "#, "\u{feff}{}", "null", "\0",
     ])
-    func whatIsTooDeepTooLongOrStrangeIsRefused(body: String) async throws {
+    func rejectsDeepOversizedOrMalformedJSON(body: String) async throws {
         try await RESTFixture.with { rest in
             let answer = try await rest.send(.post, "/v1/volumes", body: body)
             #expect(answer.status == 400)
@@ -62,7 +63,7 @@ import Testing
             + #""bricks":[{"peerid":"n1","path":""# + path + #""}]}]"# + more + "}"
     }
 
-    /// A record of the store is small, whoever asks; and nobody reads an answer of a megabyte.
+    /// Store records must stay small for every caller, and a megabyte error message is unreadable.
     @Test(arguments: [
         (HTTPRequest.Method.post, "/v1/volumes", creation(path: "/" + long, ""), "is longer than"),
         (.post, "/v1/volumes", creation(#","metadata":{"a":"\#(long)"}"#), "limit of 4096"),
@@ -80,7 +81,7 @@ import Testing
             "limit is 1024"
         ),
     ])
-    func aMegabyteIsRefusedInAFewWords(
+    func rejectsAHugeFieldWithAShortError(
         method: HTTPRequest.Method, path: String, body: String, hint: String
     ) async throws {
         try await RESTFixture.with { rest in
@@ -93,13 +94,13 @@ import Testing
         }
     }
 
-    /// Options given with a volume are looked at as those that are set on it.
+    /// Options in a create request are validated like options that are set later.
     @Test(arguments: [
         (#"{"cluster.self-heal-daemon":"off"}"#, "only applies to replicate volumes"),
         (#"{"performance.io-cache":"on","performance.cache-size":"1"}"#, "at least 4194304"),
         (#"{"cache-size":"4MB","performance.cache-size":"8MB"}"#, "specified more than once"),
     ])
-    func optionsOfACreationFitTheVolume(options: String, hint: String) async throws {
+    func validatesOptionsAtCreation(options: String, hint: String) async throws {
         try await RESTFixture.with { rest in
             let body = Self.creation(#","options":"# + options)
             let answer = try await rest.send(.post, "/v1/volumes?dry-run=true", body: body)

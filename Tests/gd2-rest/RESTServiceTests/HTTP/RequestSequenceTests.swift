@@ -2,7 +2,7 @@ import Testing
 
 @testable import RESTGateway
 
-/// When a connection ends with an answer (RFC 9112, sections 9.3 and 9.6).
+/// When a response closes its connection (RFC 9112, sections 9.3 and 9.6).
 @Suite struct RequestSequenceTests {
     enum Event: Sendable {
         case begin
@@ -13,8 +13,8 @@ import Testing
         case answered
     }
 
-    /// What each event gives: whether a request is taken, what an answer says of its connection,
-    /// and what it leaves.
+    /// Returns the outcome of each event: whether a request is accepted, whether a response keeps
+    /// the connection alive, and the connection's state afterwards.
     private func play(_ events: [Event]) -> [String] {
         var sequence = RequestSequence()
         return events.map { event in
@@ -40,24 +40,24 @@ import Testing
         }
     }
 
-    @Test func anAnswerToAWholeRequestKeepsTheConnection() {
+    @Test func aResponseToACompleteRequestKeepsTheConnection() {
         let one: [Event] = [.begin, .end, .answer, .answered]
         let expected = ["taken", "alone", "keep", "go on"]
         #expect(play(one + one + one) == expected + expected + expected)
     }
 
-    @Test func anAnswerBeforeTheEndOfItsRequestIsTheLast() {
+    @Test func anEarlyResponseClosesTheConnection() {
         #expect(play([.begin, .answer, .answered]) == ["taken", "close", "ends early"])
         let second = play([.begin, .end, .answer, .answered, .begin, .answer, .answered])
         #expect(second == ["taken", "alone", "keep", "go on", "taken", "close", "ends early"])
     }
 
-    @Test func whatWasSaidToBeTheLastAnswerStaysIt() {
+    @Test func anAnnouncedCloseIsFinal() {
         let outcomes = play([.begin, .answer, .end, .begin, .answered])
         #expect(outcomes == ["taken", "close", "alone", "dropped", "ends"])
     }
 
-    @Test func aClientThatAsksForTheEndGetsItAfterAllAnswers() {
+    @Test func aRequestedCloseWaitsForAllResponses() {
         let outcomes = play([
             .begin, .end, .beginLast, .end, .answer, .answered, .begin, .answer, .answered,
         ])
@@ -67,8 +67,8 @@ import Testing
             ])
     }
 
-    /// The one that is still coming is another one than the one that is answered.
-    @Test func anAnswerIsNotEarlyForTheNextRequest() {
+    /// The request that is still arriving is not the request that the response belongs to.
+    @Test func aPipelinedRequestDoesNotMakeAResponseEarly() {
         let outcomes = play([
             .begin, .end, .beginHead, .answer, .answered, .end, .answer, .answered,
         ])
@@ -78,8 +78,8 @@ import Testing
             ])
     }
 
-    /// Hummingbird's own, to what cannot be read.
-    @Test func anAnswerToNothingChangesNothing() {
+    /// Hummingbird sends such a response when it cannot parse a request.
+    @Test func aResponseWithoutARequestChangesNothing() {
         #expect(play([.answer, .answered]) == ["keep", "go on"])
     }
 }

@@ -22,7 +22,9 @@ import Testing
         (.get, "/v1/volumes", 200), (.get, "/v1/peers", 200), (.get, "/v1/peers/n1", 200),
         (.get, "/endpoints", 200), (.get, "/v1/cluster/options", 200),
     ])
-    func aRequestHasItsStatus(method: HTTPRequest.Method, path: String, status: Int) async throws {
+    func returnsTheExpectedStatus(method: HTTPRequest.Method, path: String, status: Int)
+        async throws
+    {
         try await RESTFixture.with { rest in
             let answer = try await rest.send(method, path)
             #expect(answer.status == status)
@@ -85,7 +87,7 @@ import Testing
         ("abc-1", true), (String(repeating: "x", count: 64), true),
         (String(repeating: "x", count: 65), false), ("a b", false), ("é", false),
     ])
-    func aRequestKeepsItsIDWhereItIsOne(id: String, isKept: Bool) async throws {
+    func keepsARequestIDOnlyIfItIsValid(id: String, isKept: Bool) async throws {
         let name = try #require(Self.requestID)
         try await RESTFixture.with { rest in
             let given = try await rest.send(.get, "/ping", headers: [name: id]).headers[name]
@@ -96,7 +98,7 @@ import Testing
         }
     }
 
-    @Test func anAnswerSaysWhoseItIs() async throws {
+    @Test func responsesIncludeTheClusterID() async throws {
         try await RESTFixture.with { rest in
             let headers = try await rest.send(.get, "/ping").headers
             let cluster = HTTPField.Name("X-Gluster-Cluster-Id").flatMap { headers[$0] }
@@ -104,7 +106,7 @@ import Testing
         }
     }
 
-    @Test func withoutTheStoreReadsGoOnAndChangesAreUnavailable() async throws {
+    @Test func aStoreOutageAllowsReadsButNotChanges() async throws {
         try await RESTFixture.with { rest in
             await rest.store.setOutage("away")
             try await rest.untilStale()
@@ -120,7 +122,7 @@ import Testing
         "/v1/volumes", "/v1/peers", "/v1/cluster", "/v1/volumes/gv0", "/v1/volumes/gv0/options",
         "/v1/volumes/options-group", "/v1/cluster/options",
     ])
-    func aReadSaysItsRevisionAndWhenItIsStaleItsAge(path: String) async throws {
+    func aReadReportsItsRevisionAndItsAgeIfStale(path: String) async throws {
         let revision = try #require(HTTPField.Name(revisionHeader))
         let age = try #require(HTTPField.Name(viewAgeHeader))
         try await RESTFixture.with { rest in
@@ -138,7 +140,7 @@ import Testing
         }
     }
 
-    @Test func aReadIsNoNewerThanWhatWasKnownWhenItBegan() async throws {
+    @Test func aReadReportsTheRevisionAtWhichItStarted() async throws {
         let (revision, age) = (
             try #require(HTTPField.Name(revisionHeader)),
             try #require(HTTPField.Name(viewAgeHeader))
@@ -159,7 +161,7 @@ import Testing
         }
     }
 
-    @Test func aReadFromBeforeARecoverySaysSo() async throws {
+    @Test func aReadFromBeforeARecoveryReportsTheLaterEpoch() async throws {
         let epoch = try #require(HTTPField.Name(laterEpochHeader))
         try await RESTFixture.with { rest in
             #expect(try await rest.send(.get, "/v1/volumes").headers[epoch] == nil)
@@ -170,7 +172,7 @@ import Testing
         }
     }
 
-    @Test func aChangeIsRefusedAtOnceWhenTooFewVotersAnswer() async throws {
+    @Test func aChangeFailsImmediatelyWhenTooFewVotersAreReachable() async throws {
         try await RESTFixture.with { rest in
             try await rest.addPeer("n2")
             await rest.cluster.set(

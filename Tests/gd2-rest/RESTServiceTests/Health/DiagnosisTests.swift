@@ -2,7 +2,7 @@ import Testing
 
 @testable import RESTControl
 
-/// One way to make a finding, and the finding.
+/// A change to the facts, and the finding that it must produce.
 struct Ailment: Sendable, CustomTestStringConvertible {
     var code: HealthCode
     var severity: Finding.Severity
@@ -26,7 +26,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
     private static let now: Int64 = 2_000_000_000
     private static let day: Int64 = 86_400
 
-    /// Three nodes and a volume, all well, each fact as near to a finding as it may be.
+    /// Three healthy nodes and a healthy volume, with each value just short of causing a finding.
     static var well: HealthFacts {
         var store = HealthFacts.Store(answers: true, isWritable: true, message: "")
         store.quorum = .init(voters: 3, up: 3, needed: 2)
@@ -188,7 +188,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         },
     ]
 
-    @Test func aVolumeWithTooFewBricksIsNamedWithThem() {
+    @Test func anUnwritableVolumeFindingNamesTheMissingBricks() {
         var facts = Self.well
         facts.volumes[0].bricks[0].state = .offline("")
         facts.volumes[0].bricks[1].state = .unknown("gd2-brickd of h2 is slow")
@@ -200,8 +200,8 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         #expect(found?.why.hasSuffix("(h1:/b, h2:/b)") == true)
     }
 
-    /// Without its gd2-store a node can ask no other: that says nothing of them.
-    @Test func nobodyElseIsBlamedWhereGd2StoreIsStopped() {
+    /// Without its gd2-store a node cannot query other nodes, so their state is unknown.
+    @Test func otherNodesAreNotBlamedWhenGd2StoreIsStopped() {
         var facts = Self.well
         facts.store = .init(answers: false, isWritable: false, message: "")
         for index in 1...2 { facts.volumes[0].bricks[index].state = .unknown("it was not asked") }
@@ -216,7 +216,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         #expect(Diagnosis(of: facts).findings.isEmpty)
     }
 
-    @Test(arguments: [3, 4]) func aVoterThatIsAwayIsNamedAndReplacedOnlyByASpareNode(nodes: Int) {
+    @Test(arguments: [3, 4]) func anUnreachableVoterIsNamedAndReplacedOnlyByASpare(nodes: Int) {
         var facts = Self.well
         facts.store.quorum = .init(voters: 3, up: 2, needed: 2)
         facts.store.quorum?.unreachable = ["h3"]
@@ -226,19 +226,19 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         #expect(found?.next.contains("another node will replace it") == (nodes == 4))
     }
 
-    @Test func whatIsAlmostWrongIsNoFinding() {
+    @Test func valuesJustWithinTheLimitsProduceNoFindings() {
         let found = Diagnosis(of: Self.well)
         #expect(found.findings.isEmpty)
         #expect(found.checks > 30)
     }
 
-    @Test func everyCodeIsMadeToAppear() {
-        // One comes only with those of its bricks; it has a test of its own.
+    @Test func everyCodeIsCovered() {
+        // `volumeUnwritable` appears only together with brick findings, so it has its own test.
         let made = Set(Self.ailments.map(\.code)).union([.volumeUnwritable])
         #expect(made == Set(HealthCode.allCases))
     }
 
-    @Test(arguments: ailments) func oneThingThatIsWrongIsOneFinding(_ ailment: Ailment) {
+    @Test(arguments: ailments) func eachProblemProducesOneFinding(_ ailment: Ailment) {
         var facts = Self.well
         ailment.make(&facts)
         let found = Diagnosis(of: facts).findings
@@ -250,14 +250,14 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         }
     }
 
-    @Test func singleNodeHasNoOthersToDriftFrom() {
+    @Test func aSingleNodeNeedsNoClockSynchronization() {
         var facts = Self.well
         facts.nodes = [facts.nodes[0]]
         facts.nodes[0].isClockSynchronized = false
         #expect(!Diagnosis(of: facts).findings.map(\.code).contains(.clockUnkept))
     }
 
-    @Test func ofWhatIsNotKnownNothingIsDecided() {
+    @Test func skipsChecksWhoseFactsAreUnknown() {
         var facts = Self.well
         facts.store.quorum = nil
         facts.store.damagedSnapshots = nil
@@ -271,8 +271,8 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         #expect(found.checks < Diagnosis(of: Self.well).checks)
     }
 
-    /// Nobody is to give up other voters where there are none.
-    @Test func theOnlyVoterIsNotSaidToWaitForOthers() {
+    /// Recovery abandons the other voters, so it is not suggested when there is only one voter.
+    @Test func doesNotSuggestRecoveryForASingleVoter() {
         var facts = Self.well
         facts.store.isWritable = false
         facts.store.message = "its data is gone"

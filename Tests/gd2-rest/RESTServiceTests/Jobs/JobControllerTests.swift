@@ -9,9 +9,9 @@ import Transaction
 
 @testable import RESTControl
 
-/// Waits for nodes whose gd2-rest died, and what is kept of jobs and requests.
+/// Covers waiting jobs whose gd2-rest died, and the retention of jobs and requests.
 @Suite struct JobControllerTests {
-    /// All nodes say that they did what the head at `revision` says.
+    /// Reports that all nodes have converged on the head at `revision`.
     private static func report(
         _ volume: VolumeID, _ revision: Int64, _ cluster: SharedCluster
     ) async throws {
@@ -25,7 +25,7 @@ import Transaction
         }
     }
 
-    @Test func aWaitWhoseNodeDiedEndsOnce() async throws {
+    @Test func aWaitingJobWhoseNodeDiedFinishesOnce() async throws {
         try await SharedCluster.with { cluster, group in
             let nodes = try (1...3).map { number in
                 try Coordinator(
@@ -59,7 +59,7 @@ import Transaction
         }
     }
 
-    @Test func oldRequestsAndJobsAreForgotten() async throws {
+    @Test func trimsOldRequestsAndJobs() async throws {
         try await SharedCluster.with { cluster, group in
             let node = try Coordinator(
                 1, cluster.store, cluster.nodes, directory: cluster.directory)

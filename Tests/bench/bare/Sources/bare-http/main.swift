@@ -2,7 +2,7 @@ import Foundation
 import Hummingbird
 import Logging
 
-// bare-http SOCKET FILE: one route that answers with the bytes of FILE.
+// bare-http SOCKET FILE: serves the contents of FILE on a single route.
 let arguments = CommandLine.arguments
 let body = ByteBuffer(bytes: FileManager.default.contents(atPath: arguments[2]) ?? Data())
 let router = Router()

@@ -1,14 +1,14 @@
 import NIOCore
 import NIOPosix
 
-// bare-rpc PORT BYTES: answers each SunRPC call with a success of BYTES bytes, and looks at nothing
-// of it but where it ends and its xid. What is sent together is answered together.
+// bare-rpc PORT BYTES: replies to each SunRPC call with a success of BYTES bytes. It parses only
+// the length and xid of a call. Calls that arrive together get their replies in one write.
 
 final class Answers: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    /// A record's mark; an xid; a reply, accepted, no verifier, done (RFC 5531, section 9).
+    /// Record mark, xid, REPLY, MSG_ACCEPTED, empty verifier, SUCCESS (RFC 5531, section 9).
     private let answer: ByteBuffer
     private var calls = ByteBuffer()
     private var answers = ByteBuffer()
