@@ -5,21 +5,21 @@ import Transaction
 enum Death: CaseIterable {
     /// Its power fails.
     case power
-    /// It loses its network. Its programs and bricks continue with what they know.
+    /// The node loses its network. Its programs and bricks keep running with stale state.
     case cut
-    /// It is suspended, and continues later where it was.
+    /// The node is suspended, and resumes later.
     case stop
 }
 
 extension World {
-    /// How long a transaction may last after one of its nodes died: until the session of its
-    /// coordinator ends, which may be that node, and until the patience with a step is over.
+    /// How long a transaction may last after one of its nodes dies. This covers the expiry of the
+    /// coordinator's session, in case that node was the coordinator, and the step timeout.
     private static let deadWaitMax = Duration.seconds(30)
     private static let deadWaits = 3
 
-    /// Three nodes die one after the other, while volumes are created and deleted, and stay dead
-    /// for long. Nobody may wait for them. Once back they must be as clean as others, although
-    /// other volumes want the same directories at once.
+    /// Three nodes die in turn while volumes are created and deleted, and each stays down for a
+    /// long time. No transaction may wait for them. When they return they must be fully cleaned up,
+    /// even though other volumes immediately request the same directories.
     func runWithTheDead() {
         for node in nodes { startAll(node) }
         etcd.start(self)
@@ -46,15 +46,15 @@ extension World {
         history.checkAtRest(self)
     }
 
-    /// Directories that `node` still has to clean up after a delete. Whoever wants one waits until
-    /// its process has ended.
+    /// Returns the directories that `node` must still clean up after a delete. A volume that
+    /// requests one of them waits until the old brick process has exited.
     private func directoriesToClean(of node: Node) -> [Brick] {
         store.pendingCleanups.filter {
             $0.peer == node.peer && $0.step.name == .removeBricks
         }.flatMap(\.step.arguments.bricks)
     }
 
-    /// The worst moment to die is between the request for a step and its end.
+    /// Runs until `node` is in the middle of a step, which is the worst moment to die.
     private func runUntilAtWork(_ node: Node) {
         let end = now + .seconds(20)
         while now < end, node.brickd?.stepsRunning == 0 {
@@ -77,7 +77,7 @@ extension World {
         switch death {
         case .power: boot(node)
         case .cut: setCut(node, false)
-        case .stop: break  // It wakes by itself.
+        case .stop: break  // The node resumes automatically.
         }
     }
 

@@ -2,20 +2,20 @@ import GlusterModel
 
 /// A node's disk. A power failure loses what was not synced.
 struct Disk {
-    /// The marks of one directory.
+    /// The volume ID xattrs of one directory.
     struct Mark: Hashable {
         var volume: VolumeID?
-        /// The mark that this one replaced.
+        /// The volume ID that `volume` replaced.
         var previous: VolumeID?
     }
 
-    /// What programs see.
+    /// The state that programs see, including unsynced changes.
     var marks: [BrickPath: Mark] = [:]
     private var syncedMarks: [BrickPath: Mark] = [:]
 
     mutating func sync(_ path: BrickPath) { syncedMarks[path] = marks[path] }
 
-    /// As the kernel does from time to time.
+    /// Simulates the kernel's periodic writeback.
     mutating func syncAll() { syncedMarks = marks }
 
     mutating func crash() { marks = syncedMarks }

@@ -105,7 +105,8 @@ final class Etcd {
         }
     }
 
-    /// Whether it changes who votes. A new leader may reach other members than the old one.
+    /// Whether `step` changes the membership. Moving the leader does not count, although the new
+    /// leader may reach different members.
     private func isChange(_ step: MembershipStep) -> Bool {
         switch step {
         case .nothing, .wait, .moveLeader: false
@@ -159,7 +160,7 @@ final class Etcd {
         world.trace("etcd: \(step)")
     }
 
-    /// After a quiet time there must be as many voters as wanted.
+    /// After a quiet period, the cluster must have the target number of voters.
     func checkAtRest(_ world: World) {
         let wanted = MembershipPlan.votersWanted(peers: joined.count, settings: settings)
         guard let leader, hasQuorum(leader, world), voters.count == wanted else {

@@ -1,6 +1,6 @@
 import GlusterModel
 
-/// What fails, and recovers.
+/// Injects random faults and recovers from them.
 final class Faults {
     private let world: World
     var isOn = false
@@ -62,7 +62,7 @@ final class Faults {
         }
     }
 
-    /// In one direction or both, for some nodes or all.
+    /// Cuts the links between `node` and some or all other nodes, in one or both directions.
     private func cut(_ node: Node) {
         for other in world.nodes where other !== node && world.scheduler.chance(70) {
             if world.scheduler.chance(70) {

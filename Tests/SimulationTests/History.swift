@@ -3,7 +3,7 @@ import StoreAPI
 import StoreMirror
 import Transaction
 
-/// What really happened, which no program in the simulation can see, and what must never happen.
+/// Records the true history, which no simulated program can see, and checks the invariants.
 final class History {
     private(set) var violations: [String] = []
     var noticed: () -> Void = {}
@@ -13,11 +13,11 @@ final class History {
     private var removedKeys: Set<String> = []
     private var debris: Set<BrickPlace> = []
     private var lastSignIn: [BrickPlace: Int32] = [:]
-    /// The newest view that gd2-brickd of each node has had.
+    /// The newest revision that each node's gd2-brickd has seen.
     private var newestSeen: [Int: Int64] = [:]
-    /// Steps of the planner.
+    /// The number of membership steps that the planner ran.
     var steps = 0
-    /// Steps that were left to their nodes.
+    /// The number of steps that were deferred to their nodes.
     var leftCount = 0
     private(set) var answers = 0
 
@@ -34,7 +34,7 @@ final class History {
     var committedCount: Int { jobs.values.count(where: \.isCommitted) }
     var undoneCount: Int { jobs.values.count { $0.state == .failed } }
 
-    // MARK: While it happens
+    // MARK: Checks during the run
 
     /// A transaction's job is written together with its journal.
     func written(_ change: Change) {
@@ -61,7 +61,7 @@ final class History {
         lastSignIn[place] = max(lastSignIn[place] ?? 0, pid)
     }
 
-    /// A client got the port of the process `pid`. Later processes have higher numbers.
+    /// Records that a client got the port of process `pid`. Later processes have higher PIDs.
     func answered(_ place: BrickPlace, pid: Int32) {
         answers += 1
         if let last = lastSignIn[place], pid < last {
@@ -73,13 +73,13 @@ final class History {
         newestSeen[node] = max(newestSeen[node] ?? 0, revision)
     }
 
-    /// gd2-brickd ended a process because of a view with that revision.
+    /// Records that gd2-brickd stopped a process based on the view at `revision`.
     func ended(_ path: BrickPath, by revision: Int64, of node: Int) {
         guard let newest = newestSeen[node], revision < newest else { return }
         violated("\(path) of node \(node) was ended by revision \(revision), not \(newest)")
     }
 
-    // MARK: When all is quiet
+    // MARK: Checks at rest
 
     func checkAtRest(_ world: World) {
         guard !world.scheduler.isHalted else { return }
@@ -102,7 +102,7 @@ final class History {
         }
     }
 
-    /// A dead node must not keep a transaction from ending, or its object locked.
+    /// A dead node must not keep a transaction from finishing, or keep its object locked.
     func checkNobodyWaits(_ world: World, begunBefore revision: Int64) {
         for entry in world.store.values.below(Store.keys.transactions)
         where !entry.key.hasPrefix(Store.keys.pendingCleanups) && entry.createRevision <= revision {
@@ -125,7 +125,7 @@ final class History {
         }
     }
 
-    /// Each brick of a volume has its mark, and no other directory has one.
+    /// Each brick has its volume's ID, and no other directory has a volume ID.
     private func checkMarks(_ world: World) {
         var owners: [BrickPlace: VolumeID] = [:]
         for volume in world.store.volumes {
@@ -151,8 +151,8 @@ final class History {
         }
     }
 
-    /// No directory keeps a mark that nobody will ever remove: one of a missing volume, with no
-    /// transaction or cleanup left.
+    /// No directory has an orphaned volume ID, which is the ID of a missing volume that no
+    /// transaction or pending cleanup will remove.
     func checkDebris(_ world: World) {
         let store = world.store
         for node in world.hosts {
@@ -171,7 +171,7 @@ final class History {
         }
     }
 
-    /// Each brick of a started volume has one process, whose port is known. There are no others.
+    /// Each brick of a started volume has one process with a known port. No other processes run.
     private func checkProcesses(_ world: World) {
         for node in world.hosts {
             var wanted: [BrickPath: VolumeID] = [:]

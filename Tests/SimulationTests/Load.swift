@@ -1,6 +1,6 @@
 import GlusterModel
 
-/// Clients that create, start, stop and delete volumes, and ask for ports.
+/// Clients that create, start, stop and delete volumes, and query ports.
 final class Load {
     private static let names = 5
     private static let crowdNames = 6
@@ -37,7 +37,7 @@ final class Load {
 
     private func change() {
         guard let rest = world.scheduler.pick(world.hosts.compactMap(\.rest)) else { return }
-        // A client knows what its node knows, which may be old.
+        // A client sees its node's view, which may be stale.
         let volumes = rest.volumes
         world.after(.zero, in: rest.run) { [self] in
             guard let volume = world.scheduler.pick(volumes), world.scheduler.chance(65) else {

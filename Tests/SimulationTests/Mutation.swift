@@ -1,25 +1,26 @@
 import StoreAPI
 
-/// A safeguard to leave out, to check that the simulator notices. The real programs know nothing of
-/// this: what surrounds them defeats it.
+/// A safeguard to disable, to check that the simulator detects the result. The real programs are
+/// unchanged: the simulated environment defeats the safeguard.
 enum Mutation: String, CaseIterable {
-    /// gd2-brickd forgets each coordinator at once.
+    /// gd2-brickd does not keep fencing tokens.
     case noFencing
-    /// gd2-brickd marks directories by an old view, and while other transactions use them.
+    /// gd2-brickd sets volume IDs based on a stale view, and while other transactions use the
+    /// directories.
     case noRivals
-    /// Marks are removed although a process still runs there.
+    /// Volume IDs are removed while the brick process is still running.
     case processesIgnored
     /// Writes compare neither the lock that they hold, nor their journal or job.
     case blindWrites
-    /// Work that is left to a node isn't recorded.
+    /// Work that is deferred to a node isn't recorded.
     case leftForgotten
-    /// Marks aren't synced to disk before a step is reported as done.
+    /// Volume IDs aren't synced to disk before a step is reported as done.
     case unsyncedMarks
     /// glusterfsd doesn't lock its pid file, and gd2-brickd finds no running processes.
     case noAdoption
-    /// gd2-brickd takes the view of its last run for a current one.
+    /// gd2-brickd treats the view from its previous run as current.
     case oldViewEnds
-    /// gd2-pmap uses only gd2-brickd's table, which is later than a brick's own sign-in.
+    /// gd2-pmap uses only gd2-brickd's table, which lags behind a brick's own sign-in.
     case signInsIgnored
     /// The planner considers every node healthy.
     case blindPlanner

@@ -10,7 +10,7 @@ final class Run: @unchecked Sendable {
     let node: Int
     private let world: World
     var isAlive = true
-    /// Suspended until then (SIGSTOP). It continues with what it knows.
+    /// The program is suspended (SIGSTOP) until this time, and then resumes with stale state.
     var pausedUntil = Duration.zero
 
     init(node: Int, in world: World) {
@@ -18,7 +18,7 @@ final class Run: @unchecked Sendable {
         self.world = world
     }
 
-    /// Tasks that `action` starts or wakes are this program's.
+    /// Runs `action`. Tasks that it starts or wakes belong to this program.
     func perform(_ action: () -> Void) {
         gd2_jobs_divert(
             { job, context in
@@ -33,7 +33,7 @@ final class Run: @unchecked Sendable {
         world.after(.zero, in: self) { Task.detached { try? await body() } }
     }
 
-    /// Suspends a task until its completion is called, which has to happen in this program.
+    /// Suspends a task until its completion is called, which must happen in this program.
     func wait<Value: Sendable>(_ begin: (@escaping (Value) -> Void) -> Void) async throws -> Value {
         let (values, continuation) = AsyncStream.makeStream(of: Value.self)
         begin { continuation.yield($0) }

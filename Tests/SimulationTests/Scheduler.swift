@@ -5,7 +5,7 @@ import Seeded
 final class Scheduler {
     private struct Entry {
         var at: Duration
-        /// Orders actions of the same moment.
+        /// Orders actions that are scheduled for the same time.
         var number: Int
         var action: () -> Void
 
@@ -65,7 +65,7 @@ final class Scheduler {
         }
     }
 
-    // MARK: Chance
+    // MARK: Randomness
 
     func random(_ range: ClosedRange<Int>) -> Int { Int.random(in: range, using: &generator) }
     func ms(_ range: ClosedRange<Int>) -> Duration { .milliseconds(random(range)) }

@@ -4,7 +4,7 @@ import StoreAPI
 import TemporaryFolder
 import Testing
 
-/// The real programs go through dictionaries, whose order is otherwise new in each run.
+/// The real programs iterate over dictionaries, whose order otherwise differs between runs.
 private let isRepeatable = getenv("SWIFT_DETERMINISTIC_HASHING") != nil
 
 @Suite(
@@ -29,13 +29,13 @@ struct SimulationTests {
     }
 
     @Test(arguments: 1...rounds(1 as UInt64, long: 2), [false, true])
-    func nothingIsLostNorLeftHalfDone(seed: UInt64, locksFirst: Bool) throws {
+    func nothingIsLostOrLeftHalfDone(seed: UInt64, locksFirst: Bool) throws {
         let history = try simulate(seed, locksFirst: locksFirst).history
         #expect(history.violations == [], "make sim SEED=\(seed) LOCKS_FIRST=\(locksFirst ? 1 : 0)")
         #expect(history.committedCount > 0 && history.undoneCount > 0)
     }
 
-    @Test func nobodyWaitsForTheDead() throws {
+    @Test func transactionsDoNotWaitForDeadNodes() throws {
         let history = try simulate(1, isWithTheDead: true).history
         #expect(history.violations == [], "make sim DEAD=1 SEED=1")
         #expect(history.leftCount > 0)
@@ -49,8 +49,8 @@ struct SimulationTests {
                 == other.store.changes.map { $0.puts.map(\.key) })
     }
 
-    /// Proves that the invariants are useful. Any change of the programs gives each seed a new
-    /// story, so only what shows at many seeds is here.
+    /// Proves that the invariants are useful. Any change to the programs changes what each seed
+    /// does, so this list has only mutations that many seeds detect.
     @Test(arguments: [
         (Mutation.noRivals, "mark"), (.leftForgotten, "mark"), (.unsyncedMarks, "mark"),
         (.noAdoption, "process"), (.blindWrites, "transaction"), (.processesIgnored, "from under"),
@@ -62,16 +62,16 @@ struct SimulationTests {
         #expect(isNoticed, "make sim SEED=1 ROUNDS=40 MUTATION=\(mutation)")
     }
 
-    // MARK: By hand
+    // MARK: Manual runs
 
     /// The arguments of `make sim SEED=n ROUNDS=m MUTATION=x`.
     private struct Spec {
         var seeds: Range<UInt64>
-        /// Empty: none.
+        /// Empty for no mutation.
         var mutation: String
-        /// Only long deaths, one node after the other.
+        /// Simulate only long outages, one node at a time.
         var isWithTheDead: Bool
-        /// Take locks as while there are older nodes.
+        /// Take locks first, as in a cluster that has older nodes.
         var locksFirst: Bool
 
         init?() {

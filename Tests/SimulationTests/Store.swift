@@ -83,7 +83,7 @@ final class Store {
         return leases[lease] != nil
     }
 
-    /// As a new leader does.
+    /// Renews every lease, as a new leader does.
     func renewAll(now: Duration) { leases = leases.mapValues { ($0.ttl, now + $0.ttl) } }
 
     func expire(now: Duration) {
@@ -95,7 +95,7 @@ final class Store {
         _ = try? txn([], values.all.filter { $0.lease == lease }.map { .delete(key: $0.key) })
     }
 
-    // MARK: What it says
+    // MARK: Decoded contents
 
     var volumes: [Volume] {
         let identity = StoreIdentity(

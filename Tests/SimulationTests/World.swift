@@ -1,6 +1,6 @@
 import GlusterModel
 
-/// A host: its disk and its running programs.
+/// A node's disk and running programs.
 final class Node: @unchecked Sendable {
     let index: Int
     let peer: PeerID
@@ -28,7 +28,7 @@ final class World: @unchecked Sendable {
     let seed: UInt64
     let mutations: Set<Mutation>
     let isTraced: Bool
-    /// For the files of the real programs.
+    /// The directory for the files of the real programs.
     let directory: String
     let scheduler: Scheduler
     let nodes: [Node]
@@ -36,12 +36,12 @@ final class World: @unchecked Sendable {
     let network: Network
     let store: Store
     let etcd: Etcd
-    /// Later processes have higher numbers.
+    /// Later processes have higher PIDs.
     var pidLast: Int32 = 0
     var connectionLast = 0
 
-    /// `locksFirst`: locks are taken before a transaction's first write, as while there are older
-    /// nodes.
+    /// If `locksFirst` is set, locks are taken before a transaction's first write, as in a cluster
+    /// that has older nodes.
     init(
         seed: UInt64, mutations: Set<Mutation> = [], locksFirst: Bool = false,
         isTraced: Bool = false, directory: String
@@ -74,8 +74,8 @@ final class World: @unchecked Sendable {
     /// Nodes with bricks.
     var hosts: ArraySlice<Node> { nodes.prefix(Self.nodesCount) }
 
-    /// Runs `faulty`, a time of faults, and `quiet`, after which everything must
-    /// be repaired.
+    /// Injects faults for `faulty`, then runs without faults for `quiet`, after which everything
+    /// must be repaired.
     func run(faulty: Duration, quiet: Duration = .seconds(100)) {
         for node in nodes { startAll(node) }
         etcd.start(self)
@@ -101,7 +101,7 @@ final class World: @unchecked Sendable {
         if node.pmap == nil { node.pmap = Pmap(world: self, node: node) }
     }
 
-    /// The power of `node` fails.
+    /// Simulates a power failure on `node`.
     func crash(_ node: Node) {
         trace("node \(node.index) loses its power")
         node.isUp = false
@@ -156,14 +156,14 @@ final class World: @unchecked Sendable {
         guard run.isAlive else { return }
         let wake = max(run.pausedUntil, nodes[run.node].pausedUntil)
         if wake > now {
-            // What arrived in the meantime is handled in any order.
+            // Messages that arrived during the pause are handled in random order.
             return after(wake - now + scheduler.ms(1...30), in: run, action)
         }
         run.perform(action)
     }
 
-    /// Calls a program of any node. `completion` gets nil if no answer came; the request may have
-    /// been carried out, or still will be. `find` returns the program when the call arrives.
+    /// Calls a program on any node. `completion` gets nil if no response arrives, in which case the
+    /// request may have run, or may still run. `find` returns the program when the call arrives.
     func call<Program, Reply>(
         from caller: Run, to node: Int, timeout: Duration, find: @escaping () -> (Program, Run)?,
         handle: @escaping (Program, @escaping (Reply) -> Void) -> Void,
@@ -195,7 +195,7 @@ final class World: @unchecked Sendable {
         }
     }
 
-    /// Messages arrive late or never.
+    /// Sends a message, which may be delayed or lost.
     func send(from: Int, to: Int, _ arrive: @escaping () -> Void) {
         if from == to { return scheduler.after(scheduler.ms(0...3), arrive) }
         guard network.reaches(from, to), !scheduler.chance(network.lossPercent) else { return }

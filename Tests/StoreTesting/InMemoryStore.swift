@@ -1,11 +1,11 @@
 public import GlusterModel
 public import StoreAPI
 
-/// A store within one process, with etcd's semantics: one revision a Txn that changes something,
-/// watches from any revision that is not compacted, leases that take their keys with them.
-/// Leases end by ``revokeLease(_:)`` or ``expireLease(_:)`` alone: no clock runs here.
+/// An in-process store with etcd's semantics. Each Txn that changes something creates one revision,
+/// watches can start at any uncompacted revision, and a lease's keys are deleted with it. The store
+/// has no clock, so leases end only through ``revokeLease(_:)`` or ``expireLease(_:)``.
 public actor InMemoryStore: KeyValueStore {
-    /// What one revision did, to all keys.
+    /// The changes in one revision, across all keys.
     private struct Entry {
         var revision: Int64
         var puts: [KeyValue]
@@ -132,9 +132,9 @@ public actor InMemoryStore: KeyValueStore {
     }
 }
 
-/// What a test does to the store from outside.
+/// Fault injection for tests.
 extension InMemoryStore {
-    /// Ends a lease as if nobody had kept it alive, outage or not.
+    /// Expires a lease as if its keepalives had stopped, even during an outage.
     public func expireLease(_ lease: Int64) {
         leases.remove(lease)
         let keys = values.values.filter { $0.lease == lease }.map(\.key).sorted()
@@ -143,34 +143,35 @@ extension InMemoryStore {
         wakeAll()
     }
 
-    /// While `reason` is not nil every call throws `.unavailable(reason)`, and watches end; only
-    /// whose store it is may be known still, as to a gd2-store without a way to etcd.
+    /// While `reason` is not nil, every call throws `.unavailable(reason)` and watches end. With
+    /// `isIdentityKnown`, the identity stays available, as in a gd2-store that cannot reach etcd.
     public func setOutage(_ reason: String?, isIdentityKnown: Bool = false) {
         outage = reason
         self.isIdentityKnown = isIdentityKnown
         wakeAll()
     }
 
-    /// Refuses reads of keys that begin with one of `prefixes`, as gd2-store does, and ends all
-    /// watches, as a gd2-store does that was replaced.
+    /// Denies reads of keys that start with one of `prefixes`, as gd2-store does. Also ends all
+    /// watches, as happens when gd2-store is replaced.
     public func refuse(_ prefixes: [String]) {
         refused = prefixes
         for waiter in waiters.values { waiter.finish() }
     }
 
-    /// gd2-store is replaced between a caller's list and its watch.
+    /// Simulates replacing gd2-store between a caller's list and its watch.
     public func endRefusalsAtNextWatch() { endsRefusalsAtWatch = true }
 
-    /// Forgets what happened up to and including `revision`; a watch from before it throws.
+    /// Discards the history up to and including `revision`. A watch from an earlier revision
+    /// throws.
     public func compact(to revision: Int64) {
         compacted = max(compacted, min(revision, self.revision))
         history.removeAll { $0.revision <= compacted }
     }
 
-    /// Raises the epoch between a caller's question for it and what he does with the answer.
+    /// Raises the epoch after a caller has read it but before the caller uses it.
     public func raiseEpochAtNextList() { raisesEpochAtList = true }
 
-    /// As after a restore: the epoch goes up and every watch ends.
+    /// Simulates a restore: raises the epoch and ends every watch.
     public func raiseEpoch() {
         raisesEpochAtList = false
         current.epoch = Epoch(current.epoch.number + 1)
@@ -252,7 +253,7 @@ extension InMemoryStore {
         for waiter in waiters.values { waiter.yield() }
     }
 
-    /// The next revision below `prefixes`, or an empty change that says how far nothing happened.
+    /// Returns the next change under `prefixes`, or an empty change with the latest revision.
     private func nextChange(after seen: Int64, below prefixes: [String]) -> Change {
         func isBelow(_ key: String) -> Bool { prefixes.contains { key.hasPrefix($0) } }
         for entry in history where entry.revision > seen {

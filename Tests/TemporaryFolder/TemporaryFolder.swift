@@ -2,11 +2,11 @@ import FoundationEssentials
 import Glibc
 import Testing
 
-/// Folders of a test's own, which are gone with all that is in them when its body ends. One that is
-/// left behind is an issue of the test.
+/// Temporary directories that are removed with their contents when the body returns. A directory
+/// that cannot be removed is recorded as a test issue.
 public enum TemporaryFolder {
-    /// `onDisk`: below /var/tmp, where files have extended attributes, instead of in the system's
-    /// temporary directory, which may be in memory.
+    /// With `onDisk`, the directory is in /var/tmp, which supports extended attributes. Otherwise
+    /// it is in the system's temporary directory, which may be in memory.
     public static func with<Result>(
         onDisk: Bool = false, _ body: (_ path: String) throws -> Result
     ) throws -> Result {
@@ -15,7 +15,7 @@ public enum TemporaryFolder {
         return try body(path)
     }
 
-    /// `onDisk`: as of the other.
+    /// The async version of `with(onDisk:_:)`.
     public static func with<Result>(
         onDisk: Bool = false, _ body: (_ path: String) async throws -> Result
     ) async throws -> Result {
@@ -31,8 +31,9 @@ public enum TemporaryFolder {
         return path
     }
 
-    /// Why it is left behind, nil when it is gone. Tries again for `limit`: another thread may be
-    /// about to put a file into it. Blocks, so that a cancelled task waits too.
+    /// Removes the directory, and returns the error or nil on success. Retries for up to `limit`,
+    /// because another thread may be creating files in it. Blocks, so that a cancelled task also
+    /// waits.
     static func remove(_ path: String, limit: Duration = .seconds(5)) -> (any Error)? {
         let end = ContinuousClock.now + limit
         while FileManager.default.fileExists(atPath: path) {

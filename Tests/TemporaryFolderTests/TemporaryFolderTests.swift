@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct TemporaryFolderTests {
     @Test(arguments: [false, true])
-    func itIsGoneWithAllThatIsInItAlsoWhenItsBodyThrows(onDisk: Bool) throws {
+    func removesTheDirectoryAndItsContentsIfTheBodyThrows(onDisk: Bool) throws {
         var directory = ""
         #expect(throws: CancellationError.self) {
             try TemporaryFolder.with(onDisk: onDisk) { path in
@@ -20,7 +20,7 @@ import Testing
         #expect(directory.contains("/gd2-") && !FileManager.default.fileExists(atPath: directory))
     }
 
-    @Test func itIsGoneThoughAnotherThreadStillPutsFilesIntoIt() async throws {
+    @Test func removesTheDirectoryWhileAnotherThreadCreatesFiles() async throws {
         var directory = ""
         try await withThrowingDiscardingTaskGroup { group in
             try await TemporaryFolder.with { path in
@@ -32,8 +32,8 @@ import Testing
         #expect(!FileManager.default.fileExists(atPath: directory))
     }
 
-    /// Nobody removes anything of /proc, not even root.
-    @Test func oneThatCannotBeRemovedIsSaid() {
+    /// Even root cannot remove entries from /proc.
+    @Test func reportsADirectoryThatCannotBeRemoved() {
         #expect(TemporaryFolder.remove("/proc/tty", limit: .milliseconds(50)) != nil)
     }
 

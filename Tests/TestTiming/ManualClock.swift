@@ -41,8 +41,8 @@ public final class ManualClock: Sendable {
         return clock
     }
 
-    /// The system clock with this clock's timers: background loops run by themselves, but a
-    /// timeout that uses `after` expires only when the test advances this clock.
+    /// The system clock with this clock's timers. Background loops run in real time, but a timeout
+    /// that uses `after` expires only when the test advances this clock.
     public var timersOnly: ServiceClock {
         var clock = ServiceClock.system
         clock.after = { self.after($0, $1) }

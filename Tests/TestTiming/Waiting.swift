@@ -22,7 +22,7 @@ public func until(
     try #require(isReached, what, sourceLocation: sourceLocation)
 }
 
-/// For a fake that never responds. Throws `CancellationError` when the caller gives up.
+/// For a fake that never responds. Throws `CancellationError` when the task is cancelled.
 public func hangUntilCancelled() async throws {
     while true { try await Task.sleep(for: .seconds(86_400)) }
 }

@@ -1,6 +1,6 @@
 import Testing
 
-/// The page that explains what `glustercli doctor` finds.
+/// Checks the page that explains the findings of `glustercli doctor`.
 @Suite struct DoctorPageTests {
     @Test func thePageExplainsEveryCodeAndNoOther() throws {
         let page = try SourceTree.text("docs/operators/doctor.md")

@@ -5,7 +5,7 @@ import Testing
 @Suite struct LinkTests {
     private static let directories = ["Sources", "Tests", "docs", "packaging", "units"]
     private static let files = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "Makefile"]
-    /// Files that mention pages; others are large.
+    /// The file types that mention pages. Other types are skipped because they are large.
     private static let kinds = [".swift", ".md", ".sh", ".service"]
 
     @Test func mentionedPagesExist() throws {

@@ -1,6 +1,6 @@
 import Testing
 
-/// What the pages for operators have to have (docs/operators).
+/// Checks the required content of the operator pages (docs/operators).
 @Suite struct PagesTests {
     private let pages: String
     private let sources: [SourceTree.File]
@@ -13,7 +13,7 @@ import Testing
         sources = try SourceTree.files(below: "Sources")
     }
 
-    @Test func everyMessageOfTheLogIsInAnOperatorsPage() {
+    @Test func everyLogMessageIsDocumented() {
         var count = 0
         for file in sources {
             for message in Self.messages(in: file.lines.joined(separator: "\n")) {
@@ -26,7 +26,7 @@ import Testing
         #expect(count > 50)
     }
 
-    @Test func everyMetricIsInAnOperatorsPage() {
+    @Test func everyMetricIsDocumented() {
         for file in sources {
             let text = file.lines.joined(separator: "\n")
             for match in text.matches(of: /label: "(gd2_[a-z_]+)"/) {
@@ -35,7 +35,8 @@ import Testing
         }
     }
 
-    /// Texts of `log.info("…")` and the like, from info on, also of those with two texts.
+    /// Returns the messages of log calls at level info and above, including calls with two
+    /// messages.
     private static func messages(in text: String) -> [Substring] {
         let call = /\w\.(?:info|notice|warning|error|critical)\(\s*([^\n]*)/
         let general = /\.log\(\s*level: [^\n]*?,\s+("[^\n]*)/

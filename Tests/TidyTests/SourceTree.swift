@@ -1,10 +1,10 @@
 import FoundationEssentials
 import Synchronization
 
-/// The package's Swift sources that a person writes: generated files and the option map are not.
+/// The package's handwritten Swift sources, excluding generated files and the option map.
 struct SourceTree {
     struct File: CustomStringConvertible {
-        /// Below the package's root.
+        /// Relative to the package's root.
         let path: String
         let lines: [Substring]
         var description: String { path }

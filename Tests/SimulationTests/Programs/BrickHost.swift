@@ -2,7 +2,7 @@ import GlusterModel
 
 /// A brick process: glusterfsd with its volfile and directory.
 final class BrickProcess: @unchecked Sendable {
-    /// Its pid is added, so that a port tells the process.
+    /// A process's port is this base plus its PID, so the port identifies the process.
     static let firstPort = 49_152
 
     let pid: Int32
@@ -11,7 +11,7 @@ final class BrickProcess: @unchecked Sendable {
     let port: Int
     let startedAt: Duration
     fileprivate(set) var isAlive = true
-    /// It answers on its port.
+    /// Whether the process responds on its port.
     fileprivate(set) var isServing = false
     fileprivate var followers: [() -> Void] = []
 
@@ -23,7 +23,7 @@ final class BrickProcess: @unchecked Sendable {
         port = Self.firstPort + Int(pid)
     }
 
-    /// Calls `ended` at its end; at once when it has ended.
+    /// Calls `ended` when the process exits, or immediately if it has already exited.
     func follow(_ ended: @escaping () -> Void) {
         if isAlive { followers.append(ended) } else { ended() }
     }
@@ -38,7 +38,7 @@ final class BrickHost {
         processes.first { $0.isAlive && $0.path == path }
     }
 
-    /// Starts one; two of one directory see each other by their pid file's lock.
+    /// Starts a process. The PID file lock prevents a second process for the same directory.
     func start(
         _ pid: Int32, _ path: BrickPath, of volume: VolumeID, on node: Node, in world: World
     ) {
@@ -63,7 +63,7 @@ final class BrickHost {
 
     func signal(_ process: BrickProcess, isKill: Bool, in world: World) {
         if isKill { return end(process, in: world) }
-        // Now and then SIGTERM is not enough.
+        // Occasionally a process ignores SIGTERM.
         guard !world.scheduler.chance(5) else { return }
         world.scheduler.after(world.scheduler.ms(5...1_500)) { [self] in end(process, in: world) }
     }
@@ -80,7 +80,7 @@ final class BrickHost {
         processes = []
     }
 
-    /// Over a connection that lasts until the process, gd2-pmap or chance ends it.
+    /// Signs in over a connection that lasts until either side exits or it drops at random.
     private func signIn(_ process: BrickProcess, on node: Node, in world: World) {
         guard process.isAlive, node.isUp else { return }
         let again = { [self] in
@@ -114,7 +114,7 @@ final class BrickHost {
     }
 }
 
-/// Messages to one program in their order.
+/// Delivers messages to one program in order.
 final class Connection {
     let id: Int
     private let run: Run

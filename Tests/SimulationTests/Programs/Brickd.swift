@@ -13,11 +13,11 @@ import StoreMirror
 final class Brickd: @unchecked Sendable {
     let run: Run
     private(set) var stepsRunning = 0
-    /// Of the view that the supervisor has.
+    /// The revision of the supervisor's view.
     private(set) var revision: Int64 = 0
     private let world: World
     private let supervisor: Supervisor
-    /// Gives the same one each time, unless fences are left out.
+    /// Returns the same runner each time, unless fencing is disabled.
     private let steps: () -> StepRunner
 
     private struct Tools: QuietNode {}

@@ -2,13 +2,13 @@ import GlusterModel
 
 @testable import PmapService
 
-/// gd2-pmap: the real table of ports, told by bricks and by gd2-brickd.
+/// gd2-pmap: the real port table, updated by bricks and by gd2-brickd.
 final class Pmap {
     let run: Run
     private let world: World
     private let node: Node
     private var table = PortTable()
-    /// The gd2-brickd that is followed.
+    /// The gd2-brickd that this program watches.
     private var supervisor: Brickd?
     private var endings: [() -> Void] = []
 
@@ -21,7 +21,7 @@ final class Pmap {
 
     func port(of path: BrickPath) -> Int? { table.port(of: path.description) }
 
-    /// A client asks.
+    /// Handles a client's port query.
     func answer(_ path: BrickPath) {
         guard let port = port(of: path) else { return }
         world.history.answered(
@@ -38,7 +38,7 @@ final class Pmap {
         world.history.signedIn(History.BrickPlace(node: node.index, path: path), pid: pid)
         tell(path.description, pid)
         world.trace("\(pid) signs in for \(path) at node \(node.index), \(connection.id)")
-        // Clients that wait for it.
+        // Simulate clients that are waiting for this brick.
         for _ in 0..<3 {
             world.after(world.scheduler.ms(0...300), in: run) { [self] in answer(path) }
         }
@@ -81,7 +81,7 @@ final class Pmap {
         }
     }
 
-    // MARK: Its end
+    // MARK: Exit
 
     func whenItEnds(_ action: @escaping () -> Void) { endings.append(action) }
 

@@ -29,7 +29,7 @@ struct Rest {
         let runner = TransactionRunner(
             store: store, mirror: mirror, session: session, bricks: Relay(world: world, run: run),
             events: nil, log: log, clock: run.clock)
-        // Only the checks before a change use it, and those are left out.
+        // Only the checks before a change use this client, and the simulation skips them.
         let unused = try StoreClient(
             path: "/none",
             caller: CallerBuild(program: "gd2-rest", report: SuiteBuild.current.report))
@@ -75,7 +75,7 @@ struct Rest {
         }
     }
 
-    /// One write, without the job that waits for the nodes.
+    /// Sets the state with a single write, without the job that waits for the nodes.
     func setState(_ volume: Volume, _ state: VolumeState) {
         run.start {
             var head = volume.head
@@ -98,7 +98,7 @@ struct Rest {
     }
 }
 
-/// The way to gd2-brickd of any node.
+/// Routes steps to gd2-brickd on any node.
 private struct Relay: StepTarget {
     let world: World
     let run: Run

@@ -70,7 +70,7 @@ struct StoreRoute: KeyValueStore {
         do { return try await body() } catch { return try await body() }
     }
 
-    /// Waits a second for some.
+    /// Returns the changes after `revision`, waiting up to a second if there are none.
     private func changes(after revision: Int64) async throws -> [Change] {
         try await call { store, reply in
             var isAnswered = false
@@ -90,7 +90,7 @@ struct StoreRoute: KeyValueStore {
         try await call { store, reply in reply(Result { try query(store) }) }.get()
     }
 
-    /// To the leader. After a timeout it may have been carried out, or still will be.
+    /// Sends a request to the leader. A request that timed out may have run, or may still run.
     private func call<Reply: Sendable>(
         _ handle: @escaping (Store, @escaping (Reply) -> Void) -> Void
     ) async throws -> Reply {

@@ -5,12 +5,12 @@ import Testing
 import Transaction
 
 extension Cause {
-    /// Where it does not matter why.
+    /// A failure for tests in which the reason does not matter.
     static func no(_ why: String = "no") -> Cause { .failed(.conflict, why) }
 }
 
 @Suite struct CauseTests {
-    /// What the first version knows of a phase.
+    /// A phase in the format of the first version.
     private struct OldPhase: Codable, Equatable {
         var name: String
         var step: Int
@@ -27,7 +27,7 @@ extension Cause {
         try JSONDecoder().decode(type, from: data)
     }
 
-    /// As the first version writes them.
+    /// Causes as the first version writes them.
     private static let texts: [(String, Cause)] = [
         ("conflict/2: /b: it is not empty", .failed(.conflict, "/b: it is not empty", step: 2)),
         ("timed-out: no answer", .failed(.timedOut, "no answer")),
@@ -37,12 +37,13 @@ extension Cause {
         ("", .failed(.internal, "")),
     ]
 
-    @Test(arguments: texts) func textsOfTheFirstVersionAreRead(text: String, cause: Cause) throws {
+    @Test(arguments: texts) func decodesCausesFromTheFirstVersion(text: String, cause: Cause) throws
+    {
         let old = try Self.encode(OldPhase(name: "undoing", step: 1, cause: text))
         #expect(try Self.decode(Phase.self, old) == .undoing(step: 1, cause: cause))
     }
 
-    @Test(arguments: texts.prefix(4)) func theFirstVersionReadsThem(
+    @Test(arguments: texts.prefix(4)) func theFirstVersionDecodesCurrentCauses(
         text: String, cause: Cause
     ) throws {
         let new = try Self.encode(Phase.undoing(step: 1, cause: cause))
@@ -50,14 +51,15 @@ extension Cause {
         #expect(old == OldPhase(name: "undoing", step: 1, cause: text))
     }
 
-    @Test func aReasonOfALaterVersionLeavesTheText() throws {
+    @Test func anUnknownReasonFallsBackToTheText() throws {
         let text = #"{"name":"undoing","step":0,"cause":"conflict: no","reason":{"moon":"full"}}"#
         let phase = try Self.decode(Phase.self, Data(text.utf8))
         #expect(phase == .undoing(step: 0, cause: .failed(.conflict, "no")))
     }
 
-    /// Also when the first version has written it in between, which keeps the text only.
-    @Test(arguments: 1...200 as ClosedRange<UInt64>) func anyCauseComesBack(seed: UInt64) throws {
+    /// The cause also survives a rewrite by the first version, which keeps only the text.
+    @Test(arguments: 1...200 as ClosedRange<UInt64>) func everyCauseRoundTrips(seed: UInt64) throws
+    {
         var random = SplitMix(seed: seed)
         let cause = Self.cause(&random)
         let phase = Phase.undoing(step: 3, cause: cause)

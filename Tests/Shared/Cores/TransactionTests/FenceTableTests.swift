@@ -12,7 +12,7 @@ import Transaction
             (fence(5), true), (fence(6), true), (fence(4), false), (fence(4, undo: true), false),
             (fence(5, undo: true), true),
         ])
-    func whatIsOlderIsRefused(fence: FenceTable.Fence, isAdmitted: Bool) throws {
+    func rejectsOlderFences(fence: FenceTable.Fence, isAdmitted: Bool) throws {
         guard case .newer(let table) = FenceTable().admits(Self.fence(5), for: "a") else {
             throw Refused()
         }

@@ -15,13 +15,14 @@ import Transaction
         job(5, endedMs: 200),
     ]
 
-    /// How many are kept, how old they may be at 400, and which go.
+    /// Each case has the number of jobs to keep, the maximum age at time 400, and the jobs to
+    /// remove.
     @Test(
         arguments: [
             (10, 1_000, []), (3, 1_000, [3]), (2, 1_000, [3, 4]), (0, 1_000, [3, 4, 5, 1]),
             (10, 200, [3]), (10, 199, [3, 4, 5]), (2, 200, [3, 4]), (10, 0, [3, 4, 5, 1]),
         ] as [(Int, Int64, [UInt64])])
-    func theOldestThatEndedGo(keep: Int, ageMs: Int64, gone: [UInt64]) {
+    func removesTheOldestFinishedJobs(keep: Int, ageMs: Int64, gone: [UInt64]) {
         let surplus = JobRecord.surplus(of: Self.jobs, nowMs: 400, keep: keep, ageMs: ageMs)
         #expect(surplus.map(\.low) == gone)
     }

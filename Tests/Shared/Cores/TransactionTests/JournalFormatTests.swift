@@ -53,11 +53,11 @@ import Transaction
     }
 
     @Test(arguments: [create, delete, replace])
-    func journalsOfTheFirstVersionStayByteForByte(text: String) throws {
+    func firstVersionJournalsRoundTripExactly(text: String) throws {
         #expect(try Self.encode(Self.decode(TransactionRecord.self, text)) == text)
     }
 
-    @Test func theirStepsRunWhereTheyDid() throws {
+    @Test func firstVersionStepsKeepTheirOrder() throws {
         let record = try Self.decode(TransactionRecord.self, Self.replace)
         #expect(record.steps.map(\.name) == [.prepareReplacement, .removeBricks])
         #expect(record.steps.map(\.isAfterCommit) == [false, true])
@@ -74,7 +74,7 @@ import Transaction
         #expect(written == [1, nil, 2])
     }
 
-    @Test func pendingCleanupsOfTheFirstVersionStayByteForByte() throws {
+    @Test func firstVersionPendingCleanupsRoundTripExactly() throws {
         let text =
             #"{"fence":{"epoch":1,"token":7},"isUndo":true,"lock":"volume/gv0","number":0,"#
             + #""operation":"replace-brick","schema":1,"sinceMs":9,"step":"#
@@ -83,7 +83,7 @@ import Transaction
         #expect(try Self.encode(Self.decode(PendingCleanup.self, text)) == text)
     }
 
-    @Test func aStepOfAFeatureComesBack() throws {
+    @Test func aFeatureStepRoundTrips() throws {
         let step = Step(
             name: StepName(rawValue: "barrier-off"), peer: PeerID(high: 0, low: 2),
             arguments: try Self.arguments(), stage: 2, isAfterCommit: true,

@@ -2,17 +2,19 @@ import GlusterModel
 import Testing
 import Transaction
 
-/// "Barrier on all nodes, snapshot all, barrier off all": steps in stages.
+/// Steps that run in stages, such as: enable the barrier on all nodes, take the snapshots, then
+/// disable the barrier.
 @Suite struct StageTests {
     /// What two nodes did, in order: "run 0..<2", "undo 3".
     private struct Nodes {
         var journal: TransactionRecord?
         var done: [String] = []
-        /// Steps that ran, or ran half, and are not undone.
+        /// Steps that ran fully or partly and have not been undone.
         var begun: Set<Int> = []
         var outcome: Outcome?
 
-        /// Carries out effects until the end, or `effectsMax` of them (death).
+        /// Runs effects until the transaction finishes. Stops after `effectsMax` effects to
+        /// simulate a crash.
         mutating func drive(
             _ engine: inout TransactionEngine, _ first: [TransactionEffect],
             effectsMax: Int = .max, failing: Int? = nil, cancelAt: Int? = nil
@@ -85,7 +87,7 @@ import Transaction
         #expect(nodes.outcome == .committed)
     }
 
-    @Test(arguments: 0..<6) func aFailureUndoesItsStageAndThoseBefore(failing: Int) throws {
+    @Test(arguments: 0..<6) func aFailureUndoesItsStageAndEarlierStages(failing: Int) throws {
         var (engine, nodes) = (try Self.engine(), Nodes())
         nodes.drive(&engine, engine.begin(), failing: failing)
         let last = failing / 2 * 2 + 1
@@ -96,15 +98,15 @@ import Transaction
     }
 
     @Test(arguments: [(0, []), (2, [1, 0]), (4, [3, 2, 1, 0])] as [(Int, [Int])])
-    func whatIsCancelledBeforeAStageUndoesThoseBefore(next: Int, undone: [Int]) throws {
+    func cancellingBeforeAStageUndoesEarlierStages(next: Int, undone: [Int]) throws {
         var (engine, nodes) = (try Self.engine(), Nodes())
         nodes.drive(&engine, engine.begin(), cancelAt: next)
         #expect(nodes.done.filter { $0.hasPrefix("undo") } == undone.map { "undo \($0)" })
         #expect(nodes.outcome == .undone(cause: .no("no more")) && nodes.begun.isEmpty)
     }
 
-    /// The journal names a stage before it begins.
-    @Test func whoTakesOverUndoesAllThatBegan() throws {
+    /// A stage is recorded in the journal before it starts.
+    @Test func aNewOwnerUndoesEveryStartedStep() throws {
         for deaths in 1... {
             var (engine, nodes) = (try Self.engine(), Nodes())
             nodes.drive(&engine, engine.begin(), effectsMax: deaths)

@@ -2,18 +2,19 @@ import GlusterModel
 import Testing
 import Transaction
 
-/// A store and nodes that count what was done; every call may fail or the coordinator may die.
+/// A fake store and nodes that record what ran. Any call can fail, and the coordinator can crash.
 private struct World {
     var journal: TransactionRecord?
     var prepared: Set<Int> = []
     var removed: Set<Int> = []
-    /// Nodes that are away.
+    /// Unreachable nodes.
     var away: Set<PeerID> = []
     var left: [PendingCleanup] = []
     var isCommitted = false
     var outcome: Outcome?
 
-    /// Carries effects out until all is done, waiting, or `effectsMax` were carried out (death).
+    /// Runs effects until the transaction finishes or must wait. Stops after `effectsMax` effects
+    /// to simulate a crash.
     mutating func drive(
         _ engine: inout TransactionEngine, _ first: [TransactionEffect],
         effectsMax: Int = .max, failing: Int? = nil, refusing: Bool = false, twice: Bool = false
@@ -30,7 +31,7 @@ private struct World {
         return done
     }
 
-    /// Carries out the first of `effects`; those that follow.
+    /// Runs the first of `effects` and returns the effects to run next.
     mutating func step(
         _ engine: inout TransactionEngine, _ effects: [TransactionEffect]
     ) -> [TransactionEffect] {
@@ -116,7 +117,7 @@ private struct World {
     private static let delete: [StepName] = [.removeBricks, .removeBricks]
 
     @Test(arguments: [create, delete, []], [false, true])
-    func everyStepDoneCommitsOnceAlsoWhenRunTwice(actions: [StepName], twice: Bool) throws {
+    func commitsOnceEvenIfEffectsRunTwice(actions: [StepName], twice: Bool) throws {
         var engine = TransactionEngine(try record(actions))
         var world = World()
         _ = world.drive(&engine, engine.begin(), twice: twice)
@@ -126,7 +127,7 @@ private struct World {
     }
 
     @Test(arguments: [(create, 3), (delete, 2), ([], 0)])
-    func allStepsRunAtOnceAfterOneWriteOfTheJournal(actions: [StepName], count: Int) throws {
+    func stepsRunConcurrentlyAfterOneJournalWrite(actions: [StepName], count: Int) throws {
         var engine = TransactionEngine(try record(actions))
         var effects = engine.begin()
         var kinds: [String] = []
@@ -191,7 +192,7 @@ private struct World {
         #expect(deaths > actions.count)
     }
 
-    /// Instead of the end of the steps, which were not begun then: nothing is to be undone.
+    /// The cancellation arrives before the steps start, so there is nothing to undo.
     @Test func aTransactionThatIsCancelledBeforeItsStepsHasNothingToUndo() throws {
         var engine = TransactionEngine(try record(Self.create))
         var world = World()
@@ -202,7 +203,7 @@ private struct World {
         #expect(world.outcome == .undone(cause: .no("cancelled")))
     }
 
-    /// Instead of the commit: all steps have run.
+    /// The cancellation arrives after all steps have run, in place of the commit.
     @Test func aTransactionThatIsCancelledBeforeItsCommitIsUndone() throws {
         var engine = TransactionEngine(try record(Self.create))
         var world = World()
@@ -250,9 +251,10 @@ private struct World {
         #expect(world.prepared.isEmpty)
     }
 
-    /// Whatever the order of its steps: each that was not done is left to its node, once.
+    /// Each skipped step is deferred to its node exactly once, regardless of the order of the
+    /// steps.
     @Test(arguments: 0...2 as ClosedRange<Int>)
-    func nobodyWaitsForANodeThatIsAway(number: Int) throws {
+    func doesNotWaitForAnUnreachableNode(number: Int) throws {
         let dead = PeerID(high: 4, low: UInt64(number))
         for actions in [[StepName](repeating: .removeBricks, count: 3)] {
             var engine = TransactionEngine(try record(actions))
@@ -272,12 +274,13 @@ private struct World {
         #expect(world.left.map(\.peer) == [dead] && world.left.first?.isUndo == true)
     }
 
-    /// What was left is journalled with it, so that whoever takes over does not leave it again.
-    @Test func aNewOwnerGoesOnBehindWhatWasLeft() throws {
+    /// A deferred step is written together with the journal, so a new owner does not defer it
+    /// again.
+    @Test func aNewOwnerResumesAfterADeferredStep() throws {
         var engine = TransactionEngine(try record(.init(repeating: .removeBricks, count: 2)))
         var world = World()
         world.away = [PeerID(high: 4, low: 0)]
-        // Journal, commit, step 0, and what leaves it; then death.
+        // Run the journal write, the commit, step 0 and its handover, then crash.
         var effects = engine.begin()
         while world.left.isEmpty { effects = world.step(&engine, effects) }
         world.away = []
@@ -287,7 +290,7 @@ private struct World {
         #expect(world.outcome == .committed)
     }
 
-    @Test func aStepThatDoesSomethingIsNeverLeft() throws {
+    @Test func aPrepareStepIsNeverDeferred() throws {
         let record = try record([.prepareBricks])
         #expect(PendingCleanup(of: record, step: 0) == nil)
         var engine = TransactionEngine(record)

@@ -29,7 +29,7 @@ import Transaction
             ([(1, "/b/x")], true), ([(1, "/b")], true), ([(1, "/b/x/y")], true),
             ([(1, "/b/y")], false), ([(2, "/b/x")], false), ([(2, "/b/x"), (1, "/b/x")], true),
         ] as [([(UInt64, String)], Bool)])
-    func aRivalIsAtWorkInTheSamePlace(bricks: [(UInt64, String)], isRival: Bool) throws {
+    func overlappingPathsOnOneNodeConflict(bricks: [(UInt64, String)], isRival: Bool) throws {
         let own = try Self.record(1, [(1, "/b/x")])
         let other = try Self.record(2, bricks)
         #expect(own.conflict(of: 0, among: [own]) == nil)
@@ -44,7 +44,7 @@ import Transaction
             (.undoing(step: 0, cause: .no("")), false), (.undoing(step: -1, cause: .no("")), false),
             (.committed(step: 1), true), (.committed(step: 2), false),
         ])
-    func aStepThatIsOverClaimsNothing(phase: Phase, isRival: Bool) throws {
+    func aFinishedStepCausesNoConflict(phase: Phase, isRival: Bool) throws {
         let own = try Self.record(1, [(1, "/b/x")])
         var other = try Self.record(2, [(2, "/b/x"), (1, "/b/x")])
         other.phase = phase
@@ -61,7 +61,7 @@ import Transaction
         #expect(record.departedBricks.map { "\($0.brick.path)" } == expected)
     }
 
-    @Test func whatIsLeftTouchesBricksOfItsNodeInOneAnother() throws {
+    @Test func aPendingCleanupTouchesOverlappingBricksOnItsNode() throws {
         var aborted = try Self.record(1, [(1, "/b/x")])
         aborted.phase = .undoing(step: 0, cause: .no(""))
         let left = try #require(PendingCleanup(of: aborted, step: 0))
@@ -71,7 +71,8 @@ import Transaction
         ] as [(UInt64, String, Bool)] {
             #expect(left.touches(try Self.record(2, [(peer, path)]).steps[0]) == touches)
         }
-        // Earlier versions read what stands below `txns/` as journals; this is none.
+        // Earlier versions decode everything under `txns/` as a journal. A cleanup must not decode
+        // as one.
         let bytes = try JSONEncoder().encode(left)
         #expect(throws: DecodingError.self) {
             try JSONDecoder().decode(TransactionRecord.self, from: bytes)

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Volgen
 
-/// Bricks get addresses and wildcards, which they compare rightly, and never a network.
+/// Bricks get only addresses and wildcards, which they match correctly, and never a subnet.
 @Suite struct ClientAddressesTests {
     @Test(arguments: [
         ("*", "*"), ("10.0.0.1,h2", "10.0.0.1,h2"), ("10.9.0.2/32", "10.9.0.2"),
@@ -11,11 +11,11 @@ import Testing
         ("10.0.0.0/8,h2", "10.*,h2"), ("10.*/8", "10.*"),
         ("/a(10.9.0.0/23|h2),/b(h3)", "/a(10.9.0.*|10.9.1.*|h2),/b(h3)"),
     ])
-    func networksAreSpelledOut(requested: String, written: String) {
+    func subnetsAreExpanded(requested: String, written: String) {
         #expect(ClientAddresses.withoutNetworks(requested) == written)
     }
 
-    @Test func firstBitAloneIsHalfOfTheInternet() {
+    @Test func aOneBitPrefixExpandsTo128Wildcards() {
         let half = ClientAddresses.withoutNetworks("200.0.0.0/1").split(separator: ",")
         #expect(half.count == 128 && half.first == "128.*" && half.last == "255.*")
     }
@@ -25,7 +25,7 @@ import Testing
         ("10.*", "10.9.0.*,10.20.*"), ("10.20.1.0/24", "10.20.1.*"), ("10.8.0.7", "127.0.0.1"),
         ("h2,10.8.0.7", "h2"), ("/a(10.9.0.7|10.8.0.7),/b(10.8.*)", "/a(10.9.0.7)"),
     ])
-    func onlyWhatIsInTheRangesIsLeft(requested: String, written: String) {
+    func keepsOnlyAddressesWithinTheRanges(requested: String, written: String) {
         let ranges = ["10.9.0.0/24", "fd00::/64", "10.20.0.0/16"]
         #expect(ClientAddresses.limited(requested, to: ranges) == written)
     }

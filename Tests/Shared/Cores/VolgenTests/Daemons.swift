@@ -5,14 +5,15 @@ import GlusterModel
 import Testing
 import Volgen
 
-/// Daemons whose volfiles glusterd wrote too.
+/// Daemons for which glusterd also writes volfiles.
 enum Daemons {
-    /// Of a feature, by its kind.
+    /// Returns the feature daemon of the given kind.
     static func named(_ kind: String) throws -> any ManagedDaemon {
         try #require(Features.all.flatMap(\.daemons).first { $0.kind == kind })
     }
 
-    /// By the name of glusterd's file; only volumes that use the daemon are in it.
+    /// Returns the volfile that glusterd names `file`. It includes only volumes that use the
+    /// daemon.
     static func volfile(
         _ file: String, _ graphs: [GraphBuilder], on node: PeerID
     ) throws -> Volfile? {

@@ -5,13 +5,13 @@ import GlusterModel
 import Testing
 import Volgen
 
-/// A volume as real glusterd 10.3 stored it, with the volfiles that it made of it.
+/// A volume as glusterd 10.3 stored it, with the volfiles that glusterd generated for it.
 struct GoldenCase: Sendable, CustomTestStringConvertible {
     let name: String
     let volume: Volume
     let context: VolgenContext
     let hosts: [PeerID: String]
-    /// For what role each of glusterd's volfiles is.
+    /// The role of each of glusterd's volfiles.
     private(set) var roles: [String: VolfileRole] = [:]
     private let directory: String
 
@@ -75,10 +75,10 @@ struct GoldenCase: Sendable, CustomTestStringConvertible {
         roles = allRoles
     }
 
-    /// The node whose files these are, n1; nil where it has no brick of the volume.
+    /// The node that the files came from (n1), or nil if it has no brick of the volume.
     var node: PeerID? { hosts.first { $0.value == "n1" }?.key }
 
-    /// The volfile of a daemon of that node, which has several volumes.
+    /// Returns the volfile of a daemon on n1 that serves several volumes.
     static func text(_ file: String) -> String? {
         FileManager.default.contents(atPath: directory + "Daemons/" + file)
             .map { String(decoding: $0, as: UTF8.self) }
@@ -119,7 +119,8 @@ struct GoldenCase: Sendable, CustomTestStringConvertible {
         return roles
     }
 
-    /// What this version writes as `file` for `volume`; nil: it is of no role.
+    /// Returns the volfile that gd2 generates as `file` for `volume`, or nil if the file has no
+    /// role.
     func volfile(_ file: String, of volume: Volume) throws -> Volfile? {
         if let role = roles[file] {
             return try Volgen().volfile(
@@ -133,7 +134,7 @@ struct GoldenCase: Sendable, CustomTestStringConvertible {
         return try Daemons.volfile(file, [graph], on: node)
     }
 
-    /// Mounts elsewhere alone are not trusted.
+    /// Only mounts from outside the cluster are untrusted.
     func audience(of file: String) -> Audience {
         Audience(isTrusted: file != "\(volume.name).tcp-fuse.vol")
     }
@@ -176,7 +177,7 @@ struct GoldenCase: Sendable, CustomTestStringConvertible {
         return .distribute
     }
 
-    /// The golden files are of n1; its bricks shared a file system, others are counted as 0.
+    /// The golden files came from n1, whose bricks shared a file system. Other bricks count as 0.
     private static func sharedBrickCounts(
         _ directory: String, _ bricks: [Brick], _ hosts: [PeerID: String]
     ) throws -> [Int: Int] {

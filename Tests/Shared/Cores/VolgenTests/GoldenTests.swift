@@ -7,20 +7,20 @@ import Volgen
 /// Volgen produces every volfile exactly as the real glusterd did.
 @Suite struct GoldenTests {
     @Test(arguments: try GoldenCase.all())
-    func everyVolfileIsEqual(golden: GoldenCase) throws {
+    func everyVolfileMatchesGlusterd(golden: GoldenCase) throws {
         for file in try golden.files() {
             let ours = try golden.volfile(file, of: golden.volume)
             try golden.compare(#require(ours, "\(file) is of no role"), file)
         }
     }
 
-    /// glusterd writes the others when it needs them, or never.
+    /// glusterd writes the remaining volfiles on demand, if at all.
     @Test(arguments: try GoldenCase.all())
-    func clientsBricksAndHealersHaveVolfiles(golden: GoldenCase) throws {
+    func clientsBricksAndSelfHealDaemonsHaveVolfiles(golden: GoldenCase) throws {
         let name = golden.volume.name
         var needed: Set = ["\(name).tcp-fuse.vol", "trusted-\(name).tcp-fuse.vol"]
         needed.formUnion(golden.volume.topology.bricks.map(golden.brickFile))
-        // A volume that was never started has none for its healer, and a snapshot is not healed.
+        // A volume that was never started has no self-heal volfile, and a snapshot is not healed.
         let peer = try #require(golden.hosts.keys.first)
         let healer = try Daemons.named("shd")
         if healer.isWanted(by: golden.volume, on: peer), golden.name != "created",
@@ -36,7 +36,7 @@ import Volgen
         ("multiservices", "quotad.vol"), ("multiservices", "bitd-server.vol"),
         ("multiservices", "scrub-server.vol"),
     ])
-    func aNodesDaemonHasAllItsVolumes(directory: String, file: String) throws {
+    func aNodeDaemonVolfileIncludesAllItsVolumes(directory: String, file: String) throws {
         let cases = try GoldenCase.all()
             .filter { $0.name == directory || $0.name.hasPrefix(directory + "-") }
             .sorted { $0.volume.name < $1.volume.name }
@@ -47,7 +47,7 @@ import Volgen
         compareVolfiles(ours, try Volfile(parsing: text), "\(directory)/\(file)")
     }
 
-    @Test func ofTheDebugXlatorsAllThatAreNotOffStandAtEachNamedPlace() throws {
+    @Test func enabledDebugXlatorsAreInsertedAtEachNamedPosition() throws {
         let golden = try GoldenCase("debugxl")
         var volume = golden.volume
         volume.options["debug.error-gen"] = "locks"

@@ -4,7 +4,7 @@ import Testing
 import Volgen
 
 @Suite struct LookupTests {
-    @Test func clientsLookOnAllSetsOnceFilesMove() throws {
+    @Test func aRebalanceDisablesLookupOptimizeByDefault() throws {
         let golden = try GoldenCase("distrep2x3")
         var volume = golden.volume
         func optimized() throws -> String? {

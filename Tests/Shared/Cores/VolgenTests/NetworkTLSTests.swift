@@ -4,7 +4,7 @@ import Testing
 
 @testable import Volgen
 
-/// Bricks with a listener in the clear and one for TLS, and their clients.
+/// Bricks with a plaintext listener and a TLS listener, and their clients.
 @Suite struct NetworkTLSTests {
     private func servers(
         _ options: [String: String] = [:], inClear: [String]?,
@@ -26,8 +26,8 @@ import Testing
         return (path, servers)
     }
 
-    /// GlusterFS takes over changes for the last one alone.
-    @Test func aBrickHasAServerForEach() throws {
+    /// GlusterFS applies configuration changes only to the last server.
+    @Test func aBrickHasAPlaintextServerAndATLSServer() throws {
         let (_, servers) = try servers(["server.ssl": "off"], inClear: nil)
         #expect(servers.map(\.name) == ["ta-clear-server", "ta-server"])
         #expect(servers.map { $0["transport.socket.ssl-enabled"] } == ["off", "on"])
@@ -42,7 +42,7 @@ import Testing
                 ["auth.allow": "10.*", "auth.ssl-allow": "c1"], ["10.9.0.0/24"], "10.9.0.*", "c1"
             ),
         ] as [([String: String], [String]?, String, String?)])
-    func clientsInTheClearAreWhereTheyMayBe(
+    func plaintextClientsAreLimitedToAllowedAddresses(
         options: [String: String], inClear: [String]?, addresses: String, names: String?
     ) throws {
         let (path, servers) = try servers(options, inClear: inClear)
@@ -53,7 +53,7 @@ import Testing
     }
 
     @Test(arguments: [nil, "off"])
-    func clientsEncryptWhateverTheVolumeSays(option: String?) throws {
+    func clientsEncryptRegardlessOfTheVolumeOption(option: String?) throws {
         let golden = try GoldenCase("ta")
         var (volume, context) = (golden.volume, golden.context)
         volume.options["client.ssl"] = option
@@ -80,7 +80,7 @@ import Testing
     @Test(arguments: [
         ("auth.ssl-allow", "127.0.0.1", "c1,gd2:*"), ("auth.allow", "c1,10.9.0.*", nil),
     ])
-    func serversThatEncryptPassEveryList(key: String, addresses: String, names: String?) throws {
+    func nodesThatUseTLSPassEveryAllowList(key: String, addresses: String, names: String?) throws {
         let (path, servers) = try servers([key: "c1"], inClear: []) {
             $0.tls.serverRanges = ["10.9.0.0/24"]
         }

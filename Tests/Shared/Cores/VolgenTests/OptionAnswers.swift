@@ -2,17 +2,17 @@ import FoundationEssentials
 import GlusterModel
 import Testing
 
-/// What real glusterd 10.3 said to `volume set` of each option of its map, on volumes of several
-/// layouts, and what became of their volfiles (made by Tests/options/capture).
+/// The responses of glusterd 10.3 to `volume set` for each option in its map, on volumes of several
+/// layouts, and the resulting volfile changes. Captured by Tests/options/capture.
 struct OptionAnswers: Sendable, Decodable {
     struct Outcome: Sendable, Decodable {
-        /// Why it was refused; nil when it was accepted.
+        /// The reason for the rejection, or nil if the value was accepted.
         var no: String?
-        /// What changed: numbers of a group of files and of a change.
+        /// The volfile changes, as pairs of a file group index and a change index.
         var files: [[Int]]?
     }
 
-    /// Lines of a volfile, from `at` on, that are replaced.
+    /// A replacement of volfile lines, starting at line `at`.
     struct Hunk: Sendable, Decodable {
         var at: Int
         var removed: Int
@@ -43,7 +43,7 @@ struct OptionAnswers: Sendable, Decodable {
         var answers: [String: [Answer]]
         var testDescription: String { key }
 
-        /// What was set to get `answer`.
+        /// Returns the options that were set to get `answer`.
         func changes(_ answer: Answer) -> [String: String] {
             let arguments = key.split(separator: " ").map(String.init)
             guard arguments.count > 1 else { return [key: answer.value] }
@@ -54,7 +54,7 @@ struct OptionAnswers: Sendable, Decodable {
             return changes
         }
 
-        /// The text that stands for the placeholder in changed lines.
+        /// Returns the text that replaces the placeholder in changed lines.
         func value(_ answer: Answer) -> String {
             key.split(separator: " ").dropFirst().last.map(String.init) ?? answer.value
         }
@@ -73,7 +73,7 @@ struct OptionAnswers: Sendable, Decodable {
         return try JSONDecoder().decode(OptionAnswers.self, from: data)
     }
 
-    /// The lines of `file` after a change, of which `base` are those before it.
+    /// Returns the result of applying a change to the lines in `base`.
     func lines(_ base: [String], _ change: Int, value: String) -> [String] {
         var lines = base
         for hunk in changes[change].reversed() {

@@ -4,9 +4,9 @@ import Testing
 import Volgen
 import VolumeOptions
 
-/// Each option of GlusterFS 10.3's map is accepted and refused as real glusterd does it, and
-/// changes the same lines of the same volfiles. One after the other and with pauses: it is much to
-/// compute, and others wait for answers meanwhile.
+/// Each option in the map of GlusterFS 10.3 is accepted or rejected as in glusterd, and changes the
+/// same lines of the same volfiles. These tests are CPU-bound, so they run serially and yield to
+/// other tests that are waiting for responses.
 @Suite(.serialized) struct OptionAnswersTests {
     private static let answers = Result { try OptionAnswers.read() }
     private static let bases = Result {
@@ -26,9 +26,9 @@ import VolumeOptions
 
     @Test(arguments: try answers.get().sets)
     func everyAnswerIsGlusterds(requested: OptionAnswers.Asked) async throws {
-        // glusterd may treat values alike that we do not, so each is compared; where it changes
-        // nothing, two of them. Making the volfiles is what takes time: of values that change them
-        // alike, all are made for the first one, and one for each other.
+        // glusterd may treat values alike that gd2 does not, so every value is compared, but only
+        // two per outcome that changes nothing. Generating volfiles is slow, so among values with
+        // the same outcome, the first checks all volfiles and each later value checks one.
         var compared: [Int: Set<[String: String]>] = [:]
         var turns: [[String]: Int] = [:]
         for (name, answers) in requested.answers.sorted(by: { $0.key < $1.key }) {
@@ -40,7 +40,7 @@ import VolumeOptions
                     Issue.record("\(name) \(changes): \(problem)")
                 }
                 let changesNothing = outcome.files?.isEmpty ?? true
-                // Of these the volfile differs on purpose (ClientAddresses).
+                // For subnets, the volfile differs on purpose (see ClientAddresses).
                 let isNetwork =
                     requested.key.hasPrefix("auth.") && changes.values.contains { $0.contains("/") }
                 guard outcome.no == nil, !isNetwork, let base = bases[name],
@@ -59,7 +59,7 @@ import VolumeOptions
         }
     }
 
-    @Test func allOfTheMapWasAsked() throws {
+    @Test func everyOptionInTheMapWasCaptured() throws {
         let requests = Set(answers.sets.map(\.key))
         let own = [ClusterOptions.quorumActionKey, Volume.networksKey]
         for entry in table.entries where !entry.key.contains("/") && !own.contains(entry.key) {
@@ -70,7 +70,7 @@ import VolumeOptions
         #expect(count > 10_000)
     }
 
-    @Test func theListOfDifferencesIsNotLongerThanNeeded() {
+    @Test func everyAcceptedDifferenceOccurs() {
         var seen: Set<OptionDifference> = []
         for requests in answers.sets {
             for (name, answers) in requests.answers {
@@ -84,8 +84,8 @@ import VolumeOptions
         #expect(Set(OptionDifference.allCases).subtracting(seen) == [])
     }
 
-    /// A brick is told of a volfile only if its xlators stay as they are.
-    @Test func whatChangesABricksXlatorsNeedsARestart() throws {
+    /// A running brick is notified of a new volfile only if its xlators are unchanged.
+    @Test func optionsThatChangeBrickXlatorsNeedARestart() throws {
         for requests in answers.sets where !requests.key.contains(" ") {
             for (name, given) in requests.answers {
                 guard let base = bases[name] else { continue }

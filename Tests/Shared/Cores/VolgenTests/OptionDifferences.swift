@@ -41,8 +41,8 @@ enum OptionDifference: CaseIterable {
     }
 
     private static let debugKeys: Set = ["debug.trace", "debug.error-gen", "debug.delay-gen"]
-    /// With which no brick starts, or no client mounts: glusterd takes them, bricks and clients of
-    /// GlusterFS 10.3 were started with each.
+    /// Values that glusterd accepts but that keep a brick from starting or a client from mounting.
+    /// Each was tested with bricks and clients of GlusterFS 10.3.
     private static let fatal: [String: Set<String>] = [
         "cluster.read-subvolume-index": ["5", "0x10", "010", "+4", "9"],
         "cluster.data-self-heal": ["open"],
@@ -62,7 +62,7 @@ enum OptionDifference: CaseIterable {
     private static let anyWordKeys: Set = [
         "cluster.nufa", "cluster.switch", "features.sdfs", "features.acl", "nfs.disable",
     ]
-    /// Options of transports, of io-stats and of daemons, which stand in volfiles unchecked.
+    /// Options of transports, io-stats and daemons, which glusterd writes to volfiles unchecked.
     private static let unchecked: Set = [
         "ssl.certificate-depth", "server.keepalive-time", "server.keepalive-interval",
         "server.keepalive-count", "client.keepalive-time", "client.keepalive-interval",

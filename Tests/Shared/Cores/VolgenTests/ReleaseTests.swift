@@ -14,7 +14,7 @@ import VolumeOptions
     }
 
     @Test(arguments: [("rep3", "true"), ("distrep2x3", nil)])
-    func onlyABrickOf11HasSimpleQuota(name: String, noDistribute: String?) throws {
+    func onlyVersion11BricksHaveSimpleQuota(name: String, noDistribute: String?) throws {
         let golden = try GoldenCase(name)
         let found = try [100_000, 110_000].map { opVersion in
             try Volgen().volfile(

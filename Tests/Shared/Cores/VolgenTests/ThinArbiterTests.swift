@@ -4,8 +4,8 @@ import Testing
 import Volgen
 
 @Suite struct ThinArbiterTests {
-    /// GlusterFS ships `thin-arbiter.vol`; only the server differs, which has the volume's
-    /// credentials, and the storage, which proves the volume.
+    /// GlusterFS ships `thin-arbiter.vol`. Only two xlators differ: the server has the volume's
+    /// credentials, and the storage xlator verifies the volume ID.
     @Test func theGraphIsTheShippedOneWithCredentials() throws {
         let golden = try GoldenCase("ta")
         var volume = golden.volume
@@ -52,9 +52,9 @@ import Volgen
         #expect(set["thin-arbiter"] == "n2:/ta")
     }
 
-    /// On a peer the port is another one at each start.
+    /// A thin arbiter on a cluster node gets a different port at each start.
     @Test(arguments: [VolfileRole.client, .gfproxyd, .rebalance])
-    func thePortIsOfAThinArbiterElsewhereAlone(role: VolfileRole) throws {
+    func thePortOptionAppliesOnlyToAnExternalThinArbiter(role: VolfileRole) throws {
         let golden = try GoldenCase("distta")
         var volume = golden.volume
         volume.options["client.ta-brick-port"] = "24009"
@@ -69,7 +69,7 @@ import Volgen
         #expect(try ports(of: volume, role, golden.context) == [:])
     }
 
-    /// By the name of the client.
+    /// Returns the remote ports, keyed by client xlator name.
     private func ports(
         of volume: Volume, _ role: VolfileRole, _ context: VolgenContext
     ) throws -> [String: String] {
@@ -83,7 +83,7 @@ import Volgen
         return ports
     }
 
-    @Test func aVolumeWithoutOneHasNoSuchVolfile() throws {
+    @Test func aVolumeWithoutAThinArbiterHasNoVolfileForIt() throws {
         let golden = try GoldenCase("ta")
         #expect(throws: VolgenError.noThinArbiter(volume: golden.volume.name)) {
             try Volgen().volfile(

@@ -2,11 +2,11 @@ import Formats
 import GlusterModel
 import Volgen
 
-/// A volume that glusterd was asked about, with the volfiles that it had before.
+/// A volume used to capture glusterd's responses, with its volfiles before any option was set.
 struct VolumeBase: Sendable {
     let golden: GoldenCase
     private let lines: [String: [String]]
-    /// What we make of the volume as it is, where that is what glusterd had.
+    /// The volfiles that gd2 generates for the unchanged volume, if they match glusterd's.
     private var unchanged: [String: Volfile] = [:]
 
     init(_ name: String) throws {
@@ -36,9 +36,9 @@ struct VolumeBase: Sendable {
         return old.filter { $0.hasPrefix("volume ") } != new.filter { $0.hasPrefix("volume ") }
     }
 
-    /// What of the volume's volfiles is not as glusterd has it once `values` are set. Of bricks
-    /// that change alike one is compared. With a `turn` it is only one volfile that changes,
-    /// another one each turn.
+    /// Returns the differences from glusterd's volfiles after `values` are set. Among bricks with
+    /// the same change, only one is compared. If `turn` is set, only one changed volfile is
+    /// compared, a different one on each turn.
     func differences(
         with values: [String: String], _ answers: OptionAnswers, _ outcome: OptionAnswers.Outcome,
         value: String, turn: Int?
@@ -80,8 +80,8 @@ struct VolumeBase: Sendable {
         text.utf8.split(separator: UInt8(ascii: "\n")).map { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// Without the debug xlators that glusterd puts in once for each option that names the place:
-    /// processes refuse a volfile in which two xlators have the same name.
+    /// Removes duplicate debug xlators, which glusterd inserts once for each option that names the
+    /// position. Processes reject a volfile in which two xlators have the same name.
     private static func withoutTwins(_ lines: [String]) -> [String] {
         var seen: Set<String> = []
         var isTwin = false
@@ -96,7 +96,7 @@ struct VolumeBase: Sendable {
             || isAccepted(file, ours, theirs)
     }
 
-    /// Switches are stored as on and off, however they were given.
+    /// Boolean values are stored as on or off, regardless of how they were typed.
     private static func isSame(_ our: String, _ their: String) -> Bool {
         if our == their { return true }
         let (ours, theirs) = (our.split(separator: " "), their.split(separator: " "))

@@ -1,8 +1,8 @@
 import Testing
 import VolumeOptions
 
-/// Whom `auth.allow` names: a brick that is given an address which is none does not start. What
-/// libglusterfs 10.3 says of each is the model.
+/// Addresses in `auth.allow`. A brick does not start with an invalid address. The expected results
+/// follow libglusterfs 10.3.
 @Suite struct AddressTests {
     private let table = OptionTable.standard
 
@@ -15,14 +15,14 @@ import VolumeOptions
         ",", "a,,b", "a,", "n1,*", "10.0.0.1,::1,host",
         "/dir(a)", "/dir(10.0.0.1|10.0.0.2)", "/dir(x),/e(*)", "/d/e(::1|10.0.0.0/8)", "/d(a||b)",
     ])
-    func whatABrickTakesIsAccepted(value: String) throws {
+    func acceptsAddressesThatBricksAccept(value: String) throws {
         for key in ["auth.allow", "auth.reject"] {
             #expect(try table.validate(key, value).value == value)
         }
     }
 
-    /// Most of it no brick takes. The rest is a slip that libglusterfs overlooks: another mask than
-    /// meant, an interface without a name, a bracket that is not the last letter.
+    /// Bricks reject most of these values. The rest are mistakes that libglusterfs misses: an
+    /// unintended mask, an empty interface name, or text after the closing parenthesis.
     @Test(arguments: [
         "192.168.1.0/0", "192.168.1.0/33", "10.0.0.0/", "10.0.0.0/+8", "10.0.0.0/8/8", "10.1/8",
         "host/24", "2001:db8::/32", "/24",
@@ -35,13 +35,13 @@ import VolumeOptions
         "/", "/dir", "/dir()", "/dir(|)", "/dir(a", "/dir(a)x", "/dir(a_b)", "/d(a),b", "b,/d(a)",
         "dir(a)", "(a)", "a,d(b)", "/dir(a,b)",
     ])
-    func whatIsNoAddressIsRefused(value: String) {
+    func rejectsInvalidAddresses(value: String) {
         for key in ["auth.allow", "auth.reject"] {
             #expect(throws: OptionError.self) { try table.validate(key, value) }
         }
     }
 
-    @Test func aHostsNameHasUpTo255Bytes() throws {
+    @Test func hostNamesAreLimitedTo255Bytes() throws {
         let longest = String(repeating: "a", count: 255)
         #expect(try table.validate("auth.allow", longest).value == longest)
         #expect(throws: OptionError.self) { try table.validate("auth.allow", longest + "a") }

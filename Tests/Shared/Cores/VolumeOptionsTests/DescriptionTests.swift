@@ -1,7 +1,7 @@
 import Testing
 import VolumeOptions
 
-/// What `volume set help` says of options.
+/// The option descriptions in `volume set help`.
 @Suite struct DescriptionTests {
     private let table = OptionTable.standard
 
@@ -15,16 +15,16 @@ import VolumeOptions
         "cluster.brick-multiplex", "cluster.enable-shared-storage",
         "cluster.max-bricks-per-process",
     ])
-    func whatGlusterdDescribesIsDescribed(key: String) {
+    func optionsThatGlusterdDescribesHaveDescriptions(key: String) {
         #expect(table.entry(key)?.description?.hasSuffix(".") == true)
     }
 
-    @Test func theQuorumOfServersNamesWhatEnforcesIt() {
+    @Test func theServerQuorumDescriptionNamesTheActionOption() {
         let text = table.entry("cluster.server-quorum-type")?.description
         #expect(text?.contains("cluster.server-quorum-action") == true)
     }
 
-    @Test func ourDescriptionStandsWhereTheXlatorHasNone() {
+    @Test func usesTheBuiltInDescriptionIfTheXlatorHasNone() {
         var option = XlatorOption(keys: ["cache-timeout"], type: .int)
         let key = "performance.qr-cache-timeout"
         let installed = { InstalledOptions(xlators: ["performance/quick-read": [option]]) }
@@ -40,7 +40,7 @@ import VolumeOptions
         ("features.snapshot-directory", "a dot followed by 1 to 254 letters"),
         ("auth.allow", "comma-separated list of addresses without spaces"),
     ])
-    func aFormOfItsOwnIsWhatTheOptionTakes(key: String, text: String) {
+    func optionsWithACustomFormatDescribeIt(key: String, text: String) {
         #expect(table.kind(of: key)?.expectation.contains(text) == true)
     }
 
@@ -48,7 +48,7 @@ import VolumeOptions
         "ssl.own-cert", "ssl.private-key", "ssl.ca-list", "ssl.crl-path", "ssl.certificate-depth",
         "ssl.cipher-list", "ssl.dh-param", "ssl.ec-curve", "server.ssl",
     ])
-    func whatABrickReadsOnceNeedsARestart(key: String) {
+    func optionsReadAtBrickStartupNeedARestart(key: String) {
         #expect(table.entry(key) != nil)
         #expect(table.needsBrickRestart(key))
     }

@@ -30,15 +30,15 @@ import VolumeOptions
         ("network.ping-timeout", "0x10", "0x10"), ("network.ping-timeout", "+5s", "+5s"),
         ("network.ping-timeout", "010", "010"), ("network.ping-timeout", "0x1d", "0x1d"),
         ("client.ta-brick-port", "65535", "65535"),
-        // One of a list, and patterns of it.
+        // An enumerated value, or one that matches a pattern.
         ("cluster.lookup-unhashed", "auto", "auto"),
         // Path.
         ("server.statedump-path", "/var/run/gluster", "/var/run/gluster"),
-        // Texts and lists; blanks around are left out.
+        // Strings and lists: surrounding whitespace is trimmed.
         ("auth.allow", " 10.0.0.*,host1\t", "10.0.0.*,host1"),
         ("performance.cache-priority", "*.log:1,*.db:5", "*.log:1,*.db:5"),
     ])
-    func aGoodValueIsStoredInOneForm(key: String, value: String, stored: String) throws {
+    func validValuesAreStoredInCanonicalForm(key: String, value: String, stored: String) throws {
         let result = try table.validate(key, value)
         #expect(result.key == key)
         #expect(result.value == stored)
@@ -100,20 +100,20 @@ import VolumeOptions
         #expect(expected.contains(hint), "\(expected)")
     }
 
-    /// What GlusterFS's lexer (graph.l) reads as something else than a word runs, or breaks the
-    /// volfile for everybody.
+    /// Text that GlusterFS's lexer (graph.l) does not read as a single word is either executed or
+    /// breaks the volfile for every process.
     @Test(arguments: [
         "a b", "a\nb", "a\tb", "a\rb", "`id`", "a\"b", "a'b", "a\\b", "a#b", "#", "a\u{0}b",
         "a\u{7f}b", "volume", "type", "option", "subvolumes", "end-volume",
     ])
-    func whatAVolfileCannotCarryIsRefusedForEveryOption(value: String) {
+    func everyOptionRejectsValuesThatBreakAVolfile(value: String) {
         let accepting = table.entries.filter { entry in
             (try? table.validate(entry.key, value, isGlobal: entry.isGlobal)) != nil
         }
         #expect(accepting.map(\.key) == [])
     }
 
-    @Test func whateverIsAcceptedIsOneWordOfAVolfile() {
+    @Test func everyAcceptedValueIsASingleVolfileToken() {
         var generator = SplitMix(seed: 11)
         let letters = Array("ab01,.:*/-%KMGBinfx \t\n\"'`\\#\u{7f}é½٣")
         let keys = Dictionary(grouping: table.entries, by: \.kind.value).values
@@ -132,8 +132,8 @@ import VolumeOptions
     }
 
     @Test func everyDefaultOfTheMapIsAccepted() {
-        // GlusterFS's own default of server-quorum-type, "off", is none of its values, and every
-        // value of NFS-Ganesha's, quota's and bitrot detection's is refused.
+        // GlusterFS's default for server-quorum-type, "off", is not a valid value. The NFS-Ganesha,
+        // quota and bitrot options reject every value.
         let without = [
             "cluster.server-quorum-type", "ganesha.enable", "features.quota",
             "features.inode-quota", "features.bitrot", "features.scrub", "features.scrub-freq",
@@ -141,7 +141,7 @@ import VolumeOptions
         ]
         for entry in table.entries where !entry.isGlobal && !without.contains(entry.key) {
             for text in [entry.mapDefault, entry.xlatorDefault].compactMap(\.self) {
-                // Variables of GD2's and empty texts are no values that anybody sets.
+                // Users never set GD2's template variables or empty strings.
                 guard !text.contains("{{"), !text.isEmpty, !text.contains("/var") else { continue }
                 do { _ = try table.validate(entry.key, text) } catch { Issue.record("\(error)") }
             }
@@ -162,7 +162,7 @@ import VolumeOptions
         #expect(error?.description.contains(similar) == true, "\(error.map { "\($0)" } ?? "")")
     }
 
-    @Test func aRefusedValueIsQuotedInPart() {
+    @Test func aLongRejectedValueIsTruncatedInTheError() {
         let value = "a" + String(repeating: "\u{301}", count: 20_000)
         let error = #expect(throws: OptionError.self) {
             try table.validate("performance.cache-size", value)
@@ -170,12 +170,12 @@ import VolumeOptions
         #expect("\(error.map { "\($0)" } ?? value)".utf8.count < 1_000)
     }
 
-    /// A slash and an accent are one character.
+    /// A slash followed by a combining accent is one Character.
     @Test(arguments: ["a/b", "a/\u{301}b"]) func aNameHasNoSlash(value: String) {
         #expect(throws: OptionError.self) { try table.validate("features.trash-dir", value) }
     }
 
-    @Test func anOptionLikeNoOtherIsRefusedWithHowToListThem() {
+    @Test func anUnknownOptionWithoutSuggestionsExplainsHowToListOptions() {
         #expect(throws: OptionError.unknown(key: "no.such-option-at-all", similar: [])) {
             try table.key(for: "no.such-option-at-all")
         }
@@ -211,12 +211,12 @@ import VolumeOptions
         #expect(try table.key(for: name) == key)
     }
 
-    @Test func aShortNameOfSeveralKeysIsRefusedWithThem() {
+    @Test func anAmbiguousShortNameIsRejectedWithItsMatches() {
         let error = #expect(throws: OptionError.self) { try table.key(for: "eager-lock") }
         #expect(error?.description.contains("cluster.eager-lock") == true)
     }
 
-    @Test func anOptionOfTheUsersIsOneLine() throws {
+    @Test func aUserOptionMustBeOneLine() throws {
         let result = try table.validate("user.note", "any text: `x` \"y\" #z")
         #expect(result.key == "user.note")
         #expect(result.value == "any text: `x` \"y\" #z")
@@ -241,7 +241,7 @@ import VolumeOptions
         }
     }
 
-    @Test func optionOfAFeatureTakesItsWordsOnceThatIsThere() throws {
+    @Test func aFeatureOptionIsAcceptedOnceAFeatureOwnsIt() throws {
         let table = OptionTable.standard.owning(["features.scrub": ["Active", "pause"]])
         #expect(try table.validate("features.scrub", "pause").value == "pause")
         #expect(throws: OptionError.self) { try table.validate("features.scrub", "on") }
@@ -256,7 +256,7 @@ import VolumeOptions
         ("features.quota", "quota"), ("features.inode-quota", "quota"),
         ("features.bitrot", "bitrot detection"), ("features.scrub", "bitrot detection"),
     ])
-    func quotaAndBitrotDetectionAreNotMade(key: String, feature: String) {
+    func theStandardTableRejectsQuotaAndBitrotOptions(key: String, feature: String) {
         for value in ["on", "off"] {
             #expect(throws: OptionError.unsupported(key: key, feature: feature)) {
                 try table.validate(key, value)
@@ -269,7 +269,7 @@ import VolumeOptions
         ("network.compression", "disable", "off"), ("debug.trace", "client", "client"),
         ("debug.error-gen", "locks", "locks"), ("debug.delay-gen", "off", "off"),
     ])
-    func aFeatureThatGraphsHaveCanBeTurnedOn(key: String, value: String, stored: String) throws {
+    func featuresThatVolgenSupportsCanBeEnabled(key: String, value: String, stored: String) throws {
         #expect(try table.validate(key, value).value == stored)
     }
 
@@ -278,7 +278,7 @@ import VolumeOptions
         ("features.cloudsync", "on"), ("config.gfproxyd", "on"), ("features.quota", "on"),
         ("debug.trace", "on"),
     ])
-    func whatIsNotMadeOrWouldDoHarmIsRefused(key: String, value: String) {
+    func rejectsUnsupportedOrHarmfulOptions(key: String, value: String) {
         #expect(throws: OptionError.self) { try table.validate(key, value) }
     }
 
@@ -295,7 +295,7 @@ import VolumeOptions
         ("mine", true), ("a.b-c_1", true), ("", false), ("a b", false),
         (".x", false), ("a/b", false), ("all", false),
     ])
-    func anOwnGroupHasTheNameOfAFile(name: String, isName: Bool) {
+    func aCustomGroupNameMustBeAValidFileName(name: String, isName: Bool) {
         #expect(OptionGroup.isName(name) == isName)
     }
 

@@ -2,7 +2,7 @@ import GlusterModel
 import Testing
 import VolumeOptions
 
-/// What one volume cannot have though another could.
+/// Option rules that depend on a volume's topology or its other options.
 @Suite struct VolumeRulesTests {
     private let table = OptionTable.standard
     private static let least = "performance.cache-min-file-size"
@@ -31,7 +31,7 @@ import VolumeOptions
             "performance.aggregate-size": "2MB", "performance.write-behind-window-size": "4MB",
         ],
     ])
-    func whatGoesTogetherIsTaken(changes: [String: String]) throws {
+    func acceptsCompatibleOptions(changes: [String: String]) throws {
         #expect(try table.validate(changes, of: volume()) == changes)
     }
 
@@ -52,10 +52,10 @@ import VolumeOptions
     @Test(arguments: [
         ([most], [least: "1MB"], false), ([least], [most: "1MB"], true),
         ([least, most], [:], true),
-        // What was so before is not of this reset.
+        // An existing conflict does not block an unrelated reset.
         (["network.ping-timeout"], [least: "1MB"], true),
     ])
-    func aResetLeavesNothingThatDoesNotGoTogether(
+    func aResetCannotLeaveConflictingOptions(
         keys: [String], after: [String: String], isTaken: Bool
     ) throws {
         let volume = try volume([Self.least: "1MB", Self.most: "2MB"])
@@ -66,7 +66,7 @@ import VolumeOptions
     }
 
     @Test(arguments: ["cluster.switch", "network.compression", "storage.linux-aio"])
-    func whatDoesHarmStaysOff(key: String) throws {
+    func harmfulOptionsMustStayOff(key: String) throws {
         #expect(try table.validate(key, "disable").value == "off")
         let error = #expect(throws: OptionError.self) { try table.validate(key, "on") }
         #expect(error?.description.contains("must stay off") == true)

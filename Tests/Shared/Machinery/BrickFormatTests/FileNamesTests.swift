@@ -5,8 +5,8 @@ import TemporaryFolder
 import Testing
 
 @Suite struct FileNamesTests {
-    /// `.glusterfs/XX/YY/ID` leads to the parent's id and the name.
-    @Test func directoriesAreNamedByTheirParents() throws {
+    /// `.glusterfs/XX/YY/ID` is a link to the parent's ID and the directory's name.
+    @Test func resolvesDirectoryPathsThroughTheirParents() throws {
         try TemporaryFolder.with { directory in
             let ids = ["a", "b", "c"].map { $0 + "0000000-0000-4000-8000-000000000000" }
             let root = "00000000-0000-0000-0000-000000000001"

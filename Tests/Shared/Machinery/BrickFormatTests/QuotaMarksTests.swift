@@ -9,8 +9,8 @@ import Testing
 @testable import BrickFormat
 
 struct QuotaMarksTests {
-    /// As `getfattr` shows them after glusterd 10.3 has set a limit of 1 GB and 80 %.
-    @Test func attributesAreAsGlusterFSHasThem() {
+    /// The values come from `getfattr`, after glusterd 10.3 set a limit of 1 GB and 80%.
+    @Test func attributesMatchTheGlusterFSFormat() {
         var limits = QuotaLimits(path: "/")
         limits.size = QuotaLimits.Limit(hard: 1 << 30, softPercent: 80)
         let value = limits.attributes["trusted.glusterfs.quota.limit-set"]

@@ -5,7 +5,7 @@ import TemporaryFolder
 import Testing
 import X509
 
-/// Authorities and certificates as files, while they are exchanged.
+/// CA and certificate files during a rotation.
 @Suite struct AuthorityFilesTests {
     private static let now = Date()
 
@@ -16,7 +16,7 @@ import X509
         return KeyPair(certificate: certificate, key: key)
     }
 
-    @Test func ofSeveralAuthoritiesTheOneOfTheKeySigns() throws {
+    @Test func loadsTheCAThatMatchesTheKeyFromABundle() throws {
         let old = try Authority(named: "test", now: Self.now)
         let new = try Authority(named: "test", now: Self.now)
         try TemporaryFolder.with { directory in
@@ -36,8 +36,8 @@ import X509
         #expect(CertificateChain.issuer(of: leaf, among: [old.certificate]) == nil)
     }
 
-    /// Whatever of a new pair is on disk when the program dies, there is a pair.
-    @Test func aPairThatIsReplacedIsNeverHalf() throws {
+    /// A matching pair remains on disk if the program crashes at any point during the replacement.
+    @Test func replacingAKeyPairIsAtomic() throws {
         let authority = try Authority(named: "test", now: Self.now)
         let (old, new) = try (Self.pair(authority, "old"), Self.pair(authority, "new"))
         let (certificate, key) = try (new.certificatePEM, new.keyPEM)

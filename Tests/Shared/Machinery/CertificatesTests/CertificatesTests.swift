@@ -23,26 +23,26 @@ import X509
         return name == nil
     }
 
-    @Test func whatAnAuthoritySignedBearsItsName() async throws {
+    @Test func verifyingACertificateReturnsItsCommonName() async throws {
         let name = try await CertificateChain.verifiedName(
             of: issue(authority), roots: [authority.certificate])
         #expect(name == "peer")
     }
 
-    @Test func oneOfSeveralAuthoritiesIsEnough() async throws {
+    @Test func acceptsACertificateFromAnyTrustedCA() async throws {
         let old = try Authority(named: "test", now: Self.now)
         let name = try await CertificateChain.verifiedName(
             of: issue(authority), roots: [old.certificate, authority.certificate])
         #expect(name == "peer")
     }
 
-    @Test func anotherAuthorityOfTheSameNameIsRefused() async throws {
+    @Test func rejectsAnotherCAWithTheSameName() async throws {
         let other = try Authority(named: "test", now: Self.now)
         let leaf = try issue(other)
         #expect(await isRefused(leaf))
     }
 
-    @Test func anEndedOneIsRefused() async throws {
+    @Test func rejectsAnExpiredCertificate() async throws {
         let leaf = try issue(authority)
         let ended = try Certificate(
             version: .v3, serialNumber: .init(), publicKey: key.publicKey,
@@ -54,8 +54,8 @@ import X509
         #expect(await isRefused(ended))
     }
 
-    /// A machine without a battery makes its certificates before its clock is put right.
-    @Test func whatIsMadeIn1970IsGoodWithTheRightClock() async throws {
+    /// A node without a clock battery creates its certificates before its clock is set.
+    @Test func certificatesIssuedIn1970AreValidOnceTheClockIsSet() async throws {
         let then = Date(timeIntervalSince1970: 3_600)
         let made = try Authority(named: "test", now: then)
         let leaf = try issue(made, now: then)
@@ -65,18 +65,18 @@ import X509
         let released = Date(timeIntervalSince1970: 1_788_220_800)
         #expect(made.certificate.notValidAfter > released.addingTimeInterval(9 * 365 * 86_400))
         #expect(leaf.notValidAfter > released.addingTimeInterval(300 * 86_400))
-        // Of a clock that is right the life goes by the clock.
+        // If the clock is correct, the lifetime starts at the current time.
         let later = Date(timeIntervalSince1970: 2_000_000_000)
         let end = try issue(try Authority(named: "test", now: later), now: later).notValidAfter
         #expect(abs(end.timeIntervalSince(later) - 365 * 86_400) < 2)
     }
 
-    @Test func oneThatSignsForItselfIsRefused() async throws {
+    @Test func rejectsASelfSignedCertificate() async throws {
         let own = try KeyPair.selfSigned(key, named: "peer", now: Self.now)
         #expect(await isRefused(own.certificate))
     }
 
-    @Test func aLeafSignsNoLeaf() async throws {
+    @Test func rejectsACertificateSignedByALeaf() async throws {
         let leaf = try issue(authority)
         let forger = try Authority(
             certificatePEM: leaf.serializeAsPEM().pemString,
@@ -85,7 +85,7 @@ import X509
         #expect(await isRefused(forged))
     }
 
-    @Test func aPairOfFilesThatDoNotBelongTogetherIsNone() throws {
+    @Test func mismatchedOrDamagedFilesDoNotLoad() throws {
         try TemporaryFolder.with { directory in
             try KeyPair(certificate: issue(authority), key: key).save(directory, "node")
             #expect(KeyPair(directory, "node")?.lasts(until: Self.now) == true)

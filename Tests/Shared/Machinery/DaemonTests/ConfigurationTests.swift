@@ -35,7 +35,7 @@ import Testing
         }
     }
 
-    @Test func aFlagIsBeforeTheEnvironmentAndThatBeforeTheFile() throws {
+    @Test func flagsOverrideTheEnvironmentWhichOverridesTheFile() throws {
         let file = "state-directory = \"/file\"\nport = 2\n"
         let environment = ["GD2_STATE_DIRECTORY": "/environment"]
         #expect(try read().0 == Settings())
@@ -49,7 +49,7 @@ import Testing
         #expect(twice.0.port == 4)
     }
 
-    @Test func whatIsShownIsAFileThatGivesTheSameAgain() throws {
+    @Test func thePrintedConfigurationRoundTrips() throws {
         var settings = Settings()
         settings.stateDirectory = "/with \"quotes\", \\ and \u{1}"
         settings.isQuick = true
@@ -68,7 +68,7 @@ import Testing
         #expect(!usual.contains("Default:"))
     }
 
-    @Test func everyCommonSettingHasAMeaning() throws {
+    @Test func everyCommonSettingHasADescription() throws {
         let keys = try ConfigurationReader.settings(of: CommonSettings()).keys
             .map(ConfigurationReader.kebabCase)
         #expect(Set(keys) == Set(CommonSettings.meanings.keys))
@@ -118,7 +118,7 @@ import Testing
         ("log-level = \"loud\"\n", "invalid log-level \"loud\": expected one of trace, debug"),
         ("stop-timeout-seconds = 0\n", "stop-timeout-seconds must be from 1 to 300, got 0"),
     ])
-    func aBadFileIsRefusedByLine(file: String, problem: String) {
+    func anInvalidFileIsRejectedWithTheLineNumber(file: String, problem: String) {
         let error = #expect(throws: ConfigurationError.self) { try read(file: file) }
         #expect(
             error?.problems.contains { $0.hasPrefix(problem) } == true,
@@ -129,7 +129,7 @@ import Testing
         ("log-level = info\n", true), ("port = 1\r\nstate-directory = /var/lib\r\n", true),
         ("port = = 2\n", false), ("is-quick = true false\n", false),
     ])
-    func aTextWithoutQuotesIsToldOfThem(file: String, isTold: Bool) {
+    func suggestsQuotesForAnUnquotedString(file: String, isTold: Bool) {
         let error = #expect(throws: ConfigurationError.self) { try read(file: file) }
         #expect(
             error?.description.contains("needs quotes") == isTold,
@@ -141,14 +141,14 @@ import Testing
         ("log-level = \u{201c}info\u{201d}\n", "typographic quote, U+201C"),
         ("port = 1\0\n", "save it as UTF-8"),
     ])
-    func whatATextProgramWroteIsNamed(file: String, cause: String) {
+    func reportsCharactersInsertedByWordProcessors(file: String, cause: String) {
         let error = #expect(throws: ConfigurationError.self) { try read(file: file) }
         #expect(error?.description.contains(cause) == true, "\(error?.description ?? "")")
     }
 
-    /// Defaults would be another configuration than the one that is there.
+    /// Falling back to the defaults would ignore the existing configuration.
     @Test(arguments: [false, true])
-    func aFileThatIsThereAndCannotBeReadIsAProblem(isRequired: Bool) throws {
+    func anUnreadableFileIsAnError(isRequired: Bool) throws {
         try TemporaryFolder.with { directory in
             func problems(_ path: String) -> String? {
                 let reader = ConfigurationReader(
@@ -180,7 +180,7 @@ import Testing
         }
     }
 
-    @Test func allProblemsAreSaidAtOnceWithWhatIsKnown() {
+    @Test func reportsAllProblemsAtOnceAndListsValidSettings() {
         let error = #expect(throws: ConfigurationError.self) {
             try read(
                 file: "prot = 1\nport = true\n", environment: ["GD2_IS_QUICK": "maybe"],
@@ -198,7 +198,7 @@ import Testing
         #expect(text.contains("--set port=1x: the value must be a whole number"))
     }
 
-    @Test func anUnknownVariableIsAnotherProgramsAndAMissingFileMatters() throws {
+    @Test func ignoresUnknownVariablesButRejectsAMissingRequiredFile() throws {
         #expect(try read(environment: ["GD2_NO_SUCH": "1", "PORT": "9"]).0 == Settings())
         let reader = ConfigurationReader(
             file: "/nonexistent/x.toml", fileIsRequired: true, environment: [:], assignments: [])

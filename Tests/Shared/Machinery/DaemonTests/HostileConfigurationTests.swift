@@ -5,7 +5,7 @@ import Testing
 
 @testable import Daemon
 
-/// Configuration files that nobody would write.
+/// Corrupted and pathological configuration files.
 @Suite struct HostileConfigurationTests {
     private typealias Settings = ConfigurationTests.Settings
 
@@ -32,7 +32,7 @@ import Testing
         }
     }
 
-    /// Read, or refused with problems that say something.
+    /// Checks that the file is either read or rejected with non-empty error messages.
     private func check(_ bytes: [UInt8]) throws {
         do { _ = try read(bytes) } catch let error as ConfigurationError {
             #expect(!error.problems.isEmpty)
@@ -41,7 +41,7 @@ import Testing
     }
 
     @Test(arguments: [1, 2, 3, 4] as [UInt64])
-    func aBentFileIsReadOrRefused(seed: UInt64) async throws {
+    func aCorruptedFileIsReadOrRejected(seed: UInt64) async throws {
         var random = SplitMix(seed: seed)
         let good = Array(Self.good.utf8)
         #expect(try read(good).port == 2)
@@ -51,7 +51,7 @@ import Testing
         }
     }
 
-    @Test func bytesAtRandomAreReadOrRefused() async throws {
+    @Test func randomBytesAreReadOrRejected() async throws {
         var random = SplitMix(seed: 5)
         let alphabet = Array("[]{}=.,'\"\\#\n\r\t 0159abex_-+:TZ\0é".utf8)
         for length in 0..<rounds(150, long: 400) {
@@ -69,7 +69,7 @@ import Testing
         "state-directory = \"" + String(repeating: "x", count: 1 << 20), "port = 1\0", "[=",
         "a = 1\n [ \n", "[[\t#",
     ])
-    func whatIsTooDeepOrTooLongIsRefused(text: String) {
+    func rejectsInputThatIsTooDeepOrTooLong(text: String) {
         #expect(throws: ConfigurationError.self) { try read(Array(text.utf8)) }
     }
 }

@@ -12,7 +12,7 @@ import Testing
     }
 
     @Test(arguments: [UInt32(0o600), 0o660, 0o666])
-    func aSocketHasItsModeWhateverTheMask(mode: UInt32) throws {
+    func aSocketGetsItsModeRegardlessOfTheUmask(mode: UInt32) throws {
         try TemporaryFolder.with { directory in
             let path = directory + "/s"
             let descriptor = try take(.unix(path: path, mode: mode))
@@ -42,7 +42,7 @@ import Testing
         }
     }
 
-    @Test func whatIsNoSocketStays() throws {
+    @Test func aRegularFileIsNotReplacedWithASocket() throws {
         try TemporaryFolder.with { directory in
             let path = directory + "/s"
             try Data("mine".utf8).write(to: URL(filePath: path))
@@ -60,7 +60,7 @@ import Testing
         }
     }
 
-    @Test func whatIsNotKnownToBeInUseIsSaidAsItIs() throws {
+    @Test func otherErrorsAreNotReportedAsInUse() throws {
         try TemporaryFolder.with { directory in
             let file = directory + "/file"
             try Data("mine".utf8).write(to: URL(filePath: file))
@@ -73,12 +73,12 @@ import Testing
         }
     }
 
-    /// Of a process of its own: the limit is of all its threads.
-    @Test func withoutDescriptorsNothingIsSaidToBeInUse() async {
+    /// Runs in a separate process, because the limit applies to all threads.
+    @Test func descriptorExhaustionIsNotReportedAsInUse() async {
         await #expect(processExitsWith: .exitCode(7)) {
             var none = rlimit(rlim_cur: 0, rlim_max: 0)
             let first = dup(STDERR_FILENO)
-            // One is left for the socket, and none to look who listens there.
+            // Leave one descriptor for the socket, and none to check for an existing listener.
             none.rlim_cur = rlim_t(first + 1)
             none.rlim_max = none.rlim_cur
             close(first)
@@ -94,7 +94,7 @@ import Testing
         }
     }
 
-    @Test func aPortInUseIsSaidSo() throws {
+    @Test func reportsAPortThatIsInUse() throws {
         let first = try take(.tcp(host: "127.0.0.1", port: 0))
         defer { close(first) }
         var address = sockaddr_in()

@@ -4,7 +4,7 @@ import Testing
 @testable import Daemon
 
 @Suite struct PrometheusTests {
-    @Test func theTextIsOfFormat004() {
+    @Test func rendersTextFormat004() {
         let registry = PrometheusRegistry()
         registry.makeCounter(label: "gd2.calls", dimensions: [("name", "GET\"SPEC\\\n")])
             .increment(by: 2)
@@ -40,7 +40,7 @@ import Testing
                 """#)
     }
 
-    @Test func aLabelThatTakesAnyValueDoesNotFillTheMemory() {
+    @Test func theNumberOfSeriesIsBounded() {
         let registry = PrometheusRegistry()
         for number in 0..<6_000 {
             registry.makeCounter(label: "x", dimensions: [("n", "\(number)")]).increment(by: 1)

@@ -5,7 +5,7 @@ import Glibc
 import ServiceLifecycle
 import Testing
 
-/// What a whole daemon does, in a process of its own.
+/// Runs a complete daemon in a separate process.
 @Suite struct RunDaemonTests {
     struct Settings: DaemonConfiguration {
         static let meanings: [String: String] = [:]
@@ -16,7 +16,7 @@ import Testing
     private static func run(_ arguments: [String]) async throws {
         let options = try DaemonOptions.parse(arguments)
         await runDaemon("gd2-test", options, Settings.self) { _ -> [any Service] in
-            // Nothing is to be started by a check.
+            // A configuration check must not start any service.
             _exit(99)
         }
     }
@@ -28,7 +28,7 @@ import Testing
         }
     }
 
-    @Test func aWrongConfigurationEndsWith78AndItsProblems() async throws {
+    @Test func anInvalidConfigurationExitsWith78AndListsItsProblems() async throws {
         let result = await #expect(
             processExitsWith: .exitCode(EX_CONFIG), observing: [\.standardErrorContent]
         ) {
@@ -38,13 +38,13 @@ import Testing
         #expect(text.contains("port 666 is not to be had"))
     }
 
-    @Test func aWrongConfigurationStartsNothing() async {
+    @Test func anInvalidConfigurationStartsNothing() async {
         await #expect(processExitsWith: .exitCode(EX_CONFIG)) {
             try await Self.run(["--config", "/nonexistent/gd2.toml"])
         }
     }
 
-    @Test func aConfigurationThatCannotBeReadEndsWith78AndItsReason() async throws {
+    @Test func anUnreadableConfigurationExitsWith78AndTheReason() async throws {
         let result = await #expect(
             processExitsWith: .exitCode(EX_CONFIG), observing: [\.standardErrorContent]
         ) {
@@ -54,7 +54,7 @@ import Testing
         #expect(text.contains("cannot read /: Is a directory"))
     }
 
-    /// An event loop would end the program, when somebody connects for the first time.
+    /// Otherwise an event loop would crash the program at the first connection.
     @Test func withTooFewDescriptorsNothingIsStarted() async throws {
         let result = await #expect(
             processExitsWith: .exitCode(EXIT_FAILURE), observing: [\.standardErrorContent]
@@ -67,7 +67,7 @@ import Testing
         #expect(text.contains("limit is 100, but at least 128 is required"), "\(text)")
     }
 
-    @Test func aServiceThatCannotBeMadeEndsWith1() async {
+    @Test func aServiceThatCannotBeCreatedExitsWith1() async {
         await #expect(processExitsWith: .exitCode(EXIT_FAILURE)) {
             let options = try DaemonOptions.parse([])
             await runDaemon("gd2-test", options, Settings.self) { context -> [any Service] in

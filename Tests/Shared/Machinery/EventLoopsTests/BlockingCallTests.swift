@@ -4,11 +4,11 @@ import NIOPosix
 import Testing
 
 @Suite struct BlockingCallTests {
-    @Test func whatAnswersIsWaitedFor() async {
+    @Test func returnsTheResultOfACallThatFinishes() async {
         #expect(await blocking(within: .hours(24)) { 7 } == 7)
     }
 
-    @Test func whatDoesNotAnswerIsLeft() async throws {
+    @Test func abandonsACallThatTimesOut() async throws {
         let disk = MultiThreadedEventLoopGroup.singleton.next().makePromise(of: Int.self)
         #expect(await blocking(within: .milliseconds(1)) { try? disk.futureResult.wait() } == nil)
         disk.succeed(7)

@@ -19,7 +19,7 @@ import Testing
         #expect(!loop.inEventLoop)
     }
 
-    @Test func whatBlocksRunsElsewhere() async throws {
+    @Test func blockingWorkRunsOffTheLoop() async throws {
         let loop = group.next()
         let (off, after) = await onEventLoop(of: loop) {
             let off = await offEventLoops { loop.inEventLoop }
@@ -29,7 +29,7 @@ import Testing
         #expect(after)
     }
 
-    @Test func afterAnErrorToo() async throws {
+    @Test func returnsToTheLoopAfterAnError() async throws {
         let loop = group.next()
         let after = await onEventLoop(of: loop) {
             do { try await offEventLoops { throw CancellationError() } } catch {}
@@ -39,7 +39,7 @@ import Testing
         #expect(!loop.inEventLoop)
     }
 
-    @Test func eachConnectionMayHaveALoopOfItsOwn() async throws {
+    @Test func nestedCallsCanUseDifferentLoops() async throws {
         let (one, other) = (group.next(), group.next())
         let inner = await onEventLoop(of: one) {
             await onEventLoop(of: other) { (one.inEventLoop, other.inEventLoop) }

@@ -3,7 +3,7 @@ import Synchronization
 import Testing
 
 @Suite struct TickTests {
-    /// How often a sleeper is asked that is idle for so many ticks.
+    /// Returns how often a sleeper is polled if it stays idle for `ticks` ticks.
     private func queries(idleFor ticks: Int) async throws -> Int {
         let requests = Atomic(0)
         try await Tick.next(every: .milliseconds(30), skipping: 5) {
@@ -12,7 +12,7 @@ import Testing
         return requests.load(ordering: .relaxed)
     }
 
-    @Test func sleepersOfOneTickWakeByTheirOwnRules() async throws {
+    @Test func sleepersOnOneTickWakeIndependently() async throws {
         async let busy = queries(idleFor: 0)
         async let late = queries(idleFor: 2)
         async let idle = queries(idleFor: 9)

@@ -5,7 +5,7 @@ import TemporaryFolder
 import Testing
 
 @Suite struct DurableFileTests {
-    @Test func whatWasWrittenIsReadAndIsItsOwnersAlone() throws {
+    @Test func aWrittenFileIsReadBackAndHasMode0600() throws {
         try TemporaryFolder.with { directory in
             let path = directory + "/f"
             #expect(try DurableFile.read(path, atMost: 10) == nil)
@@ -18,7 +18,7 @@ import Testing
         }
     }
 
-    @Test func aFileThatIsThereAndCannotBeReadIsNoAbsentOne() throws {
+    @Test func anUnreadableFileIsNotTreatedAsMissing() throws {
         try TemporaryFolder.with { directory in
             try DurableFile.replace(directory + "/long", with: [UInt8](repeating: 0, count: 11))
             #expect(throws: FileError(directory + "/long", "read", EFBIG)) {
@@ -33,7 +33,7 @@ import Testing
         }
     }
 
-    @Test func whatCannotBeWrittenLeavesTheOldFileAndNothingElse() throws {
+    @Test func aFailedWriteKeepsTheOldFileAndLeavesNoTemporaryFile() throws {
         try TemporaryFolder.with { directory in
             let path = directory + "/f"
             try DurableFile.replace(path, with: [1])

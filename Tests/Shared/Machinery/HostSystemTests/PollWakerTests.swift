@@ -10,7 +10,7 @@ import Testing
         return poll(&polled, 1, 0) == 1
     }
 
-    @Test func itIsReadableFromTheWakeOnUntilItIsCleared() {
+    @Test func staysReadableFromWakeUntilClear() {
         let waker = PollWaker()
         #expect(waker.timeoutMs == -1)
         #expect(!isReadable(waker))
@@ -31,7 +31,7 @@ import Testing
         #expect(flag.isSet && isReadable(flag.waker))
     }
 
-    @Test func aThreadThatWaitsForEverIsWoken() async {
+    @Test func wakesAThreadThatPollsWithoutATimeout() async {
         let flag = StopFlag()
         let started = DispatchSemaphore(value: 0)
         await withCheckedContinuation { ended in

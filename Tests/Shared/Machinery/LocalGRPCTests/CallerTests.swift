@@ -9,7 +9,7 @@ import Testing
 @testable import LocalGRPC
 
 @Suite struct CallerTests {
-    @Test func theHeaderOfACallerIsReplacedByTheKernelsWord() throws {
+    @Test func kernelCredentialsReplaceAForgedHeader() throws {
         let real = PeerCredentials(pid: 7, uid: 1_000, gid: 100)
         let channel = EmbeddedChannel(handler: CredentialsHeader(real))
         var forged: HPACKHeaders = [":path": "/s/m", "other": "kept"]
@@ -27,11 +27,11 @@ import Testing
     }
 
     @Test(arguments: ["", "1,2", "1,2,3,4", "a,b,c", "1,-2,3", "1,2,99999999999", "1,,3"])
-    func aDamagedHeaderIsNobody(text: String) {
+    func rejectsAMalformedCredentialsHeader(text: String) {
         #expect(PeerCredentials(header: text) == nil)
     }
 
-    @Test func credentialsSurviveTheirHeader() {
+    @Test func credentialsRoundTripThroughTheHeader() {
         let credentials = PeerCredentials(pid: 12, uid: .max, gid: 0)
         #expect(PeerCredentials(header: credentials.header) == credentials)
     }
@@ -50,7 +50,7 @@ import Testing
         #expect(programs(.max, in: table) == [])
     }
 
-    @Test func aSuiteRunByOneUserTrustsThatUserAlone() {
+    @Test func aSuiteRunByOneUserTrustsOnlyThatUser() {
         let table = CallerTable(names: ["990": "gd2-rest"], self: 1_000)
         #expect(programs(1_000, in: table).isSuperset(of: ["admin", "gd2-rest", "gd2-pmap"]))
         #expect(programs(990, in: table) == ["gd2-rest"])
@@ -60,7 +60,7 @@ import Testing
     }
 
     @Test(arguments: ErrorCode.allCases)
-    func anErrorIsTheSameAtTheOtherEnd(code: ErrorCode) {
+    func errorsRoundTripThroughRPC(code: ErrorCode) {
         let error = GD2Error(code, "volume gv0 ist gestört ✗", fields: ["brick": "/b/é"])
         #expect(GD2Error(error.rpcError, from: "gd2-store") == error)
     }

@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct KeepaliveSuppressorTests {
     @Test(arguments: [nil, 1, 2] as [Int64?])
-    func onlyASilentConnectionIsPinged(heardSecondsAgo: Int64?) throws {
+    func onlyAnIdleConnectionIsPinged(heardSecondsAgo: Int64?) throws {
         let channel = EmbeddedChannel(handler: KeepaliveSuppressor())
         if let heardSecondsAgo {
             channel.pipeline.fireChannelReadComplete()

@@ -14,7 +14,7 @@ import Testing
 @Suite struct LocalServerTests {
     private static let forged: Metadata = ["gd2-peer-credentials": "1,4242,4242"]
 
-    @Test func aCallerIsWhoTheKernelSaysWhateverItSends() async throws {
+    @Test func identifiesTheCallerByKernelCredentials() async throws {
         let table = CallerTable(programs: [geteuid(): ["gd2-rest"], 4_242: ["admin"]])
         try await Self.with(table) { client, _ in
             for metadata in [Self.forged, [:]] {
@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    @Test func aUserWithoutARowIsRefusedThoughItSaysItIsAnother() async throws {
+    @Test func rejectsAnUnlistedUserDespiteForgedCredentials() async throws {
         try await Self.with(CallerTable(programs: [4_242: ["admin"]])) { client, _ in
             let error = await #expect(throws: RPCError.self) {
                 try await Self.ask(client, Self.forged)
@@ -35,7 +35,7 @@ import Testing
     }
 
     @Test(arguments: ["fail", "fail-late"])
-    func aServicesErrorArrivesWhole(when program: String) async throws {
+    func aServiceErrorArrivesIntact(when program: String) async throws {
         let table = CallerTable(programs: [geteuid(): [program]])
         try await Self.with(table) { client, _ in
             let error = await #expect(throws: RPCError.self) { try await Self.ask(client, [:]) }
@@ -80,7 +80,7 @@ import Testing
     }
 
     /// grpc-swift's HTTP/2 closes a connection after 200 PINGs in 30 s; grpc-go sends that many.
-    @Test func everyOneOf500PINGsIsAnswered() async throws {
+    @Test func acknowledgesAll500PINGs() async throws {
         try await Self.with(CallerTable(programs: [:])) { _, path in
             let client = try Self.socket(path, connect)
             defer { close(client) }
@@ -101,8 +101,8 @@ import Testing
         }
     }
 
-    /// swift-nio traps when an accepted connection is dropped that nobody serves.
-    @Test func aServerThatStopsWhileCallersComeDoesNotTrap() async throws {
+    /// swift-nio traps if an accepted connection is dropped without being served.
+    @Test func aServerThatStopsWhileClientsConnectDoesNotTrap() async throws {
         for _ in 0..<rounds(5, long: 20) {
             try await Self.with(CallerTable(programs: [:])) { _, path in
                 for _ in 0..<200 { close(try Self.socket(path, connect)) }
@@ -112,7 +112,7 @@ import Testing
         }
     }
 
-    /// Nor may it drop a call that begins while it stops.
+    /// The server also must not drop a call that starts during shutdown.
     @Test func aServerThatStopsDuringCallsDoesNotTrap() async throws {
         let table = CallerTable(programs: [geteuid(): ["gd2-rest"]])
         for _ in 0..<rounds(3, long: 10) {
@@ -128,7 +128,7 @@ import Testing
         }
     }
 
-    /// Acknowledged PINGs among whole frames.
+    /// Counts the PING acknowledgments among the frames in `bytes`.
     private static func answers(in bytes: [UInt8]) -> Int {
         var (rest, count) = (bytes[...], 0)
         while rest.count >= 9 {

@@ -8,7 +8,8 @@ import Testing
 @Suite struct OffLoopInterceptorTests {
     private static let slow = ServiceDescriptor(fullyQualifiedService: "a.Slow")
 
-    /// Whether a call of `service`, which comes on a loop, is carried out there, and goes on there.
+    /// Starts a call to `service` on an event loop. Returns whether the handler ran on that loop,
+    /// and whether the caller continued on it.
     private static func isOnLoop(_ service: String) async throws -> (call: Bool, after: Bool) {
         let loop = httpLoops.next()
         return try await onEventLoop(of: loop) {
@@ -33,7 +34,7 @@ import Testing
         }
     }
 
-    @Test func whatWaitsForDisksLeavesTheLoop() async throws {
+    @Test func slowServicesRunOffTheLoop() async throws {
         let slow = try await Self.isOnLoop("a.Slow")
         #expect(!slow.call && slow.after)
         let other = try await Self.isOnLoop("a.Quick")

@@ -20,7 +20,7 @@ import Testing
         frame(type: 6, flags: ack ? 1 : 0, [number, 2, 3, 4, 5, 6, 7, 8])
     }
 
-    /// What goes through and what is answered when `bytes` come in pieces.
+    /// Feeds `bytes` in pieces, and returns the forwarded bytes and the responses.
     private func shield(
         _ bytes: [UInt8], onServer: Bool, pieces: Int
     ) throws -> (through: [UInt8], answered: [UInt8]) {
@@ -41,7 +41,7 @@ import Testing
     }
 
     @Test(arguments: [1, 2, 3, 8, 9, 16, 17, 18, 1_000])
-    func pingsAreAnsweredAndAllElseGoesThrough(pieces: Int) throws {
+    func acknowledgesPingsAndForwardsOtherFrames(pieces: Int) throws {
         let data = Self.frame(type: 0, stream: 1, Self.ping(9) + Self.ping(9))
         let headers = Self.frame(type: 1, flags: 4, stream: 3, [1, 2, 3])
         let settings = Self.frame(type: 4, [])
@@ -58,7 +58,7 @@ import Testing
     }
 
     @Test(arguments: [1, 5, 9, 1_000])
-    func aServerThatIsToStopTakesNoNewCalls(pieces: Int) throws {
+    func aStoppingServerAcceptsNoNewCalls(pieces: Int) throws {
         let calls = CallGate()
         let channel = EmbeddedChannel(handler: PingShield(asServerOf: calls))
         let begun = Self.preface + Self.frame(type: 1, flags: 4, stream: 3, [1, 2, 3])
@@ -103,7 +103,7 @@ import Testing
         _ = try channel.finish(acceptAlreadyClosed: true)
     }
 
-    @Test func bytesAtRandomNeverTrapAndAreNeitherLostNorMade() throws {
+    @Test func randomBytesNeverTrapAndAreAllAccountedFor() throws {
         var generator = SplitMix(seed: 31)
         for _ in 0..<500 {
             var bytes = generator.bytes(Int.random(in: 0...200, using: &generator))
@@ -113,7 +113,7 @@ import Testing
             let pings = answered.count / 17
             #expect(answered.count == pings * 17)
             #expect(through.count + pings * 17 <= bytes.count)
-            // What is held back is less than a PING.
+            // Only an incomplete PING can remain buffered.
             #expect(bytes.count - through.count - pings * 17 < 17)
         }
     }

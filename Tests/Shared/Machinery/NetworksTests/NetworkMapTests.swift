@@ -18,16 +18,17 @@ import Testing
         arguments: [
             ("127.0.0.1", "127.0.0.1", "back"), ("10.0.7.1", "10.0.7.1", "back"),
             ("10.0.1.9", "10.0.1.1", "back"), ("10.0.9.9", "10.0.7.1", "office"),
-            // Behind a router: by hand, and else by where it has connected to.
+            // A client behind a router is matched by the configured client subnets, or else by the
+            // address that it connected to.
             ("172.20.1.1", "10.0.1.1", "office"), ("192.0.2.1", "10.0.7.1", "office"),
             ("192.0.2.1", "192.0.2.2", nil),
         ] as [(String, String, String?)])
-    func clientsHaveTheNetworkThatTheyAreIn(remote: String, own: String, name: String?) throws {
+    func mapsClientsToTheirNetworks(remote: String, own: String, name: String?) throws {
         let (remote, own) = (try #require(IPAddress(remote)), try #require(IPAddress(own)))
         #expect(map.network(ofClientAt: remote, reaching: own)?.name == name)
     }
 
-    @Test func rangesInTheClearMatterWhereANetworkRequiresTLS() throws {
+    @Test func plaintextSubnetsApplyOnlyIfANetworkRequiresTLS() throws {
         #expect(map.plaintextSubnets == nil && !map.hasTLS)
         var networks = map.networks
         networks[1].tls = .optional
@@ -38,7 +39,7 @@ import Testing
         #expect(NetworkMap(networks).plaintextSubnets == [])
     }
 
-    @Test func addressesThatAreAwayComeLast() {
+    @Test func addressesThatDisappearedAreListedLast() {
         let before = ["10.0.1.1", "10.0.7.1"]
         #expect(Peer.interfaces(now: before, before: before) == before)
         #expect(Peer.interfaces(now: ["10.0.7.1"], before: before) == ["10.0.7.1", "10.0.1.1"])
@@ -48,19 +49,19 @@ import Testing
         #expect(Peer.interfaces(now: ["10.0.1.9"], before: many).count == 64)
     }
 
-    @Test func peersHaveTheAddressesThatTheirInterfacesHave() throws {
+    @Test func nodeAddressesComeFromTheirInterfaces() throws {
         var peer = Peer(
             id: PeerID(high: 1, low: 1), name: "h1", addresses: ["h1.example.net", "10.0.1.5"],
             clientAddresses: [])
         peer.hasSetAddresses = true
         peer.interfaces = ["10.0.7.1", "10.0.1.1", "fd00:1::5", "192.0.2.1"]
         let (back, office) = (try #require(map["back"]), try #require(map["office"]))
-        // What somebody has set comes first.
+        // Configured addresses take precedence.
         #expect(map.anyAddress(of: peer, in: back)?.description == "10.0.1.5")
         #expect(map.address(of: peer, in: back, isIPv6: true)?.description == "fd00:1::5")
         #expect(map.address(of: peer, in: office)?.description == "10.0.7.1")
         #expect(map.address(of: peer, in: office, isIPv6: true) == nil)
-        // What it had at its start comes after what it has now.
+        // Current addresses take precedence over the addresses at startup.
         peer.hasSetAddresses = false
         #expect(map.anyAddress(of: peer, in: back)?.description == "10.0.1.1")
         peer.addresses = ["h1.example.net"]

@@ -9,7 +9,7 @@ import Testing
         ("10.0.1.7", "10.0.1.7/32"), ("0.0.0.0/0", "0.0.0.0/0"),
         ("FD00:1::/64", "fd00:1::/64"), ("::ffff:10.0.1.7", "10.0.1.7/32"),
     ])
-    func isReadAsPeopleWriteIt(text: String, subnet: String) throws {
+    func parsesCommonNotations(text: String, subnet: String) throws {
         #expect(try Subnet(text).description == subnet)
     }
 
@@ -17,13 +17,13 @@ import Testing
         "", "10.0.1.0/", "10.0.1.0/33", "10.0.1.0/-1", "10.0.1.0/255.0.255.0", "10.0.1/24",
         "10.0.1.0/24/1", "fd00::/129", "fd00::/255.0.0.0", "office", "10.0.1.0/9999999999999999999",
     ])
-    func namesWhatIsWrong(text: String) {
+    func errorNamesTheInvalidSubnet(text: String) {
         let fault = #expect(throws: Subnet.Fault.self) { try Subnet(text) }
         #expect(fault?.description.contains("invalid subnet \"\(text)\"") == true)
     }
 
     @Test(arguments: [1, 2, 3] as [UInt64])
-    func holdsTheAddressesThatBeginAsItDoes(seed: UInt64) throws {
+    func containsAddressesWithTheSamePrefix(seed: UInt64) throws {
         var generator = SplitMix(seed: seed)
         for _ in 0..<300 {
             let count = Bool.random(using: &generator) ? 4 : 16

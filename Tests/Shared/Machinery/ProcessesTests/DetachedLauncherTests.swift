@@ -5,7 +5,7 @@ import TemporaryFolder
 import Testing
 
 @Suite struct DetachedLauncherTests {
-    @Test func aProcessHasALargeTableOfDescriptorsAndNoneOfOurs() async throws {
+    @Test func aChildHasALargeDescriptorTableAndInheritsNoDescriptors() async throws {
         var limit = rlimit()
         getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit)
         try #require(limit.rlim_cur > 1_023)

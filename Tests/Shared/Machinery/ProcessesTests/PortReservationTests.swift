@@ -6,7 +6,7 @@ import Testing
 @Suite struct PortReservationTests {
     private let range = 49_152...60_999
 
-    @Test func reservedPortIsNotGivenTwiceAndNobodyListensThere() throws {
+    @Test func aReservedPortIsExclusiveAndHasNoListener() throws {
         let first = try PortReservation(in: range)
         #expect(range.contains(first.port))
         #expect(!PortReservation.isListening(on: first.port))
@@ -15,19 +15,20 @@ import Testing
         }
     }
 
-    @Test func portIsFreeAgainAfterwards() throws {
+    @Test func aReleasedPortCanBeReservedAgain() throws {
         var reservation: PortReservation? = try PortReservation(in: range)
         let port = try #require(reservation?.port)
         reservation = nil
         #expect(try PortReservation(in: port...port).port == port)
     }
 
-    /// Also in a range with no port to spare, and not the one of a process that doesn't listen yet.
+    /// The search finds the last free port, but skips the port of a process that is not listening
+    /// yet.
     @Test func everyPortOfASmallRangeIsFound() throws {
         let (small, taken) = (49_300...49_309, 49_305)
         var held: [PortReservation] = []
         while let next = try? PortReservation(in: small, but: [taken]) { held.append(next) }
-        // Other processes of this machine may have some.
+        // Other processes on this host may be using some of the ports.
         let free = small.filter { port in
             port != taken && !held.contains { $0.port == port }
                 && (try? PortReservation(in: port...port)) != nil
@@ -36,7 +37,7 @@ import Testing
         #expect(!held.isEmpty && !held.contains { $0.port == taken })
     }
 
-    @Test func rangeThatIsTooSmallIsNamed() {
+    @Test func errorNamesTheExhaustedRange() {
         let error = ProcessError.noFreePort(49_152...49_154)
         #expect("\(error)".contains(#"all 3 ports in port-range "49152-49154" are in use"#))
     }
@@ -44,11 +45,11 @@ import Testing
     @Test(arguments: [
         ("", []), ("8080\n", [8_080]), ("80,9148-9150", [80, 9_148, 9_149, 9_150]),
         ("9-8,x,70000", []),
-    ]) func portsKeptFromAutomaticUseAreRead(list: String, ports: [Int]) {
+    ]) func parsesReservedPortLists(list: String, ports: [Int]) {
         #expect(PortReservation.ports(in: list).sorted() == ports)
     }
 
-    /// As a brick does, which sets SO_REUSEADDR.
+    /// Binds with SO_REUSEADDR, as a brick does.
     @Test func brickListensWhileThePortIsReserved() throws {
         let reservation = try PortReservation(in: range)
         let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)

@@ -4,10 +4,10 @@ import TestTiming
 import Testing
 
 @Suite struct ProcFileTests {
-    /// Longer than the page that the kernel gives at once.
+    /// Longer than the single page that the kernel returns per read.
     private static let longWord = String(repeating: "w", count: 9_000)
 
-    @Test func aProcessIsFoundWithAllOfItsWords() async throws {
+    @Test func findsAProcessWithAllItsArguments() async throws {
         let pid = try start(["/bin/sh", "-c", "sleep 600 & wait", Self.longWord, "--key", "value"])
         defer { end(pid) }
         var found: ProcessTable.Entry?
@@ -21,7 +21,7 @@ import Testing
         #expect(bytes.starts(with: "/bin/sh".utf8) && bytes.suffix(6).elementsEqual("value\0".utf8))
     }
 
-    @Test func whatIsNotThereHasNoContents() {
+    @Test func aMissingFileHasNoContents() {
         #expect(ProcFile.contents(of: "/proc/self/nothing-of-that-name") == nil)
     }
 
@@ -33,7 +33,7 @@ import Testing
         var attributes = posix_spawnattr_t()
         posix_spawnattr_init(&attributes)
         defer { posix_spawnattr_destroy(&attributes) }
-        // A group of its own, to be ended as a whole.
+        // Use a new process group, so that the shell and its child can be killed together.
         posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETPGROUP))
         var pid: pid_t = 0
         let code = posix_spawn(&pid, argv[0], nil, &attributes, &arguments, environ)

@@ -2,8 +2,8 @@ import Processes
 import Testing
 
 @Suite struct ProcessHandleTests {
-    /// While others are followed, one that comes later and ends first is noticed.
-    @Test func theEndOfEachProcessIsNoticedWhileOthersRun() async throws {
+    /// A process that starts later and exits first is noticed while other processes are watched.
+    @Test func detectsEachExitWhileOtherProcessesRun() async throws {
         let long = try await start("sleep 600")
         try await withThrowingTaskGroup(of: String?.self) { group in
             group.addImmediateTask { await long.waitForExit() }

@@ -12,7 +12,7 @@ import Testing
         ("ff-\(ids)-01", false),
         ("00-\(ids.uppercased())-01", false), ("00-\(ids.dropLast(2))00-01", false), ("", false),
     ])
-    func headerIsReadAsTheStandardSays(header: String, isValid: Bool) {
+    func headerIsParsedAccordingToTheStandard(header: String, isValid: Bool) {
         #expect(TraceContext(header: header)?.description == (isValid ? "00-\(Self.ids)-01" : nil))
     }
 

@@ -6,9 +6,9 @@ import VolumeOptions
 @testable import XlatorTables
 
 struct HostileXlatorTests {
-    /// Each would end, hang or bend the process that loads it; the sound ones are read all the
-    /// same.
-    @Test func whatAnXlatorDoesWhenItIsLoadedStaysWithIt() async throws {
+    /// Each faulty xlator would kill, hang or corrupt the process that loads it. The valid xlators
+    /// are still read.
+    @Test func aFaultyXlatorDoesNotAffectOtherXlators() async throws {
         try await Scratch.with { scratch in
             try scratch.compile("a-sound", Scratch.sound)
             try scratch.compile("b-aborts", Self.constructor("abort();"))
@@ -69,7 +69,7 @@ struct HostileXlatorTests {
         }
     }
 
-    @Test func aFolderWithoutXlatorsIsAnError() async throws {
+    @Test func aDirectoryWithoutXlatorsIsAnError() async throws {
         try await Scratch.with { scratch in
             await #expect(throws: TableHelperError.ended(.status(1))) {
                 _ = try await helper.table(of: scratch.directory)

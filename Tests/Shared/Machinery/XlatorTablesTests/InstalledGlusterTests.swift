@@ -5,7 +5,7 @@ import VolumeOptions
 
 @testable import XlatorTables
 
-/// Against the GlusterFS that `make setup` installs.
+/// Tests against the GlusterFS that `make setup` installs.
 @Suite(.enabled(if: access("/usr/sbin/glusterfsd", F_OK) == 0, "GlusterFS is not installed"))
 struct InstalledGlusterTests {
     @Test func everyInstalledXlatorIsRead() async throws {
@@ -26,7 +26,7 @@ struct InstalledGlusterTests {
         #expect(policy == options.option("favorite-child-policy", of: "cluster/afr"))
         // A pattern: auth.addr.*.allow.
         #expect(options.option("auth.addr./brick.allow", of: "protocol/server") != nil)
-        // Of the transport, which exports `options` as xlators of old did.
+        // This option belongs to the transport, which exports `options` as legacy xlators did.
         let backlog = try #require(
             options.option("transport.listen-backlog", of: "protocol/server"))
         #expect(backlog.defaultValue == "10")
@@ -34,8 +34,8 @@ struct InstalledGlusterTests {
         #expect(!table.unmapped.contains("cluster/afr.choose-local"))
     }
 
-    /// The built-in rows were made from 10.3. Version 11 has other defaults only for compression.
-    @Test func theInstalledTableIsTheBuiltInOne() async throws {
+    /// The built-in rows were generated from 10.3. Version 11 differs only in compression defaults.
+    @Test func theInstalledTableMatchesTheBuiltInTable() async throws {
         let directory = try #require(XlatorDirectory.installed())
         let merged = OptionTable.standard.merging(try await helper.table(of: directory).options)
         var differences: [String] = []

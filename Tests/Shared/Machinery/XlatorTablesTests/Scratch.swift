@@ -4,7 +4,8 @@ import Testing
 
 @testable import XlatorTables
 
-/// A folder as GlusterFS's is, of its own for each test, taken away at its end.
+/// A temporary directory with GlusterFS's layout. Each test has its own, which is removed
+/// afterward.
 struct Scratch {
     let path: String
 
@@ -22,7 +23,7 @@ struct Scratch {
         try Data(text.utf8).write(to: URL(fileURLWithPath: "\(path)/\(name)"))
     }
 
-    /// Makes `xlator/test/NAME.so` of C.
+    /// Compiles C source into `xlator/test/NAME.so`.
     func compile(_ name: String, _ source: String) throws {
         try write(Self.layout + source, to: name + ".c")
         let compiler = Process()
@@ -36,7 +37,7 @@ struct Scratch {
         try #require(compiler.terminationStatus == 0)
     }
 
-    /// A script that can stand for the helper.
+    /// Writes a script that replaces the helper, and returns its path.
     func script(_ text: String) throws -> String {
         try write("#!/bin/sh\n" + text, to: "helper")
         try FileManager.default.setAttributes(
@@ -44,7 +45,7 @@ struct Scratch {
         return path + "/helper"
     }
 
-    /// GlusterFS 10.3's options.h and xlator.h, as far as needed.
+    /// The required parts of options.h and xlator.h from GlusterFS 10.3.
     private static let layout = """
         #include <stdint.h>
         #include <stdio.h>
@@ -67,7 +68,7 @@ struct Scratch {
         """
 }
 
-/// The built program, which is beside the tests.
+/// The built program, which is in the same directory as the test executable.
 let helper = TableHelper(program: programFolder + "/gd2-rest")
 
 private let programFolder: String = {

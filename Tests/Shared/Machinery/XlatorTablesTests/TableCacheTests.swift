@@ -25,7 +25,7 @@ struct TableCacheTests {
         }
     }
 
-    @Test func aDamagedCacheIsSaid() async throws {
+    @Test func aCorruptedCacheIsReported() async throws {
         try await Scratch.with { scratch in
             let path = scratch.path + "/cache"
             let cache = TableCache(path: path)

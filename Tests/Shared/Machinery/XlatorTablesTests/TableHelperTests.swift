@@ -6,7 +6,7 @@ import Testing
 @testable import XlatorTables
 
 struct TableHelperTests {
-    @Test func aHelperThatHangsIsEndedWithItsChildren() async throws {
+    @Test func aHelperThatHangsIsKilledWithItsChildren() async throws {
         try await Scratch.with { scratch in
             let program = try scratch.script("sleep 1000 & echo $! >\(scratch.path)/pid; wait\n")
             // On a busy host the timeout can come before the script has a child: try a longer one.
@@ -21,7 +21,7 @@ struct TableHelperTests {
         }
     }
 
-    @Test func aHelperThatWritesTooMuchIsEnded() async throws {
+    @Test func aHelperThatWritesTooMuchIsKilled() async throws {
         try await Scratch.with { scratch in
             let program = try scratch.script("exec yes\n")
             await #expect(throws: HelperError.tooLong(bytes: Limits.tableBytes)) {
@@ -42,7 +42,7 @@ struct TableHelperTests {
         }
     }
 
-    @Test func aHelperThatIsNotWaitedForIsEnded() async throws {
+    @Test func cancellationKillsTheHelper() async throws {
         try await Scratch.with { scratch in
             let program = try scratch.script("echo $$ >\(scratch.path)/pid; exec sleep 1000\n")
             let waiting = Task {
@@ -55,14 +55,14 @@ struct TableHelperTests {
         }
     }
 
-    /// Nothing of the daemon's reaches an xlator.
+    /// An xlator must not have access to the daemon's descriptors.
     @Test func aHelperInheritsNoDescriptor() async throws {
         try await Scratch.with { scratch in
             let program = try scratch.script("ls /proc/self/fd | tr '\\n' ' '; echo\n")
             let pipe = Pipe()
             let bytes = try await TableHelper(program: program).output(of: [])
             let count = String(decoding: bytes, as: UTF8.self).split(separator: " ").count
-            // 0 to 2, and the one with which ls reads the folder.
+            // Descriptors 0 to 2, and the one that ls uses to read the directory.
             #expect(count <= 5)
             try pipe.fileHandleForWriting.close()
         }

@@ -17,13 +17,13 @@ struct XlatorTableTests {
             failures: [.init(xlator: "test/bad", error: "it does not load")])
     }()
 
-    @Test func aTableIsReadAsItWasWritten() throws {
+    @Test func aTableRoundTrips() throws {
         let table = try XlatorTable(parsing: Self.table.bytes())
         #expect(table == Self.table)
         #expect(table.options.option("size", of: "performance/ioc")?.defaultValue == "32MB")
     }
 
-    @Test func everyCutTableIsRefused() throws {
+    @Test func rejectsEveryTruncatedTable() throws {
         let bytes = try Self.table.bytes()
         for count in 0..<bytes.count {
             #expect(throws: XlatorTableError.self) {
@@ -44,14 +44,14 @@ struct XlatorTableTests {
         (#""format":"gd2-xlator-table-1""#, #""format":"gd2-xlator-table-2""#),
         (#""level":"advanced","#, ""),
     ])
-    func aBentTableIsRefused(from: String, to: String) throws {
+    func rejectsAMalformedTable(from: String, to: String) throws {
         let text = String(decoding: try Self.table.bytes(), as: UTF8.self)
         try #require(text.contains(from))
         let bent = Array(text.replacing(from, with: to).utf8)
         #expect(throws: XlatorTableError.self) { try XlatorTable(parsing: bent) }
     }
 
-    @Test func bentBytesNeverDoMoreThanThrow() throws {
+    @Test func corruptedBytesNeverTrap() throws {
         var random = SystemRandomNumberGenerator()
         let seed = UInt64.random(in: 0...UInt64.max, using: &random)
         var generator = SplitMix(state: seed)
@@ -66,7 +66,7 @@ struct XlatorTableTests {
         }
     }
 
-    @Test func whatIsTooLargeIsRefused() throws {
+    @Test func rejectsTablesThatExceedLimits() throws {
         #expect(throws: XlatorTableError.tooLong(bytes: Limits.tableBytes)) {
             try XlatorTable(parsing: [UInt8](repeating: 0x20, count: Limits.tableBytes + 1))
         }
@@ -94,7 +94,7 @@ struct XlatorTableTests {
         #expect(option.kind.canonical(String(repeating: "a", count: 4_000)) == nil)
     }
 
-    @Test func anOptionKeepsWhatGlusterdItselfDecides() throws {
+    @Test func mergingKeepsDefaultsThatGlusterdSets() throws {
         let table = OptionTable.standard.merging(
             InstalledOptions(xlators: [
                 "performance/io-cache": [
@@ -120,7 +120,7 @@ struct XlatorTableTests {
         #expect(try table.validate("performance.cache-max-file-size", "5").value == "5")
         #expect(table.defaultValue("performance.cache-max-file-size") == "4")
         #expect(table.entry("performance.cache-max-file-size")?.description == "new")
-        // glusterd writes "off" into volfiles, whatever the xlator would take.
+        // glusterd writes "off" into volfiles, regardless of the xlator's default.
         #expect(table.defaultValue("cluster.lock-migration") == "off")
         #expect(table.entries.map(\.key) == OptionTable.standard.entries.map(\.key))
     }

@@ -2,7 +2,7 @@ import Formats
 import Testing
 
 struct HexadecimalTests {
-    @Test func everyByteIsWrittenWithTwoDigitsAndReadAgain() {
+    @Test func everyByteRoundTripsAsTwoDigits() {
         let bytes = Array(UInt8.min...UInt8.max)
         #expect([0, 9, 0xa0, 0xff].hexadecimal == "0009a0ff")
         #expect([UInt8](hexadecimal: bytes.hexadecimal) == bytes)
@@ -11,7 +11,7 @@ struct HexadecimalTests {
     }
 
     @Test(arguments: ["0", "0g", "000", " 0", "+1", "é"])
-    func whatIsNoHexadecimalIsNotRead(_ text: String) {
+    func rejectsInvalidHexadecimal(_ text: String) {
         #expect([UInt8](hexadecimal: text) == nil)
     }
 }

@@ -29,7 +29,7 @@ import Testing
         #expect(volfile.top == server)
     }
 
-    @Test func whatIsWrittenIsReadBackEqual() throws {
+    @Test func volfilesRoundTrip() throws {
         var generator = SplitMix(seed: 3)
         for _ in 0..<200 {
             let volfile = Self.random(&generator) { generator in
@@ -42,8 +42,8 @@ import Testing
         }
     }
 
-    /// GlusterFS's lexer (graph.l) is asked, not our own parser.
-    @Test func aValueNeverBreaksOut() throws {
+    /// The output is checked with a model of GlusterFS's lexer (graph.l), not with gd2's parser.
+    @Test func aValueCannotInjectVolfileSyntax() throws {
         var generator = SplitMix(seed: 5)
         let pieces = [
             "a", "b", " ", "\n", "\r", "\r\n", "\t", "\"", "'", "`", "\\", "#", "\u{0}", "\u{b}",
@@ -76,7 +76,7 @@ import Testing
         ("volume a\nend-volume", 2, "no type"), ("volume\n", 1, "volume"),
         ("volume a\nsubvolumes\n", 2, "subvolumes"),
     ])
-    func aBadLineIsNamedByItsNumber(text: String, line: Int, hint: String) {
+    func errorsIncludeTheLineNumber(text: String, line: Int, hint: String) {
         let error = #expect(throws: VolfileError.self) { try Volfile(parsing: text) }
         guard case .line(line, _) = error else {
             Issue.record("\(error.map { "\($0)" } ?? "none") for \(text)")
@@ -86,7 +86,7 @@ import Testing
         #expect(error?.description.hasPrefix("line \(line): ") == true)
     }
 
-    @Test func textsAtRandomNeverTrap() {
+    @Test func randomTextNeverTraps() {
         var generator = SplitMix(seed: 9)
         let arguments = [
             "volume", "type", "option", "subvolumes", "end-volume", "x", "#", "\n", "\n",
@@ -115,8 +115,9 @@ import Testing
         return Volfile(xlators: xlators)
     }
 
-    /// GlusterFS's graph.l and graph.y in short: words end at blank, tab, CR and LF; `#` at the
-    /// beginning of a word is a comment to the end of the line; five words are keywords.
+    /// A minimal model of GlusterFS's graph.l and graph.y. Words end at a space, tab, CR or LF. A
+    /// `#` at the start of a word begins a comment that runs to the end of the line. There are five
+    /// keywords.
     private static func lex(_ text: String) -> [Xlator]? {
         guard !text.utf8.contains(where: { "\"\\`".utf8.contains($0) }) else { return nil }
         var arguments: [String] = []

@@ -42,7 +42,7 @@ import Testing
         }
     }
 
-    @Test func inputCutAnywhereIsShort() {
+    @Test func rejectsTruncatedInput() {
         var writer = XDRWriter()
         writer.put(string: "abcde")
         for count in 0..<writer.bytes.count {
@@ -57,12 +57,12 @@ import Testing
         #expect(throws: XDRError.short(needed: 9, left: 1)) { try reader.opaque(limit: 9) }
     }
 
-    @Test func whatIsNoUTF8IsNoString() {
+    @Test func rejectsStringsThatAreNotUTF8() {
         var reader = XDRReader([0, 0, 0, 1, 0xff, 0, 0, 0])
         #expect(throws: XDRError.notUTF8) { try reader.string(limit: 4) }
     }
 
-    @Test func bytesLeftOverAreSeenByFinish() throws {
+    @Test func finishReportsTrailingBytes() throws {
         var reader = XDRReader([0, 0, 0, 0, 7])
         _ = try reader.uint32()
         #expect(throws: XDRError.leftOver(1)) { try reader.finish() }
@@ -70,12 +70,12 @@ import Testing
         try reader.finish()
     }
 
-    @Test func readingAtRandomNeverTrapsNorReadsTwice() {
+    @Test func randomReadsNeverTrapAndAlwaysAdvance() {
         var generator = SplitMix(seed: 1)
         for _ in 0..<5_000 {
             let count = Int.random(in: 0...40, using: &generator)
             var bytes = generator.bytes(count)
-            // Mostly small lengths, so that some are possible.
+            // Make most lengths small, so that some are valid.
             for index in bytes.indices where Bool.random(using: &generator) { bytes[index] = 0 }
             var reader = XDRReader(bytes)
             var left = reader.left
@@ -95,7 +95,7 @@ import Testing
         }
     }
 
-    @Test func whatIsWrittenAtRandomIsReadBack() throws {
+    @Test func randomValuesRoundTrip() throws {
         var generator = SplitMix(seed: 2)
         for _ in 0..<500 {
             let opaque = generator.bytes(Int.random(in: 0...33, using: &generator))

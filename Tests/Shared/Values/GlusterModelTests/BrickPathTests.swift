@@ -6,13 +6,13 @@ import Testing
         ("/bricks/b1", "/bricks/b1", "bricks-b1"), ("//bricks///b1/", "/bricks/b1", "bricks-b1"),
         ("/a", "/a", "a"),
     ])
-    func aPathIsMadeCanonical(text: String, canonical: String, dashed: String) throws {
+    func pathsAreCanonicalized(text: String, canonical: String, dashed: String) throws {
         let path = try BrickPath(validating: text)
         #expect(path.description == canonical)
         #expect(path.dashed == dashed)
     }
 
-    @Test func whatCannotBeABrickIsRefused() {
+    @Test func rejectsInvalidBrickPaths() {
         #expect(throws: BrickPathError.notAbsolute("b1")) { try BrickPath(validating: "b1") }
         #expect(throws: BrickPathError.isRoot) { try BrickPath(validating: "//") }
         #expect(throws: BrickPathError.dotComponent("/a/../b")) {
@@ -24,9 +24,9 @@ import Testing
         }
     }
 
-    /// A slash and an accent are one character, and no slash for what looks by characters.
+    /// A slash followed by a combining accent is one Character, so a search by Character misses it.
     @Test(arguments: ["/a/../\u{301}b", "/\u{301}b", "/a/b\u{301}/\u{200d}c"])
-    func aSlashThatIsJoinedToWhatFollowsIsRefused(text: String) {
+    func rejectsASlashFollowedByACombiningCharacter(text: String) {
         #expect(throws: BrickPathError.joinedSlash(text)) { try BrickPath(validating: text) }
     }
 
@@ -36,7 +36,7 @@ import Testing
         #expect(path.dashed.utf8.elementsEqual("bricks-e\u{301}".utf8))
     }
 
-    @Test func aPathContainsItselfAndWhatIsBelowIt() throws {
+    @Test func aPathContainsItselfAndItsDescendants() throws {
         let parent = try BrickPath(validating: "/b/one")
         #expect(parent.contains(try BrickPath(validating: "/b/one/two")))
         #expect(parent.contains(parent))

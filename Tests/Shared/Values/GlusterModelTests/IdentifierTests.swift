@@ -20,11 +20,11 @@ import Testing
         "", "43a9cb31", "43a9cb31-9969-4440-b7ca-1cf08991158", "43a9cb3199694440b7ca1cf08991158d",
         "43a9cb31-9969-4440-b7ca-1cf08991158g", "43a9cb31-9969-4440-b7ca-1cf08991158d ",
     ])
-    func otherTextsAreRefused(text: String) {
+    func rejectsMalformedIdentifiers(text: String) {
         #expect(VolumeID(text) == nil)
     }
 
-    @Test func aRandomIdentifierIsOfVersion4() {
+    @Test func aRandomIdentifierIsAVersion4UUID() {
         var generator = SystemRandomNumberGenerator()
         let bytes = PeerID(using: &generator).bytes
         #expect(bytes[6] >> 4 == 4)

@@ -5,10 +5,10 @@ import Testing
 
 /// Checks the verdict against the true state of one file, for every state of up to six bricks.
 @Suite struct CopySetTests {
-    /// What a brick really has of the file. The verdict sees only the evidence for it.
+    /// The true state of the file on a brick. The verdict is based only on the evidence.
     private enum Content: CaseIterable {
         case current, stale
-        /// The brick came after the last write, and has not been healed.
+        /// The brick was added after the last write, and has not been healed.
         case missing
         case corrupted
     }
@@ -141,7 +141,7 @@ import Testing
             copies: conditions.enumerated().map { Copy(brick: $0, condition: $1) })
     }
 
-    @Test func aDeadBrickMayGoOnlyIfItCouldNotWriteAlone() {
+    @Test func aDeadBrickCanBeRemovedOnlyIfItCouldNotWriteAlone() {
         let sound = Copy.Condition(accused: [2])
         #expect(Self.replica(sound, sound, nil, quorum: 2).verdict(without: [2]) == .safe)
         #expect(Self.replica(sound, sound, nil, quorum: 1).verdict(without: [2]) == .unknown([2]))

@@ -28,7 +28,7 @@ import Testing
         #expect(!runs.mayRepeat)
     }
 
-    @Test func repeatedFailuresAreReportedUntilARunLasts() {
+    @Test func repeatedFailuresAreReportedUntilARunIsStable() {
         var runs = EarlierRuns()
         for _ in 0..<EarlierRuns.failuresMax {
             #expect(runs.report(with: failed, log: "r.log").state == .running)

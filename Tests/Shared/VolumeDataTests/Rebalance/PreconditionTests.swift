@@ -120,7 +120,7 @@ private struct Core: QuietCore {
         #expect(message.contains("h1:/b1 is not being removed") == (leaving == 0), "\(message)")
     }
 
-    @Test func aStoppedRemovalIsNoTask() async throws {
+    @Test func aStoppedRemovalIsNotReportedAsATask() async throws {
         var core = try Core(hasTask: true, leaving: [1])
         core.known.head.tasks?[RebalanceDaemon.kind]?.isStopped = true
         let route = try #require(

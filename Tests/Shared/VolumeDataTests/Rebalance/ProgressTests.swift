@@ -9,7 +9,7 @@ import Testing
         ("in progress", "250", "0", 62), ("in progress", "5000", "0", 99),
         ("in progress", "250", "200", 87), ("unknown", "0", "0", 50), ("completed", "0", "0", 100),
     ])
-    func onlyTheEndIsAHundredPercent(
+    func progressReaches100PercentOnlyOnCompletion(
         state: String, scanned: String, secondsLeft: String, percent: Int
     ) {
         var node = RebalanceNode(peerID: "b", name: "h2", status: state)

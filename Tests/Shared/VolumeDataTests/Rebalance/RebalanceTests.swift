@@ -43,14 +43,15 @@ import Testing
             ("1", "in progress"), ("2", "stopped"), ("3", "completed"), ("4", "failed"),
             ("7", "completed"), ("", "in progress"),
         ])
-    func statesAreNamedAsByGluster(status: String, text: String) {
+    func stateNamesMatchGluster(status: String, text: String) {
         let node = RebalanceReport(["status": status, "files": "3", "size": "-1"])
             .node("1", named: "h1")
         #expect(node.status == text && node.files == "3" && node.size == "0")
     }
 
-    /// Also below a folder whose name is not UTF-8. GlusterFS's own files don't count.
-    @Test func filesThatAreLeftAreFound() throws {
+    /// Files are also found in a directory whose name is not UTF-8. GlusterFS's own files don't
+    /// count.
+    @Test func findsFilesLeftOnABrick() throws {
         let end = ContinuousClock.now + .seconds(600)
         try TemporaryFolder.with { directory in
             let brick = try BrickPath(validating: directory)
@@ -87,9 +88,10 @@ import Testing
         }
     }
 
-    /// A run that moved files may have missed some; one that moved none would not find them.
+    /// A run that moved files may have missed some. After a run that moved none, a retry is
+    /// useless.
     @Test(arguments: [(3, [0], true), (0, [0], false), (3, [1], false), (3, nil, false)])
-    func aBrickIsEmptiedAgainWhileThatHelps(
+    func migrationRepeatsWhileItMakesProgress(
         moved: Int, leaving: [Int]?, isRepeated: Bool
     ) async throws {
         try await TemporaryFolder.with { directory in
@@ -116,7 +118,7 @@ import Testing
         }
     }
 
-    /// It may be a disk that is not mounted.
+    /// The brick's disk may be unmounted.
     @Test(arguments: ["/none", ""]) func aBrickThatCannotBeReadIsNotEmpty(name: String) throws {
         try TemporaryFolder.with { directory in
             let brick = try BrickPath(validating: directory + name)

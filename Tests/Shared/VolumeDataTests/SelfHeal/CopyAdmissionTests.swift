@@ -21,7 +21,7 @@ import Testing
         CopyReport(isOnline: true, versions: versions)
     }
 
-    /// Reviews the departure of the last brick. Returns the refusal, or else the losses.
+    /// Reviews the removal of the last brick. Returns the refusal, or else the losses.
     private func review(
         _ kind: BrickRemoval.Kind = .replacement, _ rounds: [Int: CopyReport]...,
         layout: SubvolumeLayout = .replicate(copies: 3, arbiter: false), counts: [Int: Int] = [:],
@@ -61,7 +61,7 @@ import Testing
     }
 
     @Test(arguments: [(true, 1, [1, 2]), (true, 2, []), (false, 1, [])])
-    func aNewAndAnOutdatedReplicaAreNoQuorum(isOnline: Bool, accused: Int, unhealed: [Int])
+    func aNewAndAnOutdatedReplicaDoNotFormAQuorum(isOnline: Bool, accused: Int, unhealed: [Int])
         async throws
     {
         let core = try HealVolumes(.replicate(copies: 3, arbiter: false), bricks: 3, counts: [:])
@@ -159,7 +159,7 @@ import Testing
         #expect(refusal.contains("h1:/b0 is new and has not finished healing"))
     }
 
-    @Test func onlyALastingDifferenceOfFragmentsCounts() async throws {
+    @Test func onlyPersistentFragmentDifferencesCount() async throws {
         let base = Self.fragments(1, 1, 1)
         let (first, second) = (
             [0: base, 1: Self.fragments(1, 2, 1)], [0: base, 1: Self.fragments(1, 1, 2)]

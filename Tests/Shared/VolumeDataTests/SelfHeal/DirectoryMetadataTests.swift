@@ -14,7 +14,7 @@ import Testing
         return DirectoryMetadata.repair(Dictionary(uniqueKeysWithValues: all), needed: 2)
     }
 
-    @Test func theNewestTimesGoToTheOtherBricks() {
+    @Test func theNewestTimestampsAreCopiedToOtherBricks() {
         #expect(repair((5, 1, 0o755), (4, 3, 0o755), (6, 2, 0o755)) == [0: [3], 2: [3]])
     }
 

@@ -11,7 +11,7 @@ import Testing
         #expect(try await FullHeal.spared(of: core.volume, core) == spared)
     }
 
-    @Test func aNodeCrawlsOnlyTheSetsThatItIsNotSpared() throws {
+    @Test func aNodeSkipsSparedSets() throws {
         let core = try HealVolumes(bricks: 6)
         let request = HealHandlers.request(core.volume, .full, on: core.peer, sparing: [0])
         #expect(request["count"] == "1" && request["xl-0"] == "gv0-replicate-1")

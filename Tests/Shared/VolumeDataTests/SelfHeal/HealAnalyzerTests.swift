@@ -17,8 +17,8 @@ import Testing
         }
     }
 
-    /// What each brick says of /d/f; nil: it was too slow to say it. Bricks in `offline` do not
-    /// run.
+    /// Analyzes /d/f from each brick's accusations, where nil means that the brick timed out.
+    /// Bricks in `offline` are not running.
     private func judged(
         _ accused: [[HealKind: Set<Int>]?], hasArbiter: Bool = false, offline: Set<Int> = [],
         options: [String: String] = [:]
@@ -36,29 +36,29 @@ import Testing
         return notes.keys.sorted().lazy.compactMap { judge.entries(of: $0).first }.first
     }
 
-    @Test func withoutANewestCopyItIsASplitBrain() throws {
+    @Test func aFileWithoutAHealSourceIsInSplitBrain() throws {
         let data = try judged([[.data: [1]], [.data: [0]]])
         #expect(data?.isInSplitBrain == true && data?.reason?.contains("contents") == true)
         let mode = try judged([[.attributes: [1]], [.attributes: [0]]])
         #expect(mode?.isInSplitBrain == true && mode?.reason?.contains("mode") == true)
-        // Changes of different kinds do not exclude each other, and names are merged.
+        // Changes of different kinds do not conflict, and directory entries are merged.
         #expect(try judged([[.data: [1]], [.attributes: [0]]])?.isInSplitBrain == nil)
         #expect(try judged([[.names: [1]], [.names: [0]]])?.isInSplitBrain == nil)
-        // What an interrupted brick says of others does not count.
+        // Accusations from an interrupted brick do not count.
         #expect(try judged([[.data: [0, 1]], [.data: [0]]])?.isInSplitBrain == nil)
         let three = try judged([[.data: [1, 2]], [.data: [0]], [:]])
         #expect(three?.isInSplitBrain == true)
         #expect(try judged([[.data: [1]], [.data: [0]], [:]])?.isInSplitBrain == nil)
     }
 
-    /// It has no contents to heal others with.
-    @Test func anArbiterIsNoNewestCopy() throws {
+    /// An arbiter has no file data to heal from.
+    @Test func anArbiterIsNotAHealSource() throws {
         let accused: [[HealKind: Set<Int>]] = [[.data: [1]], [.data: [0]], [:]]
         #expect(try judged(accused)?.isInSplitBrain == nil)
         #expect(try judged(accused, hasArbiter: true)?.isInSplitBrain == true)
     }
 
-    @Test func theReasonNamesWhatIsAway() throws {
+    @Test func theReasonNamesTheOfflineBrickOrDisabledDaemon() throws {
         #expect(try judged([[.data: [2]], [.data: [2]], [:]])?.reason == nil)
         let offline = try judged([[.data: [2]], [.data: [2]], [:]], offline: [2])
         #expect(offline?.reason == "a brick in its set is offline (b2)")
@@ -71,7 +71,7 @@ import Testing
         #expect(off?.reason == "the self-heal daemon is off")
     }
 
-    @Test func filesOfOneNameAreNamedWithTheirFolder() throws {
+    @Test func aNameConflictIsReportedForTheFileAndItsDirectory() throws {
         let volume = try HealVolumes(.replicate(copies: 2, arbiter: false), bricks: 2).volume
         let directory = HealNote(
             gfid: "0\(Self.id.dropFirst())", path: "/d", accused: [.names: [1]])
@@ -91,8 +91,9 @@ import Testing
         #expect(entries.values.allSatisfy { $0.isInSplitBrain == true })
     }
 
-    /// A brick tells of a part of its files; the others' later ones are not judged by its silence.
-    @Test func partsAreJoined() throws {
+    /// If a brick reports only part of its files, later files from other bricks are not analyzed
+    /// until that brick has reported on them.
+    @Test func partialReportsAreMerged() throws {
         let file = { (id: String, accused: Int) in
             HealNote(gfid: id, path: "", accused: [.data: [accused]])
         }
@@ -115,7 +116,7 @@ import Testing
         #expect(HealAnalyzer(volume, Self.infos(2), first).splitBrains(of: 0).map(\.gfid) == ["a"])
     }
 
-    /// As GlusterFS writes them: three counters, the highest byte first.
+    /// GlusterFS writes three big-endian counters.
     @Test func countersAreRead() {
         let accused = PendingHeals.accused([
             "0": [0, 0, 0, 2, 0, 0, 0, 0, 0, 0, 1, 0], "1": [UInt8](repeating: 0, count: 12),

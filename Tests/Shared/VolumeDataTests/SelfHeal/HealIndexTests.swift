@@ -7,7 +7,7 @@ import Testing
 @testable import BrickService
 
 @Suite struct HealIndexTests {
-    /// Enters a file into the indices, and returns the path of its handle.
+    /// Adds a file to the indices, and returns the path of its handle.
     private func note(_ digit: Int, in indices: [String], of brick: String) throws -> String {
         let id = "0000000\(digit)-0000-0000-0000-000000000000"
         for directory in ["00/00", "indices/xattrop", "indices/dirty"] {

@@ -11,19 +11,20 @@ import Transaction
 @testable import RESTControl
 @testable import VolumeData
 
-/// A volume whose nodes answer what a test gives them. It is also its first node.
+/// A fake cluster with one volume, whose nodes return canned responses. It also acts as the first
+/// node.
 final class HealVolumes: QuietCore, QuietNode {
     let volume: Volume
     var peer: PeerID { volume.topology.bricks[0].peer }
-    /// By the place of the brick; a node without one does not answer.
+    /// Pending heal counts by brick index. A node without a count is unreachable.
     private let counts: [Int: Int]
     let requested = Mutex<[[String: String]]>([])
-    /// The command lines of programs that were run, and how they end.
+    /// The command lines of the programs that were run.
     let programs = Mutex<[[String]]>([])
     private let run: ClientRun?
-    /// The reports of each round of a survey; the last one repeats. Empty: the nodes are older.
+    /// The reports of each round of a survey. The last round repeats. Empty simulates older nodes.
     let rounds = Mutex<[[Int: CopyReport]]>([])
-    /// The readable roots, by brick index. Nil: the nodes are older.
+    /// The readable roots, by brick index. Nil simulates older nodes.
     let roots = Mutex<[Int: BrickRoot]?>(nil)
     let filled = Mutex<Set<Int>>([])
     let taskEvents = Mutex<[String]>([])

@@ -2,7 +2,7 @@ import FoundationEssentials
 import RESTAPI
 import Testing
 
-/// GD2's clients know these names.
+/// GD2's clients depend on these field names.
 @Suite struct SelfHealAPITests {
     private func fields(_ value: some Encodable) throws -> String {
         let encoder = JSONEncoder()
@@ -10,7 +10,7 @@ import Testing
         return String(decoding: try encoder.encode(value), as: UTF8.self)
     }
 
-    @Test func listsHaveTheirNames() throws {
+    @Test func healInfoKeepsItsFieldNames() throws {
         var entry = HealEntry(path: "/f", gfid: "1")
         (entry.isInSplitBrain, entry.reason) = (true, "apart")
         var brick = BrickHealInfo(hostID: "7", name: "h1:/b", status: "Connected", entries: 1)
@@ -22,12 +22,12 @@ import Testing
                 + #""host-id":"7","name":"h1:/b","status":"Connected","total-entries":1}"#)
     }
 
-    @Test func manyEntriesAreNotCounted() {
+    @Test func aCappedCountIsShownAsALowerBound() {
         let brick = BrickHealInfo(hostID: "7", name: "b", status: "", entries: 100_000)
         #expect(brick.entriesText == "100000 or more" && !brick.isConnected)
     }
 
-    @Test func aChoiceIsTaken() throws {
+    @Test func splitBrainMessagesKeepTheirFieldNames() throws {
         let json = #"{"filename":"/f","hostname":"h1","brickname":"/b"}"#
         let request = try JSONDecoder().decode(SplitBrainReq.self, from: Data(json.utf8))
         #expect(request == SplitBrainReq(filename: "/f", hostname: "h1", brickname: "/b"))

@@ -11,7 +11,7 @@ import Testing
 @testable import RESTControl
 
 @Suite struct SelfHealTests {
-    /// How often the daemon is told, when the node's bricks have these entries at each run.
+    /// Returns how often a heal is triggered, given the node's pending entries at each run.
     private func calls(_ entries: [Int], generations: [Int]? = nil) async throws -> Int {
         let left = Mutex(entries[...])
         let reconciler = HealReconciler { _, _ in left.withLock { $0.popFirst() ?? 0 } }
@@ -28,16 +28,16 @@ import Testing
         (entries: [0, 0, 0], calls: 0), ([5], 1), ([5, 5, 5, 5], 3), ([9, 7, 4, 0], 1),
         ([9, 9, 9, 7, 7], 3),
     ])
-    func healingIsStartedWhereItStandsStill(entries: [Int], calls: Int) async throws {
+    func aHealIsTriggeredWhenProgressStalls(entries: [Int], calls: Int) async throws {
         #expect(try await self.calls(entries) == calls)
     }
 
-    @Test func anotherSetOfBricksIsHealedAtOnce() async throws {
+    @Test func aTopologyChangeTriggersAHealImmediately() async throws {
         #expect(try await calls([5, 5, 5], generations: [1, 1, 1]) == 2)
         #expect(try await calls([5, 5, 5], generations: [1, 1, 2]) == 3)
     }
 
-    @Test func onlySetsWithABrickOfTheNodeAreNamed() throws {
+    @Test func aHealRequestNamesOnlySetsWithALocalBrick() throws {
         let volume = try HealVolumes(.replicate(copies: 2, arbiter: false), bricks: 6).volume
         let input = HealHandlers.request(volume, .index, on: PeerID(high: 0, low: 1))
         #expect(
@@ -53,7 +53,7 @@ import Testing
             ])
     }
 
-    @Test func whatABrickNotedIsCounted() throws {
+    @Test func countsEntriesInTheHealIndex() throws {
         try TemporaryFolder.with { directory in
             let brick = try BrickPath(validating: directory)
             let index = directory + "/.glusterfs/indices/xattrop"
@@ -98,7 +98,7 @@ import Testing
                 == "glustercli volume set gv0 cluster.self-heal-daemon on")
     }
 
-    @Test func aNodeThatDoesNotAnswerIsUnknown() async throws {
+    @Test func anUnreachableNodeHasAnUnknownCount() async throws {
         let core = try HealVolumes(counts: [0: 2, 2: 0])
         let info = await HealRoutes.info(of: core.volume, core)
         #expect(info.map(\.pendingEntries) == [2, -1, 0])

@@ -26,14 +26,16 @@ import Testing
             ["gv0", "source-brick", "10.0.0.1:/b0", "/f"]
         ),
     ])
-    func glfshealIsAskedAsItTakesIt(spec: SplitBrainSpec, arguments: [String]) async throws {
+    func passesTheExpectedArgumentsToGlfsheal(spec: SplitBrainSpec, arguments: [String])
+        async throws
+    {
         let node = try HealVolumes(run: ClientRun(status: 0, output: "Healed"))
         let info = try await SplitBrainHandler.run(spec, on: node.volume, node)
         #expect(info.isHealed)
         #expect(node.programs.withLock(\.self) == [["glfsheal"] + arguments])
     }
 
-    @Test func whatItSaysIsHandedOn() async throws {
+    @Test func reportsGlfshealFailures() async throws {
         let spec = SplitBrainSpec(volume: Self.volume, choice: .latestMtime, file: "/f")
         let failed = try HealVolumes(run: ClientRun(status: 1, output: "one\ntwo\n"))
         await #expect(throws: GD2Error(.conflict, "one; two")) {
@@ -43,7 +45,7 @@ import Testing
         #expect(try await SplitBrainHandler.run(spec, on: slow.volume, slow).isHealed == false)
     }
 
-    @Test func filesAreNamedAsListsShowThem() throws {
+    @Test func acceptsFileNamesAsHealInfoPrintsThem() throws {
         let id = "gfid:00000000-0000-4000-8000-00000000000a"
         #expect(try SplitBrain.file("/a") == "/a")
         #expect(try SplitBrain.file("<\(id)>") == id && SplitBrain.file(id) == id)

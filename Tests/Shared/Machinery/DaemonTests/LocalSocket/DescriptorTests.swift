@@ -6,7 +6,7 @@ import TemporaryFolder
 import Testing
 
 @Suite(.serialized) struct DescriptorTests {
-    /// A listening SEQPACKET socket in a folder of its own.
+    /// Runs `body` with a listening SEQPACKET socket in a temporary directory.
     private func withListener(
         _ body: (_ listener: Int32, _ path: String) async throws -> Void
     ) async throws {
@@ -26,7 +26,7 @@ import Testing
         }
     }
 
-    /// Sends on a thread of its own, as gd2-pmap does: it blocks.
+    /// Sends on a separate thread, as gd2-pmap does, because the call blocks.
     private func send(_ descriptor: Int32, to path: String) async throws {
         try await NIOThreadPool.singleton.runIfActive {
             try DescriptorSender(path: path, timeoutSeconds: 120).send(descriptor)
@@ -61,7 +61,7 @@ import Testing
         }
     }
 
-    @Test func whatIsTooMuchIsRefusedAndWhatWasTakenIsGiven() async throws {
+    @Test func rejectsDescriptorsOverTheLimitAndDeliversAcceptedOnes() async throws {
         try await withListener { listener, path in
             let receiver = DescriptorReceiver(listening: listener)
             var arriving = receiver.connections(limit: 1).makeAsyncIterator()
@@ -72,9 +72,9 @@ import Testing
             close(ends.read)
             receiver.stop()
             let received = try #require(await arriving.next())
-            // The one that was refused is not left open: closing ours ends the connection.
+            // The rejected descriptor was closed, so closing this one closes the connection.
             close(received)
-            // A process that another test starts has it, too, until it becomes its program.
+            // A child process of another test also holds the descriptor until it calls exec.
             var end = pollfd(fd: ends.write, events: 0, revents: 0)
             #expect(poll(&end, 1, 120_000) == 1 && end.revents & Int16(POLLHUP) != 0)
             signal(SIGPIPE, SIG_IGN)
@@ -84,8 +84,8 @@ import Testing
         }
     }
 
-    /// An event loop would trap: epoll(7) takes neither files nor folders.
-    @Test func whatIsNoConnectionIsClosedAndTheNextIsTaken() async throws {
+    /// An event loop would trap, because epoll(7) does not accept files or directories.
+    @Test func closesInvalidDescriptorsAndAcceptsTheNext() async throws {
         var pipes: [Int32] = [-1, -1]
         var datagrams: [Int32] = [-1, -1]
         try #require(pipe(&pipes) == 0)
@@ -122,7 +122,7 @@ import Testing
             #expect(await arriving.next() == nil)
         }
         #expect(faults.all == wrong.map(\.1))
-        // Closed here; a process that another test is just starting has it for a moment.
+        // The descriptor is closed here, but a child process of another test may hold it briefly.
         var writer = pollfd(fd: pipes[1], events: 0, revents: 0)
         #expect(poll(&writer, 1, 60_000) == 1 && Int32(writer.revents) & POLLERR != 0)
     }
@@ -135,7 +135,7 @@ import Testing
         func add(_ fault: DescriptorFault) { faults.withLock { $0.append(fault) } }
     }
 
-    @Test func whoSendsNothingDoesNotStopTheNext() async throws {
+    @Test func aMessageWithoutADescriptorDoesNotBlockTheNextSender() async throws {
         try await withListener { listener, path in
             let receiver = DescriptorReceiver(listening: listener)
             var arriving = receiver.connections(limit: 4).makeAsyncIterator()
@@ -149,7 +149,7 @@ import Testing
                 }
             }
             try #require(connected == 0)
-            // A message without a descriptor, then the end.
+            // Send a message without a descriptor, then close the connection.
             var byte: UInt8 = 1
             #expect(Glibc.send(unreachable, &byte, 1, 0) == 1)
             close(unreachable)
@@ -165,7 +165,7 @@ import Testing
         }
     }
 
-    @Test func nobodyThereIsSaidWithTheCall() async throws {
+    @Test func aFailedConnectReportsTheCallAndErrno() async throws {
         await #expect(throws: HandoverError.failed(call: "connect", errno: ENOENT)) {
             try await send(0, to: "/nonexistent/socket")
         }

@@ -2,7 +2,7 @@ import Daemon
 import Testing
 
 @Suite struct OpenConnectionsTests {
-    @Test func oneMoreComesInOnlyWhenAnotherHasLeft() {
+    @Test func atTheLimitAConnectionIsAdmittedOnlyAfterAnotherCloses() {
         let open = OpenConnections(atMost: 2)
         #expect(open.enter() && open.enter())
         #expect(!open.enter())

@@ -8,7 +8,7 @@ import Testing
 @testable import EventLoops
 
 @Suite struct ListenerTests {
-    @Test func listenerWithoutDescriptorsPausesAndGoesOn() async throws {
+    @Test func listenerPausesAndResumesWhenOutOfDescriptors() async throws {
         try await Self.with { _, server, accepted in
             // Both in one task of the event loop, so that the pause can't end in between.
             let isReading = server.eventLoop.flatSubmit {
@@ -23,7 +23,7 @@ import Testing
         }
     }
 
-    @Test func stoppedListenerAcceptsNobodyEvenAfterAPause() async throws {
+    @Test func stoppedListenerAcceptsNoConnectionsAfterAPause() async throws {
         try await Self.with { listener, server, accepted in
             server.pipeline.fireErrorCaught(IOError(errnoCode: 24, reason: "accept"))
             await listener.stopAccepting()
@@ -41,7 +41,7 @@ import Testing
         await Listener(log: Logger(label: "test")).stopAccepting()
     }
 
-    /// A server on a port of its own, and how many connections it has accepted.
+    /// Runs `body` with a server on a free port and a count of its accepted connections.
     private static func with(
         _ body: (Listener, any Channel, Accepted) async throws -> Void
     ) async throws {
