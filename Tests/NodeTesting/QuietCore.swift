@@ -6,8 +6,8 @@ public import RESTAPI
 public import StoreSchema
 public import Transaction
 
-/// A cluster in which features change nothing by transactions. A test says what it needs of it, and
-/// inherits the rest.
+/// A fake cluster in which transactions have no effect. A test implements the methods that it needs
+/// and inherits defaults for the rest.
 public protocol QuietCore: VolumeCore {}
 
 extension QuietCore {

@@ -2,7 +2,8 @@ public import Feature
 public import GD2Error
 public import GlusterModel
 
-/// A node on which nothing runs. A test says what it needs of it, and inherits the rest.
+/// A fake node that runs nothing. A test implements the methods that it needs and inherits defaults
+/// for the rest.
 public protocol QuietNode: NodeTools {}
 
 extension QuietNode {

@@ -4,8 +4,8 @@ import ServiceLifecycle
 import StoreAPI
 import StoreSchema
 
-/// What the next version writes and this one does not know: a field of each volume's options that
-/// does no harm to an older reader, and one that would, behind a gate.
+/// Simulates the next version by adding two unknown fields to each volume's options. One field is
+/// harmless to older readers. The other is not, so it is behind a feature gate.
 struct Notes: Service {
     static let gate = FeatureGate("notes", schema: Features.build.newest + 1)
 
@@ -46,7 +46,7 @@ struct Notes: Service {
         for value in found { try await change(value) { $0.gatedNote = build.version } }
     }
 
-    /// One that is changed by somebody else meanwhile is tried again with the next look.
+    /// If another writer changes the record concurrently, the next poll retries the update.
     private func change(_ value: KeyValue, _ body: (inout Options) -> Void) async throws {
         var options = try RecordCoding.decode(Options.self, from: value.value)
         body(&options)

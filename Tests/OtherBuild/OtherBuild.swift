@@ -11,8 +11,8 @@ import StoreAPI
 import StoreSchema
 import StoreService
 
-/// A daemon of the suite as the version before this one, or the one after it, would be: with the
-/// gates that that has. Tests/e2e/upgrade.sh puts it in the place of this one.
+/// Runs a gd2 daemon as the previous or the next version, with that version's feature gates.
+/// Tests/e2e/upgrade.sh installs it in place of the current build.
 @main
 struct OtherBuild: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,4 +1,4 @@
-/// SplitMix64: the same row of numbers for the same seed, on every machine.
+/// SplitMix64. A seed produces the same sequence on every machine.
 public struct SplitMix: RandomNumberGenerator, Hashable, Sendable {
     private var state: UInt64
 
@@ -18,7 +18,7 @@ public struct SplitMix: RandomNumberGenerator, Hashable, Sendable {
 }
 
 extension SplitMix {
-    /// `bytes` with a few places changed, cut out, put in or doubled.
+    /// Returns `bytes` with a few random changes, deletions, insertions or duplications.
     public mutating func bend(_ bytes: [UInt8]) -> [UInt8] {
         var bent = bytes
         for _ in 0..<Int.random(in: 1...5, using: &self) where !bent.isEmpty {

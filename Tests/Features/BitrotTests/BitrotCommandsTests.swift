@@ -23,7 +23,7 @@ import Testing
         #expect(throws: GD2Error.self) { try BitrotAction(action, value) }
     }
 
-    @Test func statusReadsAsThatOfGluster() {
+    @Test func statusMatchesGlusterOutput() {
         var status = ScrubStatus(
             volume: "gv0", state: "Active (Idle)", throttle: "lazy", frequency: "daily",
             signerLog: "/l/bitd", scrubberLog: "/l/scrub")

@@ -23,7 +23,7 @@ import Testing
         return try (answer as? any Encodable).map { try JSONEncoder().encode($0) }
     }
 
-    @Test func answerOfTheScrubberIsRead() {
+    @Test func parsesTheScrubberResponse() {
         let report = ScrubReport([
             "scrub-running": "0", "scrubbed-files": "12", "unsigned-files": "1",
             "scrub-duration": "3", "last-scrub-time": "2026-12-18 10:00:00", "total-count": "2",
@@ -41,7 +41,7 @@ import Testing
     @Test(arguments: [
         [:], ["total-count": "-1"], ["total-count": "9999999999", "quarantine-0": ""],
     ])
-    func damagedAnswerDoesNoHarm(answer: [String: String]) {
+    func toleratesAMalformedResponse(answer: [String: String]) {
         #expect(ScrubReport(answer).corrupted.count <= 1)
     }
 
@@ -60,7 +60,7 @@ import Testing
         #expect(try await !BitrotDaemon.signer.isWanted(by: volumes.volume("gv0"), on: peer))
     }
 
-    @Test func olderNodeKeepsItOff() async throws {
+    @Test func anOlderNodeBlocksEnabling() async throws {
         let volumes = try BitrotVolumes(closedGates: ["bitrot"])
         let error = await #expect(throws: GD2Error.self) { try await call("enable", volumes) }
         #expect(error?.message.contains("upgrade h2") == true)
@@ -86,7 +86,7 @@ import Testing
         #expect(error?.message.contains("scrub resume") == true)
     }
 
-    /// GD2's client reads these names, and numbers as texts.
+    /// GD2's client expects these field names, and numbers encoded as strings.
     @Test func statusHasTheFieldsOfGD2() async throws {
         var damaged = ScrubReport()
         damaged.isRunning = true

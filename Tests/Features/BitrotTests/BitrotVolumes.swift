@@ -11,14 +11,14 @@ import Transaction
 @testable import FeatureControl
 @testable import FeatureModel
 
-/// Volumes whose nodes answer what a test gives them.
+/// A fake cluster whose nodes return the scrub reports that a test provides.
 final class BitrotVolumes: QuietCore {
     let peers = (1...3).map { PeerID(high: 0, low: $0) }
     private let state: Mutex<[String: Volume]>
     private let reports: [PeerID: Result<ScrubReport, GD2Error>]
     private let closedGates: Set<String>
     private let records = Mutex<[String: [UInt8]]>([:])
-    /// The nodes that were told to scrub.
+    /// The nodes that received a scrub request.
     let scrubbed = Mutex<[PeerID]>([])
 
     init(

@@ -10,7 +10,8 @@ import Testing
     private static let day: Int64 = 86_400_000
     private static let daily = [BitrotOption.enabled: "on", BitrotOption.frequency: "daily"]
 
-    /// Who is told to scrub when all nodes look at these times. No scrubber has ever finished.
+    /// Runs the schedule on every node at each of `times`, and returns the nodes that received a
+    /// scrub request. No scrub has ever finished.
     private func scrubbed(_ options: [String: String], at times: [Int64]) async throws -> [UInt64] {
         let core = try BitrotVolumes(
             options: options, reports: Array(repeating: .success(ScrubReport()), count: 3))
@@ -28,7 +29,7 @@ import Testing
         #expect(try await scrubbed(paused, at: [0, Self.day]).isEmpty)
     }
 
-    @Test func theNodesOfASetTakeTurnsAndARestartPutsNothingOff() async throws {
+    @Test func nodesOfASetScrubInTurnAndARestartCausesNoDelay() async throws {
         let core = try BitrotVolumes(options: Self.daily)
         let (volume, peers) = (try await core.volume("gv0"), core.peers)
         var ledger = ScrubLedger()

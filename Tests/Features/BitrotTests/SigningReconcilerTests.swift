@@ -65,13 +65,13 @@ import Testing
         #expect(node.acts.withLock { $0 } == ["reload 1"])
     }
 
-    @Test func whatWorksIsLeftAlone() async throws {
+    @Test func healthyProcessesAreLeftAlone() async throws {
         let volume = try await BitrotVolumes().volume("gv0")
         #expect(await acts(SigningReconciler { _, _ in true }, Node(volume), volume).isEmpty)
     }
 
     @Test(arguments: [false, true])
-    func daemonThatGaveUpOnABrickIsRestartedIfFilesWait(isBehind: Bool) async throws {
+    func disconnectedDaemonIsRestartedIfFilesAreUnsigned(isBehind: Bool) async throws {
         let volume = try await BitrotVolumes().volume("gv0")
         let node = Node(volume)
         node.found.withLock {
@@ -81,14 +81,14 @@ import Testing
         #expect(done == (isBehind ? ["restart bitd"] : []))
     }
 
-    @Test func brickWithoutItsSigningThreadReadsItsVolfileAgain() async throws {
+    @Test func brickWithoutASigningThreadIsReloaded() async throws {
         let volume = try await BitrotVolumes().volume("gv0")
         let node = Node(volume, signing: false)
         #expect(await acts(SigningReconciler { _, _ in true }, node, volume) == ["reload 1"])
     }
 
-    /// Other versions of GlusterFS may call the thread something else.
-    @Test func brickThatDoesNotChangeIsToldEverMoreSeldom() async throws {
+    /// Other versions of GlusterFS may use a different thread name.
+    @Test func ineffectiveReloadsBackOff() async throws {
         let volume = try await BitrotVolumes().volume("gv0")
         let node = Node(volume, signing: false)
         let clock = ManualClock()
@@ -100,7 +100,7 @@ import Testing
         #expect(node.acts.withLock { $0.count } == 6)
     }
 
-    @Test func silentBitrotDaemonIsRestartedWhereFilesWait() async throws {
+    @Test func idleBitrotDaemonIsRestartedIfFilesAreUnsigned() async throws {
         let volume = try await BitrotVolumes().volume("gv0")
         for isWaiting in [true, false] {
             let reconciler = SigningReconciler { _, _ in isWaiting }
@@ -109,7 +109,7 @@ import Testing
         }
     }
 
-    @Test func repeatedRestartsAreGivenMoreTime() async throws {
+    @Test func repeatedRestartsBackOff() async throws {
         let volume = try await BitrotVolumes().volume("gv0")
         let reconciler = SigningReconciler { _, _ in true }
         let young = Node(volume, lastSeen: 1, age: .seconds(20))
@@ -121,7 +121,7 @@ import Testing
         #expect(await acts(reconciler, node, volume).count == 6)
     }
 
-    @Test func aDaemonThatStartedForAnotherReasonIsNotGivenMoreTime() async throws {
+    @Test func anUnrelatedRestartResetsTheBackoff() async throws {
         let volume = try await BitrotVolumes().volume("gv0")
         let reconciler = SigningReconciler { _, _ in true }
         var restarted: [Int32] = []
@@ -130,7 +130,7 @@ import Testing
             node.found.withLock { $0[1].pid = pid }
             if await !acts(after: 4, reconciler, node, volume).isEmpty { restarted.append(pid) }
         }
-        // 11 replaces 10 after four restarts, so it has 60 s.
+        // Process 11 replaces process 10 after four restarts, so it gets 60 s.
         #expect(restarted == [10, 12])
     }
 }

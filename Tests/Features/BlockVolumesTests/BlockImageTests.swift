@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct BlockImageTests {
     @Test(arguments: ["", ".glusterfs", "../x", "a/b", "-f", "a b", "a\n", "é"])
-    func aNameCannotLeaveTheVolumeOrPassForAFlag(name: String) {
+    func rejectsNamesThatEscapeTheVolumeOrLookLikeFlags(name: String) {
         #expect(throws: GD2Error.self) {
             try BlockImage(BlockVolumeCreateReq(name: name, size: 1 << 30))
         }
@@ -22,7 +22,7 @@ import Testing
     }
 
     @Test(arguments: [("block_hosting_volume_1", true), ("copy", false)])
-    func aCloneOfAHostingVolumeIsNeverDeletedByItself(name: String, isAutomatic: Bool) throws {
+    func aCloneOfAHostingVolumeIsNeverDeletedAutomatically(name: String, isAutomatic: Bool) throws {
         var head = VolumeHead(
             id: VolumeID(high: 1, low: 1), name: try VolumeName(validating: name), state: .started,
             generation: 1, bricksCount: 0, digest: "")

@@ -4,7 +4,7 @@ import Testing
 @testable import FeatureModel
 @testable import FeatureNode
 
-/// The keys are those of a brick of GlusterFS 10.3.
+/// The keys come from a GlusterFS 10.3 brick.
 @Suite struct BrickDetailPartTests {
     private static func read(_ part: BrickDetailPart, _ values: [String: String]) -> BrickDetail {
         var detail = BrickDetail(name: "h1:/b")
@@ -12,7 +12,7 @@ import Testing
         return detail
     }
 
-    @Test func connectionsStandInTheirOrder() {
+    @Test func connectionsKeepTheirOrder() {
         var values = ["clientcount": "11"]
         for number in 0..<11 {
             values["client\(number).hostname"] = "h:\(number)"
@@ -28,7 +28,7 @@ import Testing
         #expect(Self.read(.clients, ["clientcount": "0"]).clients == [])
     }
 
-    @Test func theTableOfInodesIsUnderAnyConnection() {
+    @Test func findsTheInodeTableUnderAnyConnection() {
         let table = [
             "conn4.itable.lru_limit": "16384", "conn4.itable.active_size": "3",
             "conn4.itable.lru_size": "7", "conn4.itable.purge_size": "0", "conncount": "128",
@@ -39,7 +39,7 @@ import Testing
         #expect(Self.read(.inodes, ["conncount": "128"]).message?.contains("try again") == true)
     }
 
-    @Test func callsNameTheirTranslator() {
+    @Test func pendingCallsIncludeTheirTranslator() {
         let values = [
             "callpool.count": "1", "callpool.stack0.op": "WRITE", "callpool.stack0.pid": "9",
             "callpool.stack0.uid": "33", "callpool.stack0.gid": "34",
@@ -55,7 +55,7 @@ import Testing
         #expect(Self.read(.calls, ["callpool.count": "0"]).calls == [])
     }
 
-    @Test func memoryHasNumbersOnly() {
+    @Test func memoryKeepsOnlyNumericValues() {
         let values = ["mallinfo.arena": "5", "pool0.name": "x", "mallinfo.odd": "?"]
         #expect(Self.read(.memory, values).memory == ["arena": 5])
     }

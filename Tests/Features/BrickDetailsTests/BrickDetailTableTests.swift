@@ -19,7 +19,7 @@ import Testing
         return [first, second, dead]
     }()
 
-    /// A client is connected to each brick, and is still one.
+    /// A client connects to every brick, but counts as one process.
     @Test func processesCountOnce() {
         #expect(
             BrickDetailTable.table("client-list", Self.bricks).rows == [
@@ -27,7 +27,7 @@ import Testing
             ])
     }
 
-    @Test func aBrickThatIsSilentSaysWhy() {
+    @Test func anUnavailableBrickShowsTheReason() {
         let rows = BrickDetailTable.table("connections", Self.bricks).rows
         #expect(rows.first == ["h1:/a", "h9:1", "fuse", "2.0 KiB", "5 B", "1"])
         #expect(rows.last == ["h3:/c", "it does not run"])
@@ -35,7 +35,7 @@ import Testing
             BrickDetailTable.table("mem", [Self.bricks[2]]).rows == [["h3:/c", "it does not run"]])
     }
 
-    @Test func memoryOfMappedBlocksIsInUse() {
+    @Test func mappedBlocksCountAsUsedMemory() {
         var brick = BrickDetail(name: "h1:/a")
         brick.memory = ["uordblks": 1_024, "hblkhd": 1_024, "fordblks": 7]
         #expect(BrickDetailTable.table("mem", [brick]).rows == [["h1:/a", "2.0 KiB", "7 B"]])

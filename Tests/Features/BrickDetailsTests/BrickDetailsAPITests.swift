@@ -3,7 +3,7 @@ import FoundationEssentials
 import Testing
 
 @Suite struct BrickDetailsAPITests {
-    /// Scripts read them.
+    /// Scripts depend on these field names.
     @Test func fieldsKeepTheirNames() throws {
         var detail = BrickDetail(name: "h1:/b")
         detail.clients = [

@@ -5,7 +5,7 @@ import Testing
 @testable import FeatureCommands
 
 @Suite struct VolumeStatusTests {
-    @Test func silentNodesAreNamedOnce() {
+    @Test func unreachableNodesAreListedOnce() {
         let info = VolumeInfo(
             id: "i", name: "gv0", type: .distribute, state: .started, subvols: [])
         var status = VolumeStatus(info: info, online: true, size: SizeInfo())
@@ -20,7 +20,7 @@ import Testing
             ])
     }
 
-    @Test func brickStateOfSilentNodeIsUnknown() {
+    @Test func brickStateOnAnUnreachableNodeIsUnknown() {
         let info = BrickInfo(
             id: "i", path: "/b", volumeID: "v", volumeName: "gv0", peerID: "p3", host: "h3",
             type: .brick)
@@ -37,7 +37,7 @@ import Testing
             ])
     }
 
-    @Test func aSetSaysWhetherClientsCanWrite() {
+    @Test func setStatusShowsWhetherClientsCanWrite() {
         let info = VolumeInfo(
             id: "i", name: "gv0", type: .replicate, state: .started, subvols: [])
         var status = VolumeStatus(info: info, online: true, size: SizeInfo())

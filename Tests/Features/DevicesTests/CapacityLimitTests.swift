@@ -4,13 +4,13 @@ import Testing
 
 @testable import FeatureControl
 
-/// Volumes that come into a group with their bricks: clones, and renamed ones.
+/// Covers volumes that enter a group with existing bricks: clones and renamed volumes.
 @Suite struct CapacityLimitTests {
     @Test(arguments: [
         ("web-1", "web-2", "accepted"), ("db", "other", "accepted"),
         ("db", "web-2", "would be exceeded"),
     ])
-    func aNewNameCountsInGroupsThatTheOldOneWasNotIn(old: String, new: String, says: String)
+    func aRenameCountsOnlyAgainstNewlyMatchedGroups(old: String, new: String, says: String)
         async throws
     {
         let site = try await DeviceSite(nodes: 3)
@@ -23,7 +23,7 @@ import Testing
         #expect(try await DevicePlanner.isLimited(new, site) == new.hasPrefix("web-"))
     }
 
-    @Test func aCloneCounts() async throws {
+    @Test func aCloneCountsAgainstTheLimit() async throws {
         let site = try await DeviceSite(nodes: 3)
         var clone = try await site.create("web-1", gib)
         _ = try await site.send(

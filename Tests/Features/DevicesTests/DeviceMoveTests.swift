@@ -35,7 +35,7 @@ import Transaction
         try await DeviceInventory(site).sorted.reduce(into: [:]) { $0[$1.name] = $1.bricks.count }
     }
 
-    @Test func aNodeIsEmptiedAndItsOrderEnds() async throws {
+    @Test func drainingANodeCompletesItsMoveOrder() async throws {
         let site = try await DeviceSite(nodes: 3)
         for number in 1...6 { try await site.create("v\(number)", gib) }
         #expect(
@@ -52,7 +52,7 @@ import Transaction
         #expect(try await bricks(site) == ["n2:/d1": 6, "n3:/d1": 6, "n4:/d1": 6])
     }
 
-    @Test func aSuccessorGetsTheBricksThoughAnotherIsEmptier() async throws {
+    @Test func anExplicitTargetWinsOverAnEmptierDevice() async throws {
         let site = try await DeviceSite(nodes: 3)
         try await site.create("v", gib)
         try await site.add(1, "/d2", 2 * gib)
@@ -65,7 +65,7 @@ import Transaction
             ])
     }
 
-    @Test func aMoveThatIsRefusedSaysWhyAndIsTriedAgain() async throws {
+    @Test func aRejectedMoveReportsTheReasonAndIsRetried() async throws {
         let site = try await DeviceSite(nodes: 4)
         try await site.create("v", gib)
         try await order(site, "n1", "/d1")
@@ -78,7 +78,7 @@ import Transaction
         #expect(try await MoveOrder.blockers.all(site).isEmpty)
     }
 
-    @Test func theOnlyCopyIsNeverGivenUp() async throws {
+    @Test func theOnlyReplicaIsNeverDiscarded() async throws {
         let site = try await DeviceSite(nodes: 2)
         try await site.create("v", gib) { $0.replica = nil }
         try await site.add(1, "/d1", 100 * gib) { $0.state = .failed }
@@ -103,7 +103,7 @@ import Transaction
         #expect(site.state.withLock(\.fences).isEmpty, "a brick was replaced")
     }
 
-    @Test func aDistributeMoveThatGoesOnLosesItsObstacle() async throws {
+    @Test func aResumedDistributeMoveClearsItsBlocker() async throws {
         let site = try await DeviceSite(nodes: 2)
         try await site.create("v", 2 * gib) { ($0.replica, $0.distribute) = (nil, 2) }
         try await order(site, "n1")
@@ -126,7 +126,7 @@ import Transaction
         #expect(await site.refusal(add).contains("already being moved"))
     }
 
-    @Test func balancingFinishesTheDistributeMovesThatItBegins() async throws {
+    @Test func balancingFinishesTheDistributeMovesThatItStarts() async throws {
         let site = try await DeviceSite(nodes: 2)
         for number in 1...8 { try await site.create("v\(number)", 20 * gib) { $0.replica = nil } }
         for node in 1...2 { try await site.add(node, "/d2", 100 * gib) }
@@ -136,7 +136,7 @@ import Transaction
         #expect(try await MoveOrder.table.all(site).isEmpty)
     }
 
-    @Test func aFenceGoesWithEachMoveOfItsOrder() async throws {
+    @Test func aMoveInheritsTheFenceOfItsOrder() async throws {
         let site = try await DeviceSite(nodes: 4)
         try await site.create("v", gib)
         var request = DeviceMoveReq()
@@ -146,7 +146,7 @@ import Transaction
         #expect(site.state.withLock(\.fences) == [["\(DeviceSite.id(1))"]])
     }
 
-    @Test func onlyAFailedDeviceGivesUpChanges() async throws {
+    @Test func onlyAFailedDeviceMayLoseChanges() async throws {
         let site = try await DeviceSite(nodes: 4)
         try await site.create("v", gib)
         for state in [Device.State.disabled, .failed] {
@@ -158,7 +158,7 @@ import Transaction
         }
     }
 
-    @Test func balancingFillsNewDevicesAndThenEnds() async throws {
+    @Test func balancingFillsNewDevicesAndFinishes() async throws {
         let site = try await DeviceSite(nodes: 3)
         for number in 1...8 { try await site.create("v\(number)", 10 * gib) }
         for node in 1...3 { try await site.add(node, "/d2", 100 * gib) }
@@ -169,7 +169,7 @@ import Transaction
     }
 
     @Test(arguments: [false, true])
-    func aJobSeesHowTheMovesEnd(isStopped: Bool) async throws {
+    func aJobReportsTheOutcomeOfTheMoves(isStopped: Bool) async throws {
         let site = try await DeviceSite(nodes: 4)
         try await site.create("v", gib)
         try await order(site, "n1")

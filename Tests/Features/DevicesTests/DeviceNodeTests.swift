@@ -12,7 +12,7 @@ import Testing
 @testable import FeatureNode
 
 @Suite struct DeviceNodeTests {
-    /// Its programs say what `answers` has for their names, and nothing otherwise.
+    /// A fake node. Each program returns its entry in `answers`, or succeeds with no output.
     private final class Node: QuietNode {
         let answers: [String: ClientRun]
         let ran = Mutex<[String]>([])
@@ -54,7 +54,7 @@ import Testing
     @Test(arguments: [
         ("wipefs", 0, "gpt\nPMBR\ngpt\n", "PMBR, gpt"), ("cmp", 1, "differ", "unrecognized data"),
     ])
-    func aDiskWithDataIsFormattedOnlyWhenItIsNamedAgain(
+    func aDiskWithDataIsFormattedOnlyAfterConfirmation(
         program: String, status: Int, output: String, arguments: String
     ) async throws {
         let node = Node(Self.disk.merging([program: (status, output)]) { $1 })
@@ -69,7 +69,7 @@ import Testing
         #expect(node.didRun("wipefs --all /dev/sdb"))
     }
 
-    @Test func aDiskThatIsADeviceByAnotherNameIsNeverWiped() async throws {
+    @Test func aDiskAddedUnderAnotherNameIsNeverWiped() async throws {
         let group = "gd2-00000000-1"
         let node = Node(
             Self.disk.merging(["pvs": (0, "  \(group)\n"), "wipefs": (0, "LVM2_member")]) { $1 })
@@ -81,7 +81,7 @@ import Testing
                 && !node.didRun("wipefs --all"))
     }
 
-    @Test func noBrickIsMadeWhereTheDiskIsNotMounted() async throws {
+    @Test func noBrickIsCreatedOnAnUnmountedDisk() async throws {
         try await TemporaryFolder.with { directory in
             let node = Node()
             let error = await #expect(throws: GD2Error.self) {
@@ -93,7 +93,7 @@ import Testing
         }
     }
 
-    @Test func twoChangesDoNotGetTheSameRoom() async throws {
+    @Test func twoChangesCannotReserveTheSameSpace() async throws {
         let storage = DeviceStorage()
         let known = [BrickID(high: 9, low: 9): 3 * gib]
         for _ in 1...2 { try storage.admit(Self.brick(1, 4 * gib), beside: known, limit: 10 * gib) }
@@ -104,7 +104,7 @@ import Testing
         try storage.admit(Self.brick(2, 4 * gib), beside: known, limit: 10 * gib)
     }
 
-    @Test func theFullerOfDataAndMetadataCounts() {
+    @Test func usageIsTheHigherOfDataAndMetadata() {
         var pool = LogicalVolume(group: "g", name: "pool", bytes: 1_000)
         #expect(DeviceUsage(pool).isInactive == true)
         (pool.dataPercent, pool.metadataPercent) = (25, 90.5)
@@ -120,7 +120,7 @@ import Testing
         #expect(!node.didRun("wipefs --all"))
     }
 
-    @Test func doctorReportsAFailureOfLVM() async throws {
+    @Test func doctorReportsAnLVMFailure() async throws {
         let site = try await DeviceSite(nodes: 3)
         try await site.create("v", gib)
         let device = Device(peer: DeviceSite.id(1), path: "/d1", kind: .lvm, bytes: 1, group: "g")
@@ -129,7 +129,7 @@ import Testing
         #expect(await DeviceHealth.examine(site).map(\.command) == ["lvs"])
     }
 
-    @Test func eachWholeDiskOfAFolderIsListedOnce() {
+    @Test func eachWholeDiskInADirectoryIsListedOnce() {
         let listing =
             "8:0 disk /dev/d/ata-1\n8:1 part /dev/d/ata-1-part1\n"
             + "8:0 disk /dev/d/wwn-1\n8:16 disk /dev/d/x\n"

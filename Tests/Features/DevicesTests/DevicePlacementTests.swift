@@ -12,7 +12,7 @@ import Testing
 @testable import FeatureNode
 
 @Suite struct DevicePlacementTests {
-    @Test func copiesGoToTheEmptiestNodesAndOnlyThoseAreAsked() async throws {
+    @Test func replicasGoToTheEmptiestNodesAndOnlyThoseAreQueried() async throws {
         let site = try await DeviceSite(nodes: 6)
         let first = try await site.create("a", 10 * gib)
         #expect(site.state.withLock { $0.requested } == Set(first.topology.bricks.map(\.peer)))
@@ -32,7 +32,7 @@ import Testing
         #expect(output.contains("n1:/d1: not enough space (100.0 GiB free, 150.0 GiB needed)"))
     }
 
-    @Test func layoutsShareTheSize() async throws {
+    @Test func brickSizesDependOnTheLayout() async throws {
         let site = try await DeviceSite(nodes: 6)
         func sizes(_ change: (inout VolCreateReq) -> Void) async throws -> [UInt64?] {
             try await site.plan("a", 16 * gib, change).topology.bricks.map {
@@ -59,7 +59,7 @@ import Testing
         #expect(site.places(forced.bricks).contains("n4:/d1"))
     }
 
-    @Test func aDryRunSaysWhyEachOtherDeviceIsNotUsed() async throws {
+    @Test func aDryRunExplainsEachSkippedDevice() async throws {
         let site = DeviceSite()
         for node in 1...8 {
             try await site.add(node, "/d1", node == 4 ? gib : 100 * gib) {
@@ -84,7 +84,7 @@ import Testing
             ])
     }
 
-    @Test func reserveAndOvercommitmentCount() async throws {
+    @Test func accountsForSnapshotReserveAndOvercommit() async throws {
         let site = try await DeviceSite(nodes: 3)
         try await site.create("a", 40 * gib) { ($0.snapshot, $0.snapshotReserveFactor) = (true, 2) }
         #expect(
@@ -110,7 +110,7 @@ import Testing
         #expect(wider.bricks.map(\.index) == Array(0..<6) && wider.capacity == 101 * gib)
     }
 
-    @Test func aGroupOfVolumesKeepsItsLimit() async throws {
+    @Test func enforcesTheLimitOfAVolumeGroup() async throws {
         let site = try await DeviceSite(nodes: 3)
         _ = try await site.send(
             "CapacityLimitSet", CapacityLimit(volumes: "web-*", size: 10 * gib, count: 2))
@@ -123,7 +123,7 @@ import Testing
         #expect(await site.refusal { try await site.create("web-3", gib) }.contains("limit of 2"))
     }
 
-    @Test func impossibleWishesAreRefused() async throws {
+    @Test func rejectsImpossibleRequests() async throws {
         let site = try await DeviceSite(nodes: 3)
         let specs: [(String, (inout VolCreateReq) -> Void)] = [
             ("minimum of 300.0 MiB", { $0.size = 1 }), ("at most", { $0.size = .max }),
@@ -161,7 +161,7 @@ import Testing
         #expect(sets.allSatisfy { Set($0.map(\.peer)).count == 3 })
     }
 
-    @Test func theCapacityIsWhatWasAskedForAndDisksGetWholeMiB() async throws {
+    @Test func capacityMatchesTheRequestAndBricksRoundUpToMiB() async throws {
         let volume = try await DeviceSite(nodes: 3).create("v", 1_000_000_000)
         #expect(volume.topology.capacity == 1_000_000_000)
         #expect(volume.topology.bricks.allSatisfy { DeviceSpace(of: $0)?.bytes == 954 << 20 })

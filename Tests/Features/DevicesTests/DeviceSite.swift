@@ -18,7 +18,7 @@ final class DeviceSite: QuietCore {
         var peers: [PeerID: Peer] = [:]
         var volumes: [Volume] = []
         var settings: [String: [String: String]] = [:]
-        /// By the devices' keys; the others are empty and well.
+        /// Usage by device key. Devices without an entry are empty and healthy.
         var usages: [String: DeviceUsage] = [:]
         var requested: Set<PeerID> = []
         /// What `replaceBrick` throws.
@@ -32,7 +32,7 @@ final class DeviceSite: QuietCore {
 
     static func id(_ node: Int) -> PeerID { PeerID(high: 1, low: UInt64(node)) }
 
-    /// One device `/d1` on each of so many nodes.
+    /// Creates `nodes` nodes, each with one device, `/d1`.
     convenience init(nodes: Int, each bytes: UInt64 = 100 * gib) async throws {
         self.init()
         for node in 1...nodes { try await add(node, "/d1", bytes) }
@@ -79,7 +79,7 @@ final class DeviceSite: QuietCore {
         bricks.map { "\(peerName($0.peer)):\($0.space?.device ?? "")" }
     }
 
-    /// The message of its refusal.
+    /// Returns the message of the error that `body` throws, or "accepted".
     func refusal(_ body: () async throws -> Void) async -> String {
         do { try await body() } catch { return (error as? GD2Error)?.message ?? "\(error)" }
         return "accepted"
@@ -93,7 +93,7 @@ final class DeviceSite: QuietCore {
             body, RouteCall(caller: "test", parameters: parameters), self)
     }
 
-    // MARK: What gd2-rest offers
+    // MARK: VolumeCore
 
     func volume(_ name: String) async throws(GD2Error) -> Volume {
         guard
@@ -147,7 +147,7 @@ final class DeviceSite: QuietCore {
         try await change(volume, request, by: SpaceRequest.succeed)
     }
 
-    /// The first call begins, and the second removes the brick.
+    /// The first call starts the removal, and the second removes the brick.
     func retire(_ brick: Brick, of volume: Volume, for call: RouteCall) async throws(GD2Error) {
         guard volume.leaving.isSubset(of: [brick.index]) else { throw GD2Error(.conflict, "busy") }
         var next = volume

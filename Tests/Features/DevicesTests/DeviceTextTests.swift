@@ -5,7 +5,7 @@ import Testing
 @testable import FeatureCommands
 
 @Suite struct DeviceTextTests {
-    @Test func whatIsNotKnownOfADeviceIsSaid() {
+    @Test func showsUnknownValuesAndTheirCause() {
         var device = DeviceInfo(
             device: "/dev/sdb", provisioner: "lvm", state: "enabled", peerID: "1", peerName: "h1")
         (device.totalSize, device.freeSize, device.problem) = (2 << 30, 1 << 30, "no\nanswer")
@@ -16,7 +16,7 @@ import Testing
         #expect(lines.count == 3 && lines[2].hasPrefix("h1:/dev/sdb: no"))
     }
 
-    @Test func aDeviceIsPartOfTheRoute() throws {
+    @Test func theDevicePathIsPartOfTheRoute() throws {
         #expect(
             try DeviceCommand.list("h1", "/dev//disk/pci-0:1?/").path
                 == "/v1/devices/h1/dev/disk/pci-0%3A1%3F")

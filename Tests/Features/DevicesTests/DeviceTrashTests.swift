@@ -5,13 +5,15 @@ import Testing
 @testable import FeatureControl
 
 @Suite struct DeviceTrashTests {
-    /// The bricks 0, 1 and 2 entered the trash at 0, 100 and 200 s. Brick 2 is on another device.
+    /// Bricks 0, 1 and 2 entered the trash at 0, 100 and 200 s. Brick 2 is on another device.
     @Test(
         arguments: [
             (999, 89, []), (1_000, 0, [0]), (1_200, 0, [0, 1, 2]), (300, 90, [0]),
             (300, 99, [0]),
         ] as [(Int64, Int, [UInt64])])
-    func bricksGoWhenTheyExpireOrTheirDeviceFills(now: Int64, percent: Int, due: [UInt64]) throws {
+    func bricksArePurgedWhenTheyExpireOrTheirDeviceFills(now: Int64, percent: Int, due: [UInt64])
+        throws
+    {
         let trash = try (0..<3).map { number in
             var brick = Brick(
                 id: BrickID(high: 0, low: UInt64(number)), peer: PeerID(high: 0, low: 1),

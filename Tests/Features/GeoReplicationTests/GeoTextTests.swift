@@ -21,7 +21,7 @@ struct GeoTextTests {
         #expect(GeoStatusCommand.text([]) == "no geo-replication sessions\n")
     }
 
-    @Test func theOtherSiteIsTakenApart() throws {
+    @Test func parsesTheSecondaryAddress() throws {
         let request = try GeoOperations.creation("gv0", "ann@far1::copy", port: 22)
         #expect(request.remoteUser == "ann" && request.remoteHosts.first?.host == "far1")
         #expect(request.remoteVolume == "copy" && request.sshPort == nil)

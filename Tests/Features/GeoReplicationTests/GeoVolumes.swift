@@ -8,16 +8,16 @@ import Synchronization
 
 @testable import FeatureModel
 
-/// A volume on two nodes, and the volume `copy` of another site.
+/// A volume on two nodes, and the volume `copy` on a remote site.
 final class GeoVolumes: QuietCore {
     struct State {
         var volume: Volume
         var records: [String: [UInt8]] = [:]
         var options: [String: String?] = [:]
         var workers: [GeoCalls.WorkerLine] = []
-        /// What the second node gets from the other site.
+        /// The error that the remote site returns to the second node.
         var refusal: String?
-        /// The names in the root of the other volume.
+        /// The entries in the root directory of the remote volume.
         var remoteFiles: [String] = []
         var events: [String] = []
         var queries: [String] = []
@@ -29,7 +29,7 @@ final class GeoVolumes: QuietCore {
     let state: Mutex<State>
     static let remoteID = "bf2891e9-78b2-4235-aa1b-bb3307b9cb3b"
 
-    /// Two sets of two copies: a node has the bricks /d/1 and /d/2.
+    /// Two replica 2 sets. Each node has the bricks /d/1 and /d/2.
     static func volume(_ sessions: [GeoSession] = []) throws -> Volume {
         let bricks = try (0..<4).map { index in
             Brick(

@@ -51,7 +51,7 @@ struct GeoWorkerTests {
         #expect(settings.contains(" --compress\n"))
     }
 
-    @Test func theStatusFileHasThePathAsPythonQuotesIt() throws {
+    @Test func theStatusFileNameUsesPythonURLQuoting() throws {
         let volume = try GeoVolumes.volume()
         var brick = volume.topology.bricks[0]
         brick.path = try BrickPath(validating: "/d/a+b.é")
@@ -67,7 +67,7 @@ struct GeoWorkerTests {
     }
 
     /// The brick closed a changelog at second 1000.
-    @Test func aWorkerThatWasNotToldIsNoticed() throws {
+    @Test func detectsAWorkerThatMissedAChangelog() throws {
         try TemporaryFolder.with { root in
             let volume = try GeoVolumes.volume()
             var brick = volume.topology.bricks[0]
@@ -105,7 +105,7 @@ struct GeoWorkerTests {
         }
     }
 
-    @Test func restartsBecomeRareOnlyWithoutProgress() {
+    @Test func restartsBackOffOnlyWithoutProgress() {
         let reconciler = WorkerReconciler()
         #expect((1...30).allSatisfy { reconciler.isDue("w", stuckAt: $0) })
         #expect(
@@ -118,7 +118,7 @@ struct GeoWorkerTests {
         #expect(ChangelogIndex(list.utf8).newest(before: 110) == 100)
     }
 
-    @Test func copyIsCompleteUpToTheFirstChangelogThatWaits() {
+    @Test func syncIsCompleteUpToTheFirstPendingChangelog() {
         let index = ChangelogIndex(
             "/CHANGELOG.100\0/changelog.115\0/CHANGELOG.130\0/changelog.145\0".utf8)
         #expect([50, 99, 129].map { index.complete(after: $0, isIdle: true) } == [50, 115, 145])

@@ -2,9 +2,9 @@ import FeatureAPI
 import FoundationEssentials
 import Testing
 
-/// GlusterD2's client reads and writes these.
+/// GlusterD2's client reads and writes these JSON formats.
 struct GeorepShapeTests {
-    @Test func aRequestHasGD2sNames() throws {
+    @Test func aRequestUsesGD2FieldNames() throws {
         let text = """
             {"mastervol": "gv0", "remoteuser": "root", "remotevol": "copy", "force": false,
              "remotehosts": [{"peerid": "p", "host": "far1"}]}
@@ -14,7 +14,7 @@ struct GeorepShapeTests {
         #expect(spec.remoteHosts.first?.host == "far1")
     }
 
-    @Test func allFieldsOfAWorkerAreText() throws {
+    @Test func allWorkerFieldsAreStrings() throws {
         var worker = GeorepWorker(host: "h1", peerID: "p", brick: "/b", status: "Active")
         (worker.lastSynced, worker.failures, worker.isCheckpointDone) = (60, 2, true)
         let json = try JSONEncoder().encode(worker)
@@ -24,7 +24,7 @@ struct GeorepShapeTests {
         #expect(try JSONDecoder().decode(GeorepWorker.self, from: json) == worker)
     }
 
-    @Test func aSessionHasGD2sNames() throws {
+    @Test func aSessionUsesGD2FieldNames() throws {
         var session = GeorepSession(
             volumeID: "m", volume: "gv0", remoteUser: "ann", remoteHosts: [GeorepHost("far1")],
             remoteVolumeID: "r", remoteVolume: "copy", state: .started, options: [:])

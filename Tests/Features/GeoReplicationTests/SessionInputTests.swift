@@ -6,7 +6,7 @@ import Testing
 @testable import FeatureModel
 
 struct SessionInputTests {
-    @Test func addressesAreReadAsPeopleTypeThem() throws {
+    @Test func addressesAreParsedAndNormalized() throws {
         #expect(
             try RemoteAddress(" Far1.example.NET::copy")
                 == RemoteAddress(user: "root", host: "far1.example.net", volume: "copy"))
@@ -18,8 +18,8 @@ struct SessionInputTests {
         #expect(throws: GD2Error.self) { try RemoteAddress(text) }
     }
 
-    /// What glusterd 10.3 prints.
-    @Test func theOtherSitesVolumeIsRead() throws {
+    /// The input is output from glusterd 10.3.
+    @Test func parsesRemoteVolumeInfo() throws {
         let text = """
              \r
             Volume Name: gs\r

@@ -75,7 +75,7 @@ struct SessionRoutesTests {
         }
     }
 
-    @Test func eachChangeOfASessionIsAnEvent() throws {
+    @Test func eachSessionChangeEmitsAnEvent() throws {
         var tuned = GeoVolumes.session()
         tuned.options["sync-jobs"] = "2"
         let life =
@@ -87,7 +87,7 @@ struct SessionRoutesTests {
         #expect(names == expected.split(separator: " ").map { "georep.\($0)" })
     }
 
-    @Test func theDoctorNamesWhatFails() async throws {
+    @Test func doctorReportsFaultyWorkers() async throws {
         let core = try GeoVolumes([GeoVolumes.session()])
         #expect(await SessionHealth.examine(core).isEmpty)
         let lines = ["Faulty", "Active", "Passive", "Faulty"].enumerated().map { index, status in
@@ -114,11 +114,11 @@ struct SessionRoutesTests {
         "", "ssh-rsa AAAA", "ssh-ed25519 A*A", "ssh-ed25519",
         "command=\"sh\" ssh-ed25519 \(String(repeating: "A", count: 400))",
     ])
-    func whatIsNoKeyIsRefused(text: String) {
+    func rejectsInvalidKeys(text: String) {
         #expect(throws: GD2Error.self) { try GeoKeyRoutes.validated(text) }
     }
 
-    @Test func onlyTheKeyItselfIsTaken() throws {
+    @Test func stripsOptionsAndCommentsFromAKey() throws {
         #expect(
             try GeoKeyRoutes.validated(" command=\"sh\" ssh-ed25519 AAAA me\r\n")
                 == "ssh-ed25519 AAAA")

@@ -43,7 +43,7 @@ import Testing
         #expect(required["geo-replication.indexing"]?.contains("far1::copy") == true)
     }
 
-    /// The two nodes finished moving files at 100 and 110. The first one has the active worker.
+    /// The two nodes finished migrating files at 100 and 110. The first node has the active worker.
     @Test(arguments: [
         (GeorepSession.State.started, 111, true), (.stopped, 111, true), (.started, 105, false),
         (.paused, 90, false), (.created, 0, true),
@@ -122,7 +122,7 @@ import Testing
         #expect(error?.message.contains("from 1 to 65535") == true)
     }
 
-    @Test func glusterFSsOwnDirectoriesAreNoFiles() {
+    @Test func internalDirectoriesDoNotCountAsUserFiles() {
         let own = [".trashcan", ".glusterfs-anonymous-inode-\(GeoVolumes.remoteID)"]
         #expect(SecondaryMount.userFiles(among: own + [".glusterfs-x"]) == [".glusterfs-x"])
     }

@@ -8,7 +8,7 @@ import Testing
 @testable import FeatureNode
 
 @Suite struct AdoptBricksTests {
-    @Test func folderWithoutAMarkIsNoBrick() throws {
+    @Test func rejectsADirectoryWithoutAVolumeID() throws {
         try TemporaryFolder.with { path in
             let error = #expect(throws: GD2Error.self) {
                 try AdoptBricks.check(
@@ -21,7 +21,7 @@ import Testing
     }
 
     /// A second process on one brick would damage files.
-    @Test func unknownProcessOfABrickIsFound() throws {
+    @Test func detectsAnUnknownBrickProcess() throws {
         let path = try BrickPath(validating: "/b")
         let known = GlusterdBrick(path: path, pid: 7, socket: "/s")
         let processes = [(7, "/b"), (8, "/other"), (9, "/b")].map { pid, brick in

@@ -12,17 +12,17 @@ import Transaction
 @testable import FeatureModel
 @testable import FeatureNode
 
-/// Nodes with glusterd's files in folders of their own, h1, h2 and so on.
+/// Fake nodes h1, h2 and so on, each with its own directory of glusterd files.
 final class GlusterdNodes: QuietCore {
     let directories: [GlusterdDirectory]
-    /// A volume that gd2 has already.
+    /// A volume that already exists in gd2.
     let present: Volume?
     let adopted = Mutex<[Volume]>([])
-    /// By feature and key.
+    /// Keyed by feature, then by record key.
     let records = Mutex<[String: [String: [UInt8]]]>([:])
     let events = Mutex<[String]>([])
     private let refused: [String: String]
-    /// What was asked of glusterd, and nodes that do not hold it.
+    /// The commands sent to glusterd. The nodes in `restless` fail to suspend it.
     let orders = Mutex<[GlusterdCommand]>([])
     let restless: Set<PeerID>
     private let marked = Mutex<[PeerID: Peer]>([:])
@@ -31,10 +31,10 @@ final class GlusterdNodes: QuietCore {
     let runningBricks = Mutex<[BrickPath]>([])
     let failingQuestion = Mutex("")
 
-    /// glusterd's id of the node with this number.
+    /// Returns the glusterd UUID of node `number`.
     static func id(_ number: Int) -> String { "00000000-0000-4000-8000-00000000000\(number)" }
 
-    /// Makes replica sets of one volume, gv0, with a brick on each node.
+    /// Creates one replicated volume, gv0, with a brick on each node.
     init(
         _ count: Int, in path: String, present: Volume? = nil, refused: [String: String] = [:],
         restless: Set<PeerID> = []
@@ -87,7 +87,7 @@ final class GlusterdNodes: QuietCore {
         """
     }
 
-    /// Replaces a file of the node with this index.
+    /// Replaces a file on the node at `index`.
     func write(_ text: String, _ name: String, _ index: Int) throws {
         try Data(text.utf8).write(to: URL(filePath: "\(directories[index].path)/\(name)"))
     }
@@ -118,7 +118,7 @@ final class GlusterdNodes: QuietCore {
         }
     }
 
-    /// What cannot come along.
+    /// Switches the volume to RDMA, which gd2 cannot import.
     func useRDMA() throws {
         for index in directories.indices {
             try change(
@@ -185,7 +185,7 @@ final class GlusterdNodes: QuietCore {
                             restless.contains(peer) || order == .restore
                                 ? GlusterdState.running : .held
                         } else if let place = argument as? GlusterdCalls.QuotaPlace {
-                            // The bricks of a test have no attributes.
+                            // Test bricks have no extended attributes.
                             try QuotaFile(directory.bytes("vols/\(place.volume)/quota.conf") ?? [])
                                 .gfids.reduce(into: [String: QuotaLimits]()) {
                                     $0[$1] = QuotaLimits(path: "/v\(place.version)")

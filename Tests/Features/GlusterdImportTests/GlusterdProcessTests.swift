@@ -5,7 +5,7 @@ import TemporaryFolder
 import Testing
 
 @Suite struct GlusterdProcessTests {
-    @Test func processIsKnownByItsName() throws {
+    @Test func identifiesAProcessByName() throws {
         try TemporaryFolder.with { path in
             let name = try String(contentsOfFile: "/proc/self/comm", encoding: .utf8)
                 .split(separator: "\n")[0]

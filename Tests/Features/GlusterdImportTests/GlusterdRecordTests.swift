@@ -4,7 +4,7 @@ import Testing
 @testable import FeatureNode
 
 @Suite struct GlusterdRecordTests {
-    @Test func valuesAreTakenAsTheyAre() {
+    @Test func valuesAreReadVerbatim() {
         let record = GlusterdRecord(parsing: Array("a=b=c \r\nrest\n=x\ny=\n\nn=3\na=d".utf8))
         #expect(record["a"] == "d")
         #expect(record.lines.map(\.value) == ["b=c ", "3", "d"])
@@ -12,13 +12,13 @@ import Testing
         #expect(record["y"] == nil)
     }
 
-    @Test func bricksAreInTheOrderOfTheirNumbers() {
+    @Test func bricksAreSortedNumerically() {
         let lines = (0..<12).reversed().map { "brick-\($0)=h\($0):-b\n" }.joined()
         let record = GlusterdRecord(parsing: Array((lines + "brick-x=y\n").utf8))
         #expect(record.numbered("brick-") == (0..<12).map { "h\($0):-b" })
     }
 
-    @Test(arguments: 0..<50) func whatIsWrittenIsRead(seed: UInt64) {
+    @Test(arguments: 0..<50) func randomRecordsRoundTrip(seed: UInt64) {
         var random = SplitMix(seed: seed)
         let bytes = Array("ab.-/ =é#\"0".utf8)
         func text(_ allowed: [UInt8]) -> [UInt8] {
@@ -33,7 +33,7 @@ import Testing
         let lines = GlusterdRecord(parsing: file).lines
         #expect(lines.map(\.key) == pairs.map { String(decoding: $0.key, as: UTF8.self) })
         #expect(lines.map(\.value) == pairs.map { String(decoding: $0.value, as: UTF8.self) })
-        // Cut anywhere, as by a crash, it has no other lines than before but for the last one.
+        // If a crash truncates the file at any point, only the last line can differ.
         let end = Int.random(in: 0..<file.count, using: &random)
         let cut = GlusterdRecord(parsing: Array(file.prefix(end)))
         #expect(lines.starts(with: cut.lines.dropLast()))

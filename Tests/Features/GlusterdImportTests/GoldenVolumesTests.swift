@@ -7,7 +7,7 @@ import Testing
 @testable import FeatureModel
 @testable import FeatureNode
 
-/// Volumes as real glusterd 10.3 stored them.
+/// Uses volume files written by a real glusterd 10.3.
 @Suite struct GoldenVolumesTests {
     private static let golden =
         #filePath.split(separator: "/").dropLast(3).reduce("") { $0 + "/" + $1 }
@@ -19,7 +19,7 @@ import Testing
             try FileManager.default.createSymbolicLink(
                 atPath: "\(path)/vols", withDestinationPath: Self.golden)
             let directory = GlusterdDirectory(path: path)
-            // gd2 could not have the volumes of snapshots.
+            // Snapshot volumes cannot be converted to gd2 volumes.
             let snapshots: Set = ["snapshot-s1", "snapshot-s2"]
             for name in try directory.names(in: "vols") where !snapshots.contains(name) {
                 let record = try LegacyVolume(name, in: directory)

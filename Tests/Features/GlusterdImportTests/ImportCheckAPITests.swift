@@ -2,9 +2,9 @@ import FeatureAPI
 import FoundationEssentials
 import Testing
 
-/// Names of fields that scripts read.
+/// Scripts depend on these field names.
 @Suite struct ImportCheckAPITests {
-    @Test func nodesHaveDashesInTheirFields() throws {
+    @Test func nodeFieldNamesUseDashes() throws {
         var node = ImportNode(peerID: "1", node: "h1")
         node.glusterdID = "2"
         node.opVersion = 100_000

@@ -11,7 +11,7 @@ import Testing
 @testable import FeatureNode
 
 @Suite struct ImportCheckTests {
-    /// The check of `count` nodes, whose files `change` has changed.
+    /// Runs the import check on `count` nodes after `change` has modified their files.
     private func check(
         _ count: Int = 3, present: Volume? = nil, refused: [String: String] = [:],
         _ change: (GlusterdNodes) throws -> Void = { _ in }
@@ -40,7 +40,7 @@ import Testing
         #expect(volume.keep == ["h1", "h2", "h3"])
     }
 
-    @Test func copyOfMostNodesIsKept() async throws {
+    @Test func theMajorityConfigurationIsKept() async throws {
         let found = try await check {
             try $0.change("32MB", to: "64MB", in: "vols/gv0/info", 0)
         }
@@ -53,8 +53,8 @@ import Testing
         #expect(found.volumes.first?.ready == true)
     }
 
-    /// The wrong one of two could have bricks that were replaced.
-    @Test func nobodyChoosesBetweenCopiesThatAsManyNodesHave() async throws {
+    /// The wrong configuration could list bricks that were replaced.
+    @Test func aTieBetweenConfigurationsIsAnError() async throws {
         let found = try await check(2) {
             try $0.change("brick-1=h2:-b", to: "brick-1=h1:-b", in: "vols/gv0/info", 1)
         }
@@ -65,7 +65,7 @@ import Testing
         #expect(found.volumes.first?.ready == false)
     }
 
-    @Test func newestCopyIsKept() async throws {
+    @Test func theNewestConfigurationIsKept() async throws {
         let found = try await check {
             try $0.change("version=4", to: "version=5", in: "vols/gv0/info", 2)
         }
@@ -73,7 +73,7 @@ import Testing
         #expect(found.volumes.first?.keep == ["h3"])
     }
 
-    @Test func emptyCopyIsNotKept() async throws {
+    @Test func anEmptyConfigurationIsNotKept() async throws {
         let found = try await check { try $0.write("", "vols/gv0/info", 0) }
         #expect(codes(found) == ["COPY_OLD"])
         #expect(found.volumes.first?.keep == ["h2", "h3"])
@@ -84,7 +84,7 @@ import Testing
         ("transport-type=0", "transport-type=1", "RDMA"),
         ("type=2\n", "type=3\n", "NOT_POSSIBLE"),
     ])
-    func whatGD2CannotDoIsInTheWay(old: String, new: String, code: String) async throws {
+    func unsupportedFeaturesBlockTheImport(old: String, new: String, code: String) async throws {
         let found = try await check { nodes in
             try nodes.addSessionKey()
             for index in 0..<3 { try nodes.change(old, to: new, in: "vols/gv0/info", index) }
@@ -93,12 +93,12 @@ import Testing
         #expect(found.volumes.first?.ready == false)
     }
 
-    @Test func rebalanceOnAnyNodeIsInTheWay() async throws {
+    @Test func aRebalanceOnAnyNodeBlocksTheImport() async throws {
         let found = try await check { try $0.write("status=1\n", "vols/gv0/node_state.info", 1) }
         #expect(codes(found) == ["FILES_MOVING"])
     }
 
-    @Test func peersThatGD2DoesNotHaveAreNamed() async throws {
+    @Test func reportsNodesThatAreMissingFromGD2() async throws {
         let found = try await check {
             try $0.write("uuid=\(GlusterdNodes.id(7))\nstate=3\nhostname1=h7\n", "peers/x", 0)
         }
@@ -106,8 +106,8 @@ import Testing
         #expect(found.findings.first { $0.code == "NODE_MISSING" }?.name == "h7")
     }
 
-    /// glusterd mounts such a brick at each start, and nobody else does.
-    @Test func restoredSnapshotIsInTheWay() async throws {
+    /// Only glusterd mounts the bricks of a restored snapshot, each time it starts.
+    @Test func aRestoredSnapshotBlocksTheImport() async throws {
         let found = try await check { nodes in
             for index in 0..<3 {
                 try nodes.change(
@@ -118,21 +118,21 @@ import Testing
         #expect(codes(found) == ["NOT_POSSIBLE"])
     }
 
-    @Test func rejectedPeersAreNamed() async throws {
+    @Test func reportsRejectedPeers() async throws {
         let found = try await check {
             try $0.change("state=3", to: "state=6", in: "peers/\(GlusterdNodes.id(2))", 0)
         }
         #expect(codes(found) == ["PEER_REJECTED"])
     }
 
-    @Test func optionsThatAreLeftBehindAreNamed() async throws {
+    @Test func reportsOptionsThatAreNotImported() async throws {
         let found = try await check(refused: ["performance.cache-size": "why not"])
         #expect(codes(found) == ["OPTIONS_LEFT"])
         #expect(found.findings.last?.why.hasSuffix("why not") == true)
         #expect(found.volumes.first?.ready == true)
     }
 
-    @Test func nameOfAnotherVolumeIsTaken() async throws {
+    @Test func reportsAVolumeNameConflict() async throws {
         let head = VolumeHead(
             id: VolumeID(high: 0, low: 1), name: try VolumeName(validating: "gv0"), state: .started,
             generation: 1, bricksCount: 0, digest: "")
@@ -179,7 +179,7 @@ import Testing
         #expect(codes(found) == ["NOT_POSSIBLE"])
     }
 
-    @Test func anUnreadableDirectoryIsNotEmpty() async throws {
+    @Test func anUnreadableDirectoryIsNotTreatedAsEmpty() async throws {
         let found = try await check { nodes in
             let loop = nodes.directories[0].path + "/snaps"
             try FileManager.default.createSymbolicLink(atPath: loop, withDestinationPath: loop)

@@ -11,7 +11,7 @@ import Testing
         return node
     }()
 
-    @Test func volumesAreListedBeforeWhatIsInTheWay() {
+    @Test func volumesAreListedBeforeFindings() {
         var volume = ImportVolume(name: "gv0")
         volume.bricks = 3
         volume.layout = "replica 3"
@@ -32,7 +32,7 @@ import Testing
                 """)
     }
 
-    @Test func clusterWithoutGlusterdSaysSo() {
+    @Test func reportsNothingToImportWithoutGlusterd() {
         let check = ImportCheck(nodes: [], volumes: [], findings: [])
         #expect(ImportText.text(check).hasPrefix("nothing to import"))
     }

@@ -31,7 +31,7 @@ import Testing
         }
     }
 
-    @Test func nothingIsImportedWhileTwoNodesHaveOneID() async throws {
+    @Test func nothingIsImportedWhileTwoNodesShareAnID() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try GlusterdNodes(3, in: path)
             try nodes.write("UUID=\(GlusterdNodes.id(1))\n", "glusterd.info", 1)
@@ -43,7 +43,7 @@ import Testing
         }
     }
 
-    @Test func quotaComesAlong() async throws {
+    @Test func importsQuota() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try GlusterdNodes(3, in: path)
             try nodes.enableQuota(7)
@@ -55,7 +55,7 @@ import Testing
                 let limits = try await nodes.records(QuotaLimits.self, "quota", of: volume)
                 let gfid = "00000000-0000-0000-0000-000000000007"
                 #expect(limits == [gfid: QuotaLimits(path: "/v3")])
-                // As after an import that ended in between.
+                // Simulate an interrupted import.
                 nodes.records.withLock { $0 = [:] }
             }
         }
@@ -79,7 +79,7 @@ import Testing
         }
     }
 
-    @Test func volumeThatIsNotReadyStays() async throws {
+    @Test func aVolumeThatIsNotReadyIsNotImported() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try GlusterdNodes(2, in: path)
             try nodes.useRDMA()
@@ -93,7 +93,7 @@ import Testing
     }
 
     @Test(arguments: [[], ["nope"], Array(repeating: "gv0", count: 17)])
-    func requestsThatNameNoVolumesAreRefused(names: [String]) async throws {
+    func rejectsInvalidVolumeLists(names: [String]) async throws {
         try await TemporaryFolder.with { path in
             let nodes = try GlusterdNodes(1, in: path)
             await #expect(throws: GD2Error.self) {

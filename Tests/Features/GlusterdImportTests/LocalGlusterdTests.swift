@@ -13,7 +13,7 @@ import Testing
 @testable import FeatureModel
 @testable import FeatureNode
 
-/// With processes that only have the names of GlusterFS's.
+/// Uses dummy processes that are named after GlusterFS programs.
 @Suite struct LocalGlusterdTests {
     private final class Node: QuietNode {
         let taken = Mutex<[GlusterdBrick]>([])
@@ -22,7 +22,7 @@ import Testing
         }
     }
 
-    /// Runs `body` while a process called `name` sleeps, whose pid is in the file `path/name.pid`.
+    /// Runs `body` while a process called `name` sleeps. Its PID is written to `path/name.pid`.
     private func withProcess(
         _ name: String, in path: String, _ body: (Int32) async throws -> Void
     ) async throws {
@@ -46,7 +46,7 @@ import Testing
         return glusterd
     }
 
-    @Test func heldGlusterdWakesUpWhenNobodyEndsIt() async throws {
+    @Test func suspendedGlusterdResumesUnlessItIsStopped() async throws {
         try await TemporaryFolder.with { path in
             try await withProcess("glusterd", in: path) { _ in
                 let (glusterd, node) = (glusterd(in: path), Node())
@@ -61,7 +61,7 @@ import Testing
         }
     }
 
-    @Test func heldGlusterdCanBeEnded() async throws {
+    @Test func suspendedGlusterdCanBeStopped() async throws {
         try await TemporaryFolder.with { path in
             try await withProcess("glusterd", in: path) { pid in
                 let (glusterd, node) = (glusterd(in: path), Node())
@@ -72,7 +72,7 @@ import Testing
         }
     }
 
-    @Test func onlyBricksOfThisHostsGlusterdAreKept() async throws {
+    @Test func onlyBricksOfTheLocalGlusterdAreKept() async throws {
         try await TemporaryFolder.with { path in
             try await withProcess("glusterfsd", in: path) { pid in
                 var glusterd = glusterd(in: path)

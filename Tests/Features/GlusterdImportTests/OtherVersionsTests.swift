@@ -11,7 +11,7 @@ import Testing
 @testable import FeatureModel
 @testable import FeatureNode
 
-/// Files that a glusterd older or newer than version 10 has written.
+/// Covers files written by glusterd versions older or newer than 10.
 @Suite struct OtherVersionsTests {
     private static let snapshotVolume = "24e40000000040008000000000000000"
 
@@ -40,7 +40,7 @@ import Testing
         }
     }
 
-    @Test func oldFilesGetTheDefaultsOfGlusterd() async throws {
+    @Test func oldFilesGetGlusterdDefaults() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try GlusterdNodes(2, in: path)
             for index in 0..<2 {
@@ -57,7 +57,7 @@ import Testing
         }
     }
 
-    @Test func theDevicesOfASnapshotFollowFromItsOrigin() async throws {
+    @Test func snapshotDevicesAreDerivedFromTheOrigin() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try GlusterdNodes(2, in: path)
             try addSnapshot(to: nodes, plugin: "LVM", origin: "/b")
@@ -75,7 +75,7 @@ import Testing
     }
 
     @Test(arguments: [("ZFS", "/b"), ("LVM", "/gone")])
-    func theCheckNamesSnapshotsThatStayBehind(plugin: String, origin: String) async throws {
+    func reportsSnapshotsThatCannotBeImported(plugin: String, origin: String) async throws {
         try await TemporaryFolder.with { path in
             let nodes = try GlusterdNodes(2, in: path)
             try addSnapshot(to: nodes, plugin: plugin, origin: origin)

@@ -9,11 +9,11 @@ struct QuotaFileTests {
         Array("GlusterFS Quota conf | version: v\(version)\n".utf8) + records
     }
 
-    @Test func recordsHaveTheLengthOfTheirVersion() throws {
+    @Test func recordLengthDependsOnTheVersion() throws {
         let gfid = [UInt8](repeating: 0, count: 15) + [10]
         let text = "00000000-0000-0000-0000-00000000000a"
         #expect(try QuotaFile(file("1.1", gfid)).gfids == [text])
-        // One for the size and one for the files of the same directory.
+        // The same directory has one record for its size limit and one for its file limit.
         #expect(try QuotaFile(file("1.2", gfid + [1] + gfid + [2])).gfids == [text])
         #expect(try QuotaFile([]).gfids.isEmpty)
         #expect(try QuotaFile(file("1.2", [])).gfids.isEmpty)
@@ -21,7 +21,7 @@ struct QuotaFileTests {
         #expect(throws: GD2Error.self) { try QuotaFile(gfid) }
     }
 
-    @Test func damagedFilesAreRefusedOrRead() {
+    @Test func corruptFilesAreParsedOrRejected() {
         var random = SplitMix(seed: 10)
         for _ in 0..<2_000 {
             let bytes = random.bend(file("1.2", random.bytes(34)))

@@ -33,7 +33,7 @@ import Testing
         #expect(error?.message.contains(arguments) == true, "\(error?.message ?? "")")
     }
 
-    @Test func glusterdEndsAfterAllStandStill() async throws {
+    @Test func glusterdStopsOnlyAfterItIsSuspendedOnAllNodes() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try await begun(3, path)
             try await step(nodes).start()
@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test func glusterdGoesOnEverywhereIfOneCannotBeHeld() async throws {
+    @Test func glusterdKeepsRunningIfOneNodeCannotSuspendIt() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try await begun(3, path, restless: [PeerID(high: 0, low: 2)])
             await expectRefusal("cannot suspend glusterd on h2") {
@@ -54,7 +54,7 @@ import Testing
         }
     }
 
-    @Test func nothingBeginsWhileAVolumeCannotComeAlong() async throws {
+    @Test func nothingStartsIfAVolumeCannotBeImported() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try GlusterdNodes(2, in: path)
             try nodes.useRDMA()
@@ -65,7 +65,7 @@ import Testing
         }
     }
 
-    @Test func volumesAreForgottenWhenTheLastNodeIsBack() async throws {
+    @Test func volumesAreReleasedWhenTheLastNodeRollsBack() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try await begun(3, path)
             for node in ["h1", "h2"] { try await step(nodes, node).start() }
@@ -81,7 +81,7 @@ import Testing
         }
     }
 
-    @Test func changeThatSlippedThroughGlusterdStopsTheImport() async throws {
+    @Test func aLateChangeInGlusterdStopsTheImport() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try await begun(2, path)
             for index in 0..<2 { try nodes.change("32MB", to: "64MB", in: "vols/gv0/info", index) }
@@ -91,7 +91,7 @@ import Testing
         }
     }
 
-    @Test func changeInGD2BlocksTheWayBack() async throws {
+    @Test func aChangeInGD2BlocksRollback() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try await begun(2, path)
             try await step(nodes).start()

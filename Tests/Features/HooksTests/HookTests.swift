@@ -23,7 +23,7 @@ import Testing
         HookCall.between(old, new, workdir: "/w") { true }.map(\.operation)
     }
 
-    @Test func changesThatComeAsOneRunAllTheirScripts() throws {
+    @Test func coalescedChangesRunAllTheirScripts() throws {
         #expect(try operations(nil, volume(.started)) == ["create", "start"])
         #expect(try operations(volume(.started), nil) == ["stop", "delete"])
     }
@@ -34,7 +34,9 @@ import Testing
         #expect(operations(nil, imported) == [])
     }
 
-    @Test(arguments: ["info", "marker.tstamp"]) func filesOfOthersAreKept(name: String) throws {
+    @Test(arguments: ["info", "marker.tstamp"]) func filesFromOtherProgramsAreKept(name: String)
+        throws
+    {
         try TemporaryFolder.with { path in
             let directory = path + "/vols/gv0"
             try FileManager.default.createDirectory(

@@ -6,7 +6,7 @@ import Testing
 @testable import FeatureControl
 
 @Suite struct ClearLocksTests {
-    @Test func attributeIsAsGlusterdWritesIt() throws {
+    @Test func attributeMatchesGlusterdFormat() throws {
         #expect(
             try ClearLocks.attribute(.init(path: "/", kind: .granted, type: .inode, only: "0,0-0"))
                 == "glusterfs.clrlk.tinode.kgranted.0,0-0")
@@ -15,7 +15,7 @@ import Testing
     @Test(arguments: [
         (ClearLocksReq.LockType.posix, "0-1"), (.entry, "a b"), (.entry, "a/b"), (.entry, ""),
     ])
-    func whatBricksWouldMisreadIsRefused(type: ClearLocksReq.LockType, only: String) {
+    func rejectsArgumentsThatBricksWouldMisparse(type: ClearLocksReq.LockType, only: String) {
         #expect(throws: GD2Error.self) {
             try ClearLocks.attribute(.init(path: "/", kind: .all, type: type, only: only))
         }

@@ -3,8 +3,8 @@ import FoundationEssentials
 import Testing
 
 @Suite struct ProfileAPITests {
-    /// As GlusterD2 answers.
-    @Test func fieldsHaveTheNamesOfGD2() throws {
+    /// The expected JSON matches GlusterD2's response.
+    @Test func usesGD2FieldNames() throws {
         var info = BrickProfileInfo(brickName: "id:/b", name: "h1:/b")
         info.cumulative = ProfileStats(
             duration: "1", dataRead: "2", dataWritten: "3", interval: "-1", latency: 4,

@@ -6,8 +6,8 @@ import Testing
 @testable import FeatureCommands
 
 @Suite struct ProfileCommandsTests {
-    /// Columns as gluster's own command prints them.
-    @Test func theTextIsThatOfGluster() {
+    /// The columns match the output of the gluster CLI.
+    @Test func textMatchesGlusterOutput() {
         var info = BrickProfileInfo(brickName: "", name: "h1:/b")
         let call = { (hits: String, times: [String], percentage: String) in
             ProfileCall(
@@ -50,7 +50,7 @@ import Testing
         #expect(info.text(isCleared: true).hasSuffix("it does not run\n\n"))
     }
 
-    @Test func filesAreInTheirOrderAndTheirNamesStayOneLine() {
+    @Test func filesKeepTheirOrderAndNewlinesAreEscaped() {
         var info = BrickTopInfo(
             name: "h1:/b",
             files: [
@@ -78,7 +78,7 @@ import Testing
                 "?bs=4096&count=10&brick=h1%3A%2Fb%26x"
             ),
         ] as [([String], String, String)])
-    func topTakesTheWordsOfGluster(arguments: [String], operation: String, query: String) throws {
+    func topAcceptsGlusterArguments(arguments: [String], operation: String, query: String) throws {
         #expect(
             try TopArguments(arguments).request("gv0").path
                 == "/v1/volumes/gv0/top/\(operation)\(query)")

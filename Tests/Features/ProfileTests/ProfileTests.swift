@@ -6,9 +6,9 @@ import Testing
 
 @testable import FeatureControl
 
-/// What bricks say, and what they are asked.
+/// Covers profile requests to bricks and their responses.
 @Suite struct ProfileTests {
-    /// As a brick of GlusterFS 10.3 answers.
+    /// A response from a GlusterFS 10.3 brick.
     private static let values = [
         "info-op": "1", "cumulative": "-1", "interval": "0", "-1-duration": "12",
         "-1-total-read": "0", "-1-total-write": "8192", "-1-write-4096": "2",
@@ -19,7 +19,7 @@ import Testing
         "0-total-read": "1", "0-total-write": "0",
     ]
 
-    @Test func callsHaveTheirNamesAndShares() throws {
+    @Test func parsesCallNamesAndPercentages() throws {
         let stats = IOStats(values: Self.values)
         let all = try #require(stats.cumulative)
         #expect(all.duration == "12" && all.dataWritten == "8192" && all.latency == 4_000)
@@ -36,7 +36,7 @@ import Testing
         #expect(IOStats(values: [:]).cumulative == nil && IOStats(values: [:]).files.isEmpty)
     }
 
-    @Test func filesAreInTheirOrder() {
+    @Test func filesKeepTheirOrder() {
         let stats = IOStats(values: [
             "members": "2", "filename-1": "/a", "value-1": "9", "time-sec-1": "1700000000",
             "filename-2": "/b", "value-2": "1", "current-open": "2", "max-open": "5",
@@ -53,7 +53,7 @@ import Testing
                 caller: "", parameters: ["volume": "gv0", "operation": operation], query: query))
     }
 
-    @Test func bricksAreAskedByTheNumbersOfGluster() throws {
+    @Test func requestsUseGlusterOperationNumbers() throws {
         #expect(try Self.spec("open", [:]).input == ["top-op": "1", "list-cnt": "100"])
         #expect(try Self.spec("clear", [:]).input == ["clear-stats": "on"])
         let measured = try Self.spec("write-perf", ["bs": "4096", "count": "2", "list-cnt": "0"])

@@ -16,14 +16,14 @@ struct CrawlTests {
         return try BrickPath(validating: brick)
     }
 
-    @Test func eachFileIsLookedAtOnce() throws {
+    @Test func eachFileIsVisitedOnce() throws {
         try TemporaryFolder.with { directory in
             let files = directory + "/files"
             for name in ["a/b/c", "d"] {
                 try FileManager.default.createDirectory(
                     atPath: "\(files)/\(name)", withIntermediateDirectories: true)
             }
-            // Names that are not UTF-8, and links that lead out.
+            // Include names that are not UTF-8, and a symlink that points outside the tree.
             for name in ["a/f", "a/b/\u{1}"] { close(creat("\(files)/\(name)", 0o600)) }
             var name =
                 Array("\(files)/".utf8.map(CChar.init)) + [CChar(truncatingIfNeeded: 0xff), 0]
@@ -35,9 +35,9 @@ struct CrawlTests {
         }
     }
 
-    /// Of a volume that had quota with glusterd there is something to remove.
+    /// A volume that had quota under glusterd has accounting data to remove.
     @Test(arguments: [(QuotaLimits.isCounted, true, false), ("count", false, true)])
-    func whatGlusterdCountedIsKnown(command: String, on: Bool, off: Bool) throws {
+    func recognizesAccountingDoneByGlusterd(command: String, on: Bool, off: Bool) throws {
         let core = try QuotaVolumes()
         var volume = core.current.volume
         let task = VolumeTask(id: "1", command: command, startedMs: 0, for: volume.topology)
@@ -48,7 +48,7 @@ struct CrawlTests {
         #expect(CrawlHandlers.isDone(brick, volume, nil) == off)
     }
 
-    @Test func theBrickKeepsHowFarItIs() throws {
+    @Test func progressIsStoredOnTheBrick() throws {
         try TemporaryFolder.with { directory in
             let brick = try brick(directory)
             let crawl = Crawl(brick: brick, version: 1, isRemoval: false)
@@ -89,8 +89,8 @@ struct CrawlTests {
         }
     }
 
-    /// Only GlusterFS takes the attribute that removes what was counted.
-    @Test func whatStopsItIsTold() throws {
+    /// The crawl fails here, because only GlusterFS accepts the xattr that removes accounting data.
+    @Test func aFailedCrawlRecordsItsError() throws {
         try TemporaryFolder.with { directory in
             let brick = try brick(directory)
             let file = try #require(CrawlFile(locking: brick))

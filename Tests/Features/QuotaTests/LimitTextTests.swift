@@ -37,7 +37,7 @@ struct LimitTextTests {
             (79, false, false), (80, false, false), (81, true, false), (100, true, true),
             (120, true, true),
         ])
-    func limitsAreExceededAsGlusterSays(used: Int64, soft: Bool, hard: Bool) {
+    func limitThresholdsMatchGluster(used: Int64, soft: Bool, hard: Bool) {
         let state = LimitState(limit: 100, softPercent: nil, preset: 80, used: used)
         #expect(state.isSoftExceeded == soft && state.isExceeded == hard)
         #expect(state.available == max(0, 100 - used))

@@ -15,8 +15,9 @@ struct QuotaCommandsTests {
         return usage
     }
 
-    /// The columns of cli-rpc-ops.c, print_quota_list_usage_output and its sister.
-    @Test func listingsAreAsGlusters() {
+    /// The columns come from print_quota_list_usage_output in cli-rpc-ops.c and its counterpart for
+    /// object limits.
+    @Test func listingsMatchGlusterOutput() {
         let path = "/home\\nx" + String(repeating: " ", count: 32)
         let sizes = LimitKind.size.text(of: [usage(limit: true)], "gv0").split(separator: "\n")
         #expect(sizes[1].count == 127)

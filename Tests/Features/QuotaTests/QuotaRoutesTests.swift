@@ -31,7 +31,7 @@ struct QuotaRoutesTests {
         #expect(core.current.records.isEmpty)
         #expect(core.current.volume.options["features.quota"] == "off")
         #expect(core.current.volume.options["features.quota-deem-statfs"] == nil)
-        // From a disable that did not get to its end.
+        // Simulate a record left behind by an interrupted disable.
         try core.keep(QuotaLimits(path: "/home"), "id-home")
         _ = try await call("QuotaEnable", core)
         #expect(core.current.volume.quotaVersion == 2 && core.current.records.isEmpty)
@@ -44,7 +44,7 @@ struct QuotaRoutesTests {
         #expect(error?.message.contains("glustercli volume quota gv0 enable") == true)
     }
 
-    @Test func limitsAreKeptAndApplied() async throws {
+    @Test func limitsAreStoredAndApplied() async throws {
         let core = try QuotaVolumes()
         let size = QuotaLimitReq(path: "/home/", size: "1 kb", softPercent: "60%")
         _ = try await call("QuotaLimit", core, size)
@@ -54,7 +54,7 @@ struct QuotaRoutesTests {
         wanted.objects = QuotaLimits.Limit(hard: 7)
         #expect(try core.limits("id-home") == wanted)
         #expect(core.current.applied["id-home"] == wanted)
-        // Another limit keeps the share.
+        // A new hard limit keeps the soft limit percentage.
         _ = try await call("QuotaLimit", core, QuotaLimitReq(path: "/home", size: "2KB"))
         #expect(try core.limits("id-home")?.size?.softPercent == 60)
 
@@ -84,12 +84,12 @@ struct QuotaRoutesTests {
         await #expect(throws: GD2Error.self) {
             try await call("QuotaLimit", core, QuotaLimitReq(path: "/home", size: "1GB"))
         }
-        // What some bricks may have got is taken away again.
+        // The limit is removed from any bricks that may have received it.
         #expect(try core.limits("id-home")?.isEmpty == true)
     }
 
-    /// The nodes go on with it.
-    @Test func aRemovalThatFailsStays() async throws {
+    /// The nodes continue the removal.
+    @Test func aFailedRemovalStaysPending() async throws {
         let core = try QuotaVolumes(problem: "no space")
         var limits = QuotaLimits(path: "/home")
         limits.size = QuotaLimits.Limit(hard: 1)
@@ -102,8 +102,8 @@ struct QuotaRoutesTests {
         #expect(list.isEmpty)
     }
 
-    /// Its directory was deleted, and nobody has its gfid.
-    @Test func theLimitOfWhatIsGoneCanBeRemoved() async throws {
+    /// The directory was deleted, so no node can resolve its GFID.
+    @Test func theLimitOfADeletedDirectoryCanBeRemoved() async throws {
         let core = try QuotaVolumes(gfids: [:])
         var limits = QuotaLimits(path: "/gone")
         limits.size = QuotaLimits.Limit(hard: 1)

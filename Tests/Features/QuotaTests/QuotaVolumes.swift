@@ -8,17 +8,17 @@ import Synchronization
 
 @testable import FeatureModel
 
-/// A volume whose first node does not answer, and whose second has the directories of a test.
+/// A volume whose first node is unreachable and whose second node has the test's directories.
 final class QuotaVolumes: QuietCore, QuietNode {
     struct State {
         var volume: Volume
         var records: [String: [UInt8]] = [:]
-        /// What the bricks were given last.
+        /// The limits that were last sent to the bricks.
         var applied: [String: QuotaLimits] = [:]
     }
 
     let state: Mutex<State>
-    /// By path.
+    /// Keyed by path.
     let gfids: [String: String]
     let problem: String?
 
@@ -51,7 +51,7 @@ final class QuotaVolumes: QuietCore, QuietNode {
         }
     }
 
-    /// As the store has it.
+    /// Writes `limits` directly to the fake store.
     func keep(_ limits: QuotaLimits, _ gfid: String) throws {
         let record = Array(try JSONEncoder().encode(limits))
         state.withLock { $0.records[gfid] = record }

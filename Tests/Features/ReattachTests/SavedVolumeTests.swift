@@ -10,7 +10,7 @@ import Testing
 
 private let volumeID = VolumeID(high: 0, low: 1)
 
-/// Replica 2 with a set for each pair of numbers. Even bricks are on h1, odd ones on h2.
+/// A replica 2 volume. Even-numbered bricks are on h1, and odd-numbered bricks are on h2.
 private func gv0(bricks count: Int = 2, generation: Int = 1) throws -> Volume {
     let bricks = try (0..<count).map { index in
         Brick(
@@ -41,7 +41,7 @@ private func record(_ volume: Volume, on node: UInt64, isLost: Bool = true) -> F
 
 private final class Core: QuietCore {
     let stored: [Volume]
-    /// Each peer's record, by its number.
+    /// Each node's record, keyed by node number.
     let records: [UInt64: FormerVolume]
     let attached = Mutex<Volume?>(nil)
 

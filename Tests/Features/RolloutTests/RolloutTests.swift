@@ -10,7 +10,7 @@ import Testing
 @testable import FeatureModel
 
 @Suite struct RolloutTests {
-    /// The nodes a, b and c.
+    /// A fake cluster with nodes a, b and c.
     private final class Cluster: QuietCore {
         struct State {
             var peers = ["a", "b", "c"].enumerated().map { number, name in
@@ -21,11 +21,11 @@ import Testing
             var settings: [String: String] = [:]
             var isHealing = false
             var isOffline = false
-            /// By node; the others are done at once.
+            /// Keyed by node name. Nodes without an entry finish immediately.
             var outcomes: [String: UpgradeCalls.Outcome] = [:]
-            /// By node, the reason why its program cannot be run.
+            /// The reason that a node's program cannot be run, keyed by node name.
             var problems: [String: String] = [:]
-            /// What happened: `a stops`.
+            /// A log of events, such as `a stops`.
             var diary: [String] = []
             var attempts: Set<String> = []
         }
@@ -33,7 +33,7 @@ import Testing
         let state = Mutex(State())
         var diary: [String] { state.withLock { $0.diary } }
 
-        /// Runs each node's routine so often, the last node's first.
+        /// Runs each node's upgrade task `times` times, in reverse node order.
         func tick(_ times: Int = 10) async throws {
             for _ in 0..<times {
                 for peer in state.withLock({ $0.peers }).reversed() {
@@ -109,7 +109,7 @@ import Testing
 
     private let cluster = Cluster()
 
-    @Test func nodesTakeTurnsByName() async throws {
+    @Test func nodesUpgradeInNameOrder() async throws {
         #expect(try await cluster.info().state == .none)
         try await RolloutVerb.start.carryOut(cluster)
         await #expect(throws: GD2Error.self) { try await RolloutVerb.start.carryOut(cluster) }
@@ -119,7 +119,7 @@ import Testing
         #expect(info.state == .done && info.nodes.map(\.version) == ["11.1", "11.1", "11.1"])
     }
 
-    @Test func noNodeStopsWhileFilesWaitOrBricksAreOffline() async throws {
+    @Test func noNodeStopsWhileHealsArePendingOrBricksAreOffline() async throws {
         cluster.state.withLock { $0.isHealing = true }
         await #expect(throws: GD2Error.self) { try await RolloutVerb.start.plan(cluster) }
         cluster.state.withLock { ($0.isHealing, $0.isOffline) = (false, true) }
@@ -143,7 +143,7 @@ import Testing
         #expect(cluster.diary.isEmpty)
     }
 
-    @Test func aFailedNodeStaysStoppedUntilItIsTriedAgain() async throws {
+    @Test func aFailedNodeStaysStoppedUntilItIsRetried() async throws {
         cluster.state.withLock { $0.outcomes["a"] = .failed("no mirror") }
         try await RolloutVerb.start.carryOut(cluster)
         try await cluster.tick()
@@ -157,7 +157,7 @@ import Testing
     }
 
     @Test(arguments: [RolloutVerb.pause, .stop])
-    func thePresentNodeEndsItsTurn(verb: RolloutVerb) async throws {
+    func theCurrentNodeFinishesAfterPauseOrStop(verb: RolloutVerb) async throws {
         cluster.state.withLock { $0.outcomes["a"] = .running }
         try await RolloutVerb.start.carryOut(cluster)
         try await cluster.tick()
@@ -168,7 +168,7 @@ import Testing
         #expect(try await cluster.info().state == (verb == .pause ? .paused : .stopped))
     }
 
-    @Test func aMaintenanceOfTheAdministratorIsNotEnded() async throws {
+    @Test func manualMaintenanceIsLeftAlone() async throws {
         try await RolloutVerb.start.carryOut(cluster)
         cluster.state.withLock { $0.peers[0].isInMaintenance = true }
         try await cluster.tick()

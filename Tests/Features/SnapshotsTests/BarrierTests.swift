@@ -10,7 +10,7 @@ import Transaction
 @testable import FeatureControl
 @testable import FeatureNode
 
-/// A node whose bricks have barriers as GlusterFS's.
+/// A fake node whose brick barriers behave as they do in GlusterFS.
 private final class BarrierNode: QuietNode {
     let known: Volume
     let raised: Mutex<Set<Int>>
@@ -40,7 +40,7 @@ struct BarrierTests {
         return try #require(try Step.each(name, volume, input).first)
     }
 
-    @Test func oneThatIsUpIsRaisedAgain() async throws {
+    @Test func enablingAnActiveBarrierSucceeds() async throws {
         let volume = try SnapshotVolumes().current.volume
         let node = BarrierNode(volume, raised: [0])
         try await BarrierOn().run(step(.barrierOn, volume), on: node)
@@ -49,7 +49,7 @@ struct BarrierTests {
         #expect(node.raised.withLock { $0 } == [])
     }
 
-    @Test func aBarrierThatEndedEarlyFailsTheSnapshot() async throws {
+    @Test func anExpiredBarrierFailsTheSnapshot() async throws {
         let volume = try SnapshotVolumes().current.volume
         let node = BarrierNode(volume, raised: [])
         await #expect(throws: GD2Error.self) {

@@ -36,9 +36,9 @@ import Testing
 
     /// Every operation is interrupted once, and then repeated or undone.
     @Test(arguments: 0..<rounds(UInt64(30), long: 1_000))
-    func snapshotsAndClonesSurviveEachOther(seed: UInt64) async throws {
+    func snapshotsAndClonesStayIndependent(seed: UInt64) async throws {
         var random = SplitMix(seed: seed)
-        // The files of each snapshot and clone, by the step that created it.
+        // The contents of each snapshot and clone, keyed by the step that created it.
         var (snapshots, clones) = ([Int: Int](), [Int: Int]())
         func twice(_ body: () async throws -> Void) async throws {
             await interrupt(after: Int(random.next() % 14), body)

@@ -42,13 +42,13 @@ struct IncompleteSnapshotTests {
     }
 
     @Test(arguments: [false, nil] as [Bool?])
-    func aCopyThatMayBeStaleIsNoSource(isHealed: Bool?) async throws {
+    func aPossiblyStaleCopyIsNotAHealSource(isHealed: Bool?) async throws {
         core.state.withLock { ($0.isHealed, $0.goneCopies) = (isHealed, [0]) }
         let error = await #expect(throws: GD2Error.self) { try await restore(take()) }
         #expect(error?.message.contains("may not have all files") == true)
     }
 
-    @Test func anArbiterIsNoSource() async throws {
+    @Test func anArbiterIsNotAHealSource() async throws {
         core.change { $0.topology.bricks[1].isArbiter = true }
         core.state.withLock { $0.goneCopies = [0] }
         await #expect(throws: GD2Error.self) { try await restore(take()) }
@@ -63,7 +63,7 @@ struct IncompleteSnapshotTests {
         #expect(input.emptied == [1: .rebalance] && input.setsRootLayout == true)
     }
 
-    @Test func doctorAndListNameMissingCopies() async throws {
+    @Test func doctorAndListReportMissingCopies() async throws {
         _ = try await take()
         #expect(await SnapshotHealth.examine(core).isEmpty)
         core.state.withLock { $0.goneCopies = [1] }

@@ -3,9 +3,9 @@ import FoundationEssentials
 import RESTAPI
 import Testing
 
-/// GlusterD2's client reads and writes these.
+/// GlusterD2's client reads and writes these JSON formats.
 struct SnapShapeTests {
-    @Test func aListIsReadByGD2sNames() throws {
+    @Test func aListUsesGD2FieldNames() throws {
         let text = """
             [{"parentname": "gv0", "snaps": [{
                 "snapinfo": {
@@ -21,7 +21,7 @@ struct SnapShapeTests {
         #expect(lists.first?.volume == "gv0")
     }
 
-    @Test func aRequestHasGD2sNames() throws {
+    @Test func aRequestUsesGD2FieldNames() throws {
         let text = #"{"volname": "gv0", "snapname": "s1", "timestamp": true, "force": true}"#
         let spec = try JSONDecoder().decode(SnapCreateReq.self, from: Data(text.utf8))
         #expect(spec == SnapCreateReq(volume: "gv0", name: "s1", hasTimestamp: true))

@@ -23,7 +23,7 @@ struct SnapshotCloneTests {
             SnapCloneReq(name: name), of: snapshot, VolumeName(validating: "s1"), core)
     }
 
-    @Test func itsBricksOnBtrfsAreBesideTheOthers() async throws {
+    @Test func btrfsCloneBricksAreNextToTheOriginals() async throws {
         let clone = try await clone("copy")
         #expect(clone.volume.topology.bricks.map { "\($0.path)" } == ["/d/copy-0"])
         #expect(clone.input.copies == [0: "/d/.gd2-snapshots/\(VolumeID(high: 0, low: 7))-0"])
@@ -31,7 +31,7 @@ struct SnapshotCloneTests {
         #expect("\(clone.volume.head.volfileName)" == "copy" && "\(clone.input.former)" == "gv0")
     }
 
-    @Test func itsBricksOnLVMSayWhichDiskIsMountedThere() async throws {
+    @Test func lvmCloneBrickPathsIdentifyTheirDisk() async throws {
         let mount = BrickDisk.Mount(directory: "/d", type: "xfs", options: "rw")
         let clone = try await clone("copy", on: BrickDisk(group: "vg-1", volume: "b", mount: mount))
         let path = clone.volume.topology.bricks[0].path
@@ -45,7 +45,7 @@ struct SnapshotCloneTests {
         }
     }
 
-    @Test func itHasNoOptionsOfWhatItLacks() async throws {
+    @Test func dropsOptionsOfFeaturesThatAreNotCloned() async throws {
         let options = [
             "features.quota": "on", "features.inode-quota": "on", "changelog.changelog": "on",
             "geo-replication.indexing": "on", "features.read-only": "on",
@@ -54,7 +54,7 @@ struct SnapshotCloneTests {
         #expect(clone.volume.options == ["features.read-only": "on"])
     }
 
-    @Test func whatQuotaHasCountedIsKnownToBeOld() async throws {
+    @Test func keepsTheQuotaVersionToDetectStaleAccounting() async throws {
         let core = try SnapshotVolumes()
         core.change { volume in
             volume.topology.bricks.removeLast()

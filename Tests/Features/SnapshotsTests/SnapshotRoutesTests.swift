@@ -32,7 +32,7 @@ struct SnapshotRoutesTests {
         return nil
     }
 
-    @Test func allBricksAreCopiedBehindTheirBarriers() async throws {
+    @Test func allBricksAreCopiedWhileBarriersAreOn() async throws {
         let core = try SnapshotVolumes()
         let made = try #require(try await create("s1", core, description: "why"))
         #expect(made.volume == "gv0" && made.description == "why")
@@ -50,19 +50,20 @@ struct SnapshotRoutesTests {
     }
 
     @Test(arguments: [("zfs", 3, "zfs needs schema 4"), ("zfs", 4, nil), ("xfs", 3, nil)])
-    func snapshotsOnZFSWaitForOlderNodes(type: String, schema: Int, cause: String?) async throws {
+    func snapshotsOnZFSRequireUpgradedNodes(type: String, schema: Int, cause: String?) async throws
+    {
         let core = try SnapshotVolumes()
         core.state.withLock { ($0.fileSystem, $0.schema, $0.poolUse) = (type, schema, 1) }
         #expect(await refusal { _ = try await create("s1", core) } == cause)
     }
 
-    @Test func bricksThatDoNotRunNeedNoBarrier() async throws {
+    @Test func stoppedBricksNeedNoBarrier() async throws {
         let core = try SnapshotVolumes(.stopped)
         _ = try await create("s1", core)
         #expect(Set(core.current.changes[0].steps.map(\.name)) == [.takeCopies])
     }
 
-    @Test func newVolumesAreToldWhetherTheyCouldHaveSome() async throws {
+    @Test func reportsWhetherANewVolumeSupportsSnapshots() async throws {
         let core = try SnapshotVolumes()
         func notes() async -> [String] { await PossibleCopies.describe(core.current.volume, core) }
         #expect(await notes() == ["the volume would support snapshots"])
@@ -90,7 +91,7 @@ struct SnapshotRoutesTests {
         #expect(again == "snapshot s1 already exists; choose another name")
     }
 
-    @Test func theTimeInANameIsLikeGD2s() {
+    @Test func timestampSuffixMatchesGD2() {
         let date = Date(timeIntervalSince1970: 1_769_903_999)
         #expect(SnapshotCreation.suffix(date) == "_GMT_2026_01_31_23_59_59")
     }
@@ -128,7 +129,7 @@ struct SnapshotRoutesTests {
         try await SnapshotRoutes.checkDeletion(core.current.volume, core)
     }
 
-    @Test func poolsAreNotFilled() async throws {
+    @Test func rejectsASnapshotWhenAThinPoolIsNearlyFull() async throws {
         let core = try SnapshotVolumes()
         core.state.withLock { ($0.poolUse, $0.members) = (79.9, [1, 2]) }
         _ = try await create("s1", core)
@@ -145,7 +146,7 @@ struct SnapshotRoutesTests {
         #expect(finding.why == "thin pool vg/pool on h1 is 95% full, vg/pool on h2 is 95% full")
     }
 
-    @Test func onlyTheNewestOfANameAreKept() async throws {
+    @Test func keepsOnlyTheNewestSnapshotsWithAName() async throws {
         let core = try SnapshotVolumes()
         let old = ["day_GMT_2025_01_01_00_00_00", "day_GMT_2025_01_02_00_00_00"]
         let others = ["day", "day_GMT_x", "daily_GMT_2025_01_01_00_00_00"]
@@ -169,7 +170,7 @@ struct SnapshotRoutesTests {
         }
     }
 
-    @Test func aClockThatWasSetBackDoesNotCostTheNewSnapshot() async throws {
+    @Test func keepsTheNewSnapshotAfterTheClockIsSetBack() async throws {
         let core = try SnapshotVolumes()
         let old = "day_GMT_2099_01_01_00_00_00"
         _ = try await create(old, core)
@@ -238,7 +239,7 @@ struct SnapshotRoutesTests {
 
     @Test(arguments: [(1, true), (2, false), (3, false)] as [(UInt64, Bool)])
     func aPeerWithTheLastCopyOfASnapshotStays(peer: UInt64, isRefused: Bool) async throws {
-        // The second node of the fixture has left the cluster already.
+        // The second node of the fixture has already left the cluster.
         let core = try SnapshotVolumes()
         _ = try await create("s1", core)
         let removal = VolumeChange.peerRemoval(PeerID(high: 0, low: peer))

@@ -26,7 +26,7 @@ struct SnapshotScheduleTests {
         ("1d", "13:41", "2026-12-23T13:41:00Z"), ("1 week", "03:00", "2026-12-20T03:00:00Z"),
         ("weekly", nil, "2026-12-20T00:00:00Z"),
     ])
-    func turnsBeginAtRoundTimes(every: String, at: String?, begin: String) throws {
+    func intervalsStartAtAlignedTimes(every: String, at: String?, begin: String) throws {
         let now = christmasEve + 13 * 3_600 + 40 * 60 + 5
         let schedule = try schedule(every, at: at)
         #expect(schedule.turn(at: now).formatted(.iso8601) == begin)
@@ -38,17 +38,17 @@ struct SnapshotScheduleTests {
         ("367d", nil), ("9223372036854775807w", nil), ("1d", "24:00"), ("1d", "02.30"),
         ("1d", "1:2:3"), ("1d", "-1:00"), ("1h", "01:00"),
     ])
-    func whatIsNoTimeIsRefused(every: String, at: String?) {
+    func rejectsInvalidIntervalsAndTimes(every: String, at: String?) {
         #expect(throws: GD2Error.self) { try schedule(every, at: at) }
     }
 
-    @Test func howManyStayHasLimits() throws {
+    @Test func rejectsAKeepCountOutOfRange() throws {
         for keep in [-1, 0, 257] {
             #expect(throws: GD2Error.self) { try schedule("1d", keep: keep) }
         }
     }
 
-    @Test func oneNodeTakesEachSnapshotAndTheNextStandsIn() async throws {
+    @Test func oneNodeTakesEachSnapshotWithFailoverToTheNext() async throws {
         let core = try SnapshotVolumes()
         let schedule = try schedule("1h")
         let (first, second) = (0, 1)
@@ -67,7 +67,7 @@ struct SnapshotScheduleTests {
         #expect(try await take(first, 3_600 + 140) == 2)
     }
 
-    @Test func othersStandInWithinTheShortestTurnToo() async throws {
+    @Test func failoverWorksWithinTheShortestInterval() async throws {
         let core = try SnapshotVolumes()
         for (seconds, count) in [(19.0, 0), (20, 1)] {
             try await ScheduledSnapshots().take(
@@ -77,7 +77,7 @@ struct SnapshotScheduleTests {
         }
     }
 
-    @Test func whatWasDueBeforeTheScheduleIsNotTaken() async throws {
+    @Test func skipsSnapshotsDueBeforeTheScheduleWasCreated() async throws {
         let core = try SnapshotVolumes()
         var schedule = try schedule("1h")
         schedule.sinceMs = Int64(christmasEve.timeIntervalSince1970 + 1) * 1_000
@@ -104,7 +104,7 @@ struct SnapshotScheduleTests {
         #expect(finding(["z_GMT_2026_12_24_01_00_00"], 70) == "SNAPSHOT_MISSED")
     }
 
-    @Test func schedulesGoWithTheVolume() async throws {
+    @Test func schedulesAreStoredWithTheVolume() async throws {
         let core = try SnapshotVolumes()
         var schedules = SnapshotSchedules()
         schedules.all = [try schedule("1w", at: "03:05", keep: 4)]

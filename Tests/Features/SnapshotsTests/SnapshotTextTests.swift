@@ -17,7 +17,7 @@ struct SnapshotTextTests {
             createdAt: "2026-01-31T23:59:59Z")
     }()
 
-    @Test func aDescriptionStaysOnItsLine() {
+    @Test func aDescriptionStaysOnOneLine() {
         #expect(
             SnapshotText.table([snapshot]) == """
                 SNAPSHOT  VOLUME  TAKEN                 DESCRIPTION
@@ -26,7 +26,7 @@ struct SnapshotTextTests {
                 """)
     }
 
-    @Test func detailsSayWhereTheCopiesAre() {
+    @Test func detailsListTheCopyLocations() {
         #expect(
             SnapshotText.details(snapshot) == """
                 Name: s1

@@ -12,19 +12,19 @@ final class SnapshotVolumes: QuietCore {
         var volume: Volume
         var records: [String: [UInt8]] = [:]
         var changes: [FeatureChange] = []
-        /// Of the first node's brick.
+        /// The problem that the first node reports for its brick.
         var problem: String?
-        /// The bricks are on LVM when it is set, in the pools vg/pool.
+        /// If set, the bricks are on LVM, in thin pools named vg/pool.
         var poolUse: Double?
         var fileSystem = "xfs"
         var schema = 4
         var isMigrating = false
         var isSecondNodeDown = false
-        /// The indices of the bricks whose copies are gone.
+        /// The indices of the bricks whose snapshot copies are missing.
         var goneCopies: Set<Int> = []
         var isHealed: Bool? = true
         var members: [UInt64] = [1]
-        /// The error for a volume that is not the fixture's.
+        /// The error code for a lookup of any other volume.
         var lookupFailure = ErrorCode.notFound
         /// A query that the nodes reject, as older versions do.
         var unsupported: String?
@@ -77,7 +77,7 @@ final class SnapshotVolumes: QuietCore {
         _ changes: [String: [UInt8]?], _ feature: String, of volume: Volume
     ) async throws(GD2Error) {}
 
-    /// Its steps succeed.
+    /// Records the change as if all its steps had succeeded.
     func carryOut(
         _ change: FeatureChange, _ feature: String, of volume: Volume, for call: RouteCall
     ) async throws(GD2Error) {

@@ -8,12 +8,12 @@ import Testing
 
 @testable import FeatureNode
 
-/// A node with LVM's programs, as far as copies use them, and one brick's disk.
+/// A fake node with one brick disk. It simulates the LVM commands that snapshots use.
 private final class ThinNode: QuietNode {
     struct State {
         var volumes = ["brick1"]
         var calls: [String] = []
-        /// The first call that begins so fails.
+        /// The first command with this prefix fails.
         var failing: String?
     }
 
@@ -22,7 +22,7 @@ private final class ThinNode: QuietNode {
     init(failing: String? = nil) { state = Mutex(State(failing: failing)) }
 
     var volumes: [String] { state.withLock { $0.volumes.sorted() } }
-    /// Those that change something.
+    /// The commands that were run, except for read-only ones.
     var calls: [String] { state.withLock { $0.calls.filter { !$0.hasPrefix("/sbin/lvs") } } }
 
     func runOutside(
@@ -55,7 +55,7 @@ private final class ThinNode: QuietNode {
         }
     }
 
-    /// As lvs 2.03.16 writes it.
+    /// Returns a report in the format of lvs 2.03.16.
     static func report(_ names: [String]) -> String {
         let rows = names.map { name in
             """
@@ -84,7 +84,7 @@ private final class ThinNode: QuietNode {
     private let restore = VolumeID(high: 2, low: 2)
 
     private func copy(_ node: ThinNode) throws -> any BrickCopy {
-        // Nothing is mounted there.
+        // Nothing is mounted at this path.
         let mount = BrickDisk.Mount(directory: "/nowhere/b1", type: "xfs", options: "rw,noatime")
         let brick = Brick(
             id: BrickID(high: 0, low: 1), peer: node.peer,
@@ -93,7 +93,7 @@ private final class ThinNode: QuietNode {
             of: snapshot, on: BrickDisk(group: "vg", volume: "brick1", mount: mount), node)
     }
 
-    @Test func takesOneCopyHoweverOftenItIsTold() async throws {
+    @Test func takingAndRemovingACopyAreIdempotent() async throws {
         let node = ThinNode()
         for _ in 1...2 { try await copy(node).carryOut(.take) }
         let call = "/sbin/lvcreate --yes --snapshot --name gd2-\(snapshot)-0 vg/brick1"
@@ -102,7 +102,7 @@ private final class ThinNode: QuietNode {
         #expect(node.volumes == ["brick1"])
     }
 
-    /// Each program may be the last that ran before gd2-brickd died.
+    /// gd2-brickd can crash after any of these commands.
     @Test(arguments: [
         nil, "/sbin/lvrename", "/sbin/lvchange --activate n",
         "/sbin/lvcreate --yes --snapshot --set",
@@ -140,7 +140,7 @@ private final class ThinNode: QuietNode {
         #expect(node.volumes == ["brick1", "gd2-\(snapshot)-0"])
     }
 
-    @Test func doesNotRestoreFromACopyThatIsGone() async throws {
+    @Test func doesNotRestoreFromAMissingCopy() async throws {
         let node = ThinNode()
         let error = await #expect(throws: GD2Error.self) {
             try await copy(node).carryOut(.exchange(restore: restore))

@@ -14,7 +14,7 @@ import Testing
 @testable import FeatureNode
 
 @Suite struct StatedumpTests {
-    /// A node whose processes write their state, or not, with what they were asked for.
+    /// A fake node whose processes write the requested options to their statedump files.
     private struct Node: QuietNode {
         var directory: String
         let peer = PeerID(high: 0, low: 1)
@@ -43,7 +43,7 @@ import Testing
             head: head, topology: Topology(layout: .distribute, bricks: [brick]), options: [:])
     }
 
-    @Test func eachProcessNamesItsNewFile() async throws {
+    @Test func reportsTheNewDumpFileOfEachProcess() async throws {
         try await TemporaryFolder.with { directory in
             let old = "\(directory)/x.7.dump.16"
             #expect(FileManager.default.createFile(atPath: old, contents: nil))

@@ -7,7 +7,7 @@ import Testing
 @testable import Disks
 
 @Suite struct DriverTests {
-    /// Every program has the same result.
+    /// A fake node on which every program returns the same result.
     private final class Node: QuietNode {
         let result: ClientRun
         let commands = Mutex<[[String]]>([])

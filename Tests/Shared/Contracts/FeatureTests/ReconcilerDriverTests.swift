@@ -76,7 +76,7 @@ import Testing
                 world.clock.advance(by: Self.period)
                 try await until { world.count("heal b") == round && world.count("mount a") > 0 }
                 if round == 1 {
-                    // Subject b has to wait for one turn.
+                    // Subject b must wait for one turn.
                     try await until {
                         if world.clock.pending.contains(ReconcilerState.turn) {
                             world.clock.advance(by: ReconcilerState.turn)
@@ -110,7 +110,7 @@ import Testing
         }
     }
 
-    @Test func theErrorOfARemovedSubjectIsForgotten() async throws {
+    @Test func theErrorOfARemovedSubjectIsCleared() async throws {
         try await Self.with { world, driver in
             world.failing.withLock { $0 = ["mount a"] }
             let failed = try await Self.runNow(driver)
@@ -120,7 +120,7 @@ import Testing
         }
     }
 
-    @Test func aPausedTaskDoesNotRunAndGivesTheReason() async throws {
+    @Test func aPausedTaskDoesNotRunAndReportsTheReason() async throws {
         try await Self.with { world, driver in
             world.isPaused.withLock { $0 = true }
             let paused = try await Self.runNow(driver)

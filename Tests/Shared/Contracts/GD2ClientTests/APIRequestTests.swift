@@ -30,7 +30,7 @@ import Testing
                 == "/v1/geo-replication/gv%200/ann%40far1%3A%3Acopy")
     }
 
-    @Test func theRestOfAPathKeepsItsSlashes() throws {
+    @Test func aWildcardParameterKeepsItsSlashes() throws {
         #expect(
             try API.volumeOptionGet("gv0", "cluster/replicate.eager-lock").path
                 == "/v1/volumes/gv0/options/cluster/replicate.eager-lock")
@@ -39,7 +39,7 @@ import Testing
                 == "/v1/devices/fd00%3A%3A2/dev/disk/pci-0%3A1")
     }
 
-    /// Released versions of gd2-rest do not decode it.
+    /// Released versions of gd2-rest do not percent-decode the address.
     @Test func aPeersAddressIsNotEscaped() throws {
         #expect(try API.getPeer("fd00::2").path == "/v1/peers/fd00::2")
     }

@@ -14,7 +14,7 @@ import Testing
 
         """
 
-    @Test func aWrongConfigurationIsNamed() {
+    @Test func reportsAnInvalidConfiguration() {
         let failed = FailedUnits(of: Self.restFailed)
         #expect(failed.includesREST)
         #expect(
@@ -24,7 +24,7 @@ import Testing
             ])
     }
 
-    @Test func anotherFailureHasItsLog() {
+    @Test func otherFailuresPointToTheJournal() {
         let text = "Id=gd2-store.service\nActiveState=failed\nExecMainStatus=1\n"
         let failed = FailedUnits(of: text)
         #expect(!failed.includesREST)

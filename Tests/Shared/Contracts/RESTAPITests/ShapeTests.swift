@@ -10,7 +10,7 @@ import Testing
         return String(decoding: try encoder.encode(value), as: UTF8.self)
     }
 
-    @Test func aCreateRequestOfGD2sClientIsRead() throws {
+    @Test func decodesACreateRequestFromGD2Client() throws {
         let text = """
             {"name":"gv0","subvols":[{"type":"replicate","replica":2,"arbiter":1,"bricks":[
             {"type":"","peerid":"p1","path":"/b1"},{"type":"","peerid":"p2","path":"/b2"},
@@ -26,7 +26,7 @@ import Testing
         #expect(request.transport == nil)
     }
 
-    @Test func aReplaceRequestOfGD2sClientIsRead() throws {
+    @Test func decodesAReplaceRequestFromGD2Client() throws {
         let text = """
             {"src-peerid":"p1","src-brickpath":"/b1","limit-peers":["p2"],"force":false}
             """
@@ -41,7 +41,7 @@ import Testing
                 + #""src-brickpath":"/b1","src-peerid":"p1"}"#)
     }
 
-    @Test func aVolumeLeavesOutTheCountsThatAreZero() throws {
+    @Test func aVolumeOmitsZeroCounts() throws {
         let volume = VolumeInfo(
             id: "i", name: "gv0", type: .distribute, state: .created,
             subvols: [Subvol(name: "gv0-distribute-0", type: .distribute, bricks: [])])
@@ -53,22 +53,23 @@ import Testing
         #expect(try json(volume) == expected)
     }
 
-    @Test func anErrorHasGD2sBody() throws {
+    @Test func errorBodyMatchesGD2() throws {
         let plain = ErrorResponse(GD2Error(.notFound, "volume not found"))
         #expect(try json(plain) == #"{"errors":[{"code":1,"message":"volume not found"}]}"#)
         let step = ErrorResponse(GD2Error(.internal, "m", fields: ["step": "s"]))
         #expect(try json(step) == #"{"errors":[{"code":2,"fields":{"step":"s"},"message":"m"}]}"#)
     }
 
-    /// One letter with a hundred thousand accents is one character.
-    @Test(arguments: ["x", "\u{301}"]) func anErrorThatQuotesALotIsShort(letter: String) {
+    /// A letter with 100,000 combining accents counts as one character.
+    @Test(arguments: ["x", "\u{301}"]) func longErrorsAreTruncated(letter: String) {
         let text = "a" + String(repeating: letter, count: 100_000)
         let output = ErrorResponse(GD2Error(.invalid, text, fields: ["f": text])).errors
         #expect(output.allSatisfy { $0.message.utf8.count <= 8_192 })
         #expect(output.allSatisfy { ($0.fields?["f"]?.utf8.count ?? 0) <= 8_192 })
     }
 
-    @Test(arguments: ErrorCode.allCases) func aStatusStandsForOneKind(code: ErrorCode) {
+    @Test(arguments: ErrorCode.allCases) func errorCodesRoundTripThroughHTTPStatus(code: ErrorCode)
+    {
         #expect(ErrorCode(httpStatus: code.httpStatus) == code)
     }
 }

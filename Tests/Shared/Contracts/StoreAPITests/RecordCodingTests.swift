@@ -4,7 +4,7 @@ import Testing
 @testable import StoreAPI
 
 @Suite struct RecordCodingTests {
-    @Test func aThinArbiterComesBackAndLayoutsWithoutOneAreAsBefore() throws {
+    @Test func aThinArbiterRoundTripsAndOtherLayoutsAreUnchanged() throws {
         let path = try BrickPath(validating: "/ta")
         let brick = Brick(
             id: BrickID(high: 1, low: 2), peer: PeerID(high: 3, low: 4), path: path, index: 2)
@@ -34,7 +34,7 @@ import Testing
         #expect(text.contains(#""name":"renamed""#))
     }
 
-    /// The time to read it would grow with the cube of its depth.
+    /// Decoding time would be cubic in the nesting depth.
     @Test func unknownFieldsThatAreTooDeepAreRefused() throws {
         let peer = try RecordCoding.decode(Peer.self, from: stored)
         let nested = { (depth: Int) in
@@ -48,12 +48,12 @@ import Testing
         #expect(throws: (any Error).self) { try RecordCoding.encode(peer, updating: nested(400)) }
     }
 
-    /// Numbers as a later version may write them. The first two are too exact for 64 bits.
+    /// A later version may write these numbers. The first two need more than 64 bits of precision.
     @Test(arguments: [
         "1844674709551615516.5", "18446744073709551000.5", "1e19", "-1e18",
         "11.5", "-0.0", "1e300", "18446744073709551615", "-9223372036854775808",
     ])
-    func anUnknownNumberIsTheSameAfterAnyNumberOfWrites(text: String) throws {
+    func unknownNumbersSurviveRepeatedWrites(text: String) throws {
         let read = try RecordCoding.decode(JSONValue.self, from: Array("[\(text)]".utf8))
         let again = try RecordCoding.encode(read)
         #expect(try RecordCoding.decode(JSONValue.self, from: again) == read)
@@ -61,7 +61,7 @@ import Testing
         #expect(number == [try #require(Double(text))])
     }
 
-    @Test func whatWasTakenOutOfAKnownMapStaysOut() throws {
+    @Test func keysRemovedFromAKnownMapStayRemoved() throws {
         var peer = try RecordCoding.decode(Peer.self, from: stored)
         peer.metadata = [:]
         let written = try RecordCoding.encode(peer, updating: stored)

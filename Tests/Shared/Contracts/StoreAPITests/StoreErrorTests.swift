@@ -9,12 +9,12 @@ import Testing
         (.unavailable, "Stream unexpectedly closed: received RST_STREAM frame (0x8: cancel)."),
         (.internalError, "Server sent EOS alongside a data frame, but server is only allowed to"),
     ])
-    func anAnswerThatBreaksOffIsSaidInOurWords(code: RPCError.Code, message: String) {
+    func aTruncatedResponseGetsAReadableMessage(code: RPCError.Code, message: String) {
         let error = StoreError(RPCError(code: code, message: message))
         #expect(error == .unavailable("gd2-store closed the connection during a response"))
     }
 
-    @Test func whatStoreSaysIsKept() {
+    @Test func storeErrorMessagesArePreserved() {
         let output = "2 of 3 voters are needed, 1 answers"
         #expect(StoreError(RPCError(code: .unavailable, message: output)) == .unavailable(output))
         #expect(StoreError(RPCError(code: .permissionDenied, message: output)) == .denied(output))

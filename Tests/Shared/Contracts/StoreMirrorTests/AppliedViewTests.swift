@@ -19,7 +19,7 @@ import Testing
         #expect(applied.summary(of: second).last == "applied-revision 12")
     }
 
-    @Test func aRevisionWithoutChangesCountsAtOnce() {
+    @Test func aRevisionWithoutChangesCountsImmediately() {
         let applied = AppliedView()
         applied.record(view(number: 1, revision: 10))
         #expect(applied.summary(of: view(number: 1, revision: 15)).last == "applied-revision 15")

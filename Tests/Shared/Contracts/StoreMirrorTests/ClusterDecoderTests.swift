@@ -8,7 +8,7 @@ import StoreTesting
 import TemporaryFolder
 import Testing
 
-/// A decoder that follows a mirror says what one says that reads everything.
+/// Incremental decoding of a mirror must give the same state as a full decode.
 @Suite struct ClusterDecoderTests {
     private let identity = StoreIdentity(
         cluster: ClusterID(high: 1, low: 1), peer: PeerID(high: 2, low: 1), epoch: Epoch(1))
@@ -31,7 +31,7 @@ import Testing
     }
 
     @Test(arguments: [1, 2, 3] as [UInt64])
-    func aDecoderThatFollowsSaysTheSame(seed: UInt64) async throws {
+    func incrementalDecodingMatchesAFullDecode(seed: UInt64) async throws {
         try await TemporaryFolder.with { directory in
             var generator = SplitMix(seed: seed)
             let store = InMemoryStore(identity: identity)
@@ -60,7 +60,7 @@ import Testing
         }
     }
 
-    @Test func manyVolumesAreDecodedOnceForAllInAProgram() async throws {
+    @Test func manyVolumesAreDecodedOncePerProcess() async throws {
         try await TemporaryFolder.with { directory in
             let store = InMemoryStore(identity: identity)
             let ids = (0..<501).map { VolumeID(high: 4 + $0, low: 0) }
@@ -86,7 +86,7 @@ import Testing
         }
     }
 
-    /// Of a few peers and volumes, some of which bear the name of another.
+    /// Returns a random change to one of a few nodes and volumes. Some volumes share a name.
     private func change(_ generator: inout SplitMix) throws -> [StoreAPI.Operation] {
         let number = UInt64.random(in: 0..<6, using: &generator)
         let (id, peer) = (VolumeID(high: 3, low: number), PeerID(high: 2, low: number))
@@ -127,7 +127,7 @@ import Testing
             id: id, name: try VolumeName(validating: name), state: .created,
             generation: generation, bricksCount: bricks.count,
             digest: try TopologyDigest.hex(of: topology))
-        // A name is one volume's only: that of the other that may have had it is taken away.
+        // Names are unique, so delete the other volume that may have this name.
         let other = VolumeID(high: id.high, low: id.low < 4 ? id.low + 4 : id.low - 4)
         return [
             .deletePrefix(keys.volumes + "\(other)/"),

@@ -24,9 +24,9 @@ import Testing
         return key
     }
 
-    /// A crash may cut the file anywhere.
+    /// A crash can truncate the file at any point.
     @Test(arguments: 1...3 as ClosedRange<UInt64>)
-    func anyPartOfTheFileIsAViewThatWasSaved(seed: UInt64) throws {
+    func aTruncatedFileLoadsAsASavedView(seed: UInt64) throws {
         var random = SplitMix(seed: seed)
         try TemporaryFolder.with { directory in
             let file = ViewFile(path: directory + "/view") { _ in ["p"] }
@@ -65,7 +65,7 @@ import Testing
         ("/a/b", true), ("/a", true), ("/a/b/c", true), ("/a/bc", false), ("/a/c", false),
         ("/b", false),
     ])
-    func onlyPathsInOrAboveABrickAreSuspected(path: String, overlaps: Bool) throws {
+    func onlyPathsInOrAboveABrickMayOverlap(path: String, overlaps: Bool) throws {
         let brick = try Brick(
             id: BrickID(high: 0, low: 1), peer: identity.peer, path: BrickPath(validating: "/a/b"),
             index: 0)

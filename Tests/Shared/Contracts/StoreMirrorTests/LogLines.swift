@@ -1,7 +1,7 @@
 import Logging
 import Synchronization
 
-/// What was logged.
+/// Collects log messages.
 final class LogLines: LogHandler {
     private let lines = Mutex<[String]>([])
     var metadata: Logger.Metadata {

@@ -14,7 +14,7 @@ import Testing
     }
 
     @Test(arguments: [1, 2, 3] as [UInt64])
-    func itSaysWhatADictionaryWould(seed: UInt64) {
+    func behavesLikeADictionary(seed: UInt64) {
         var generator = SplitMix(seed: seed)
         var (values, known) = (MirroredValues(), [String: KeyValue]())
         for step in 1...500 as ClosedRange<Int64> {

@@ -13,7 +13,7 @@ import Testing
     private let store = InMemoryStore(identity: identity)
     private let keys = identity.keys
 
-    @Test func newPrefixesAreFollowedOnceTheStoreKnowsThem() async throws {
+    @Test func newPrefixesAreWatchedOnceTheStoreSupportsThem() async throws {
         try await TemporaryFolder.with { directory in
             let (old, new) = (
                 keys.clusterOptions,

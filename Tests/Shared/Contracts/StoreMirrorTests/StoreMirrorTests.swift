@@ -61,8 +61,8 @@ import Testing
         }
     }
 
-    /// A view wakes those who wait for it while they are cancelled: neither waits for the other.
-    @Test func thoseWhoWaitMayBeCancelledWhileAViewComes() async throws {
+    /// A new view can wake waiters while they are being canceled. This must not deadlock.
+    @Test func waitersCanBeCancelledWhileAViewArrives() async throws {
         try await TemporaryFolder.with { directory in
             let key = keys.prefix + "options/x"
             try await withMirror(directory) { mirror in
@@ -93,9 +93,9 @@ import Testing
     }
 
     @Test(arguments: [-1, 0, 20])
-    func aWaitInVainEndsInTime(milliseconds: Int) async throws {
+    func aWaitTimesOutIfNoViewArrives(milliseconds: Int) async throws {
         try await TemporaryFolder.with { directory in
-            // Nothing runs that could bring a view.
+            // The mirror is not running, so no view can arrive.
             let mirror = mirror(directory, of: store)
             await #expect(throws: StoreError.timedOut) {
                 try await mirror.first(timeout: .milliseconds(milliseconds)) { _ in false }
@@ -103,11 +103,11 @@ import Testing
         }
     }
 
-    @Test func aWaitThatIsCancelledEndsAtOnce() async throws {
+    @Test func aCancelledWaitReturnsImmediately() async throws {
         try await TemporaryFolder.with { directory in
             let mirror = mirror(directory, of: store)
             for isBefore in [true, false] {
-                // Runs up to its first suspension before the next line does.
+                // The task runs to its first suspension point before `cancel()` is called below.
                 let wait = Task.immediate {
                     if isBefore { withUnsafeCurrentTask { $0?.cancel() } }
                     return try await mirror.first(timeout: .seconds(600)) { _ in false }
@@ -118,7 +118,7 @@ import Testing
         }
     }
 
-    @Test func manyWaitEachForAViewOfItsOwn() async throws {
+    @Test func concurrentWaitersEachGetTheirRevision() async throws {
         try await TemporaryFolder.with { directory in
             try await withMirror(directory) { mirror in
                 let key = keys.prefix + "options/x"
@@ -128,7 +128,7 @@ import Testing
                         group.addTask {
                             let view = try await mirror.wait(
                                 for: began + Int64(count), timeout: .untilTheTestEnds)
-                            // One that begins late finds a later view.
+                            // A waiter that starts late gets a later view.
                             let value = try #require(view.values[key]?.value.first)
                             #expect(Int(value) >= count)
                         }
@@ -145,14 +145,14 @@ import Testing
         }
     }
 
-    @Test func aRevisionThatChangesNothingHereIsNoNews() async throws {
+    @Test func anUnrelatedRevisionDoesNotPublishANewView() async throws {
         try await TemporaryFolder.with { directory in
             let inside = keys.prefix + "options/x"
             try await withMirror(directory) { mirror in
                 let first = try await store.txn(if: [], then: [.put(key: inside, value: [1])])
                 let before = try await mirror.wait(for: first.revision, timeout: .untilTheTestEnds)
                 let other = try await store.txn(if: [], then: [.put(key: "/elsewhere", value: [1])])
-                // Whoever waits for the revision gets it all the same.
+                // A wait for that revision still returns.
                 let same = try await mirror.wait(for: other.revision, timeout: .untilTheTestEnds)
                 #expect(same.number == before.number)
                 let second = try await store.txn(if: [], then: [.put(key: inside, value: [2])])
@@ -162,7 +162,7 @@ import Testing
         }
     }
 
-    @Test func aViewFromBeforeALossIsNotCurrentAfterIt() async throws {
+    @Test func aViewFromBeforeAnOutageIsNotCurrentAfterIt() async throws {
         try await TemporaryFolder.with { directory in
             let key = keys.prefix + "options/x"
             try await withMirror(directory) { mirror in
@@ -170,7 +170,7 @@ import Testing
                 let before = try await mirror.wait(for: first.revision, timeout: .untilTheTestEnds)
                 #expect(mirror.isCurrent(losses: before.losses))
                 await store.setOutage("away")
-                // A loss is no view, so nobody is told it.
+                // An outage does not publish a view, so poll for it.
                 try await until { mirror.view.freshness != .current }
                 #expect(!mirror.isCurrent(losses: before.losses))
                 await store.setOutage(nil)
@@ -183,7 +183,7 @@ import Testing
         }
     }
 
-    @Test func aCompactionOrAnEpochListsAnew() async throws {
+    @Test func relistsAfterACompaction() async throws {
         try await TemporaryFolder.with { directory in
             let (old, new) = (keys.prefix + "options/old", keys.prefix + "options/new")
             let first = try await store.txn(if: [], then: [.put(key: old, value: [1])])
@@ -200,7 +200,7 @@ import Testing
         }
     }
 
-    @Test func aStoreThatWasRebuiltIsListedAnewThoughItsRevisionIsLower() async throws {
+    @Test func relistsARebuiltStoreWithALowerRevision() async throws {
         try await TemporaryFolder.with { directory in
             let key = keys.prefix + "options/old"
             try await withMirror(directory) { mirror in
@@ -227,7 +227,7 @@ import Testing
         }
     }
 
-    @Test func anEpochThatRisesUnderAWatchListsAnew() async throws {
+    @Test func relistsWhenTheEpochIncreasesDuringAWatch() async throws {
         try await TemporaryFolder.with { directory in
             let key = keys.prefix + "options/x"
             try await withMirror(directory) { mirror in
@@ -242,7 +242,7 @@ import Testing
         }
     }
 
-    @Test func anEpochThatRisesJustBeforeAWatchListsAnew() async throws {
+    @Test func relistsWhenTheEpochIncreasesJustBeforeAWatch() async throws {
         try await TemporaryFolder.with { directory in
             await store.raiseEpochAtNextList()
             try await withMirror(directory) { mirror in
@@ -253,7 +253,7 @@ import Testing
         }
     }
 
-    @Test func aViewFromBeforeARecoveryIsKnownAsThatUntilTheStoreIsReached() async throws {
+    @Test func aViewFromBeforeARecoveryIsFlaggedUntilTheStoreIsReachable() async throws {
         try await TemporaryFolder.with { directory in
             let key = keys.prefix + "options/x"
             try await withMirror(directory) { mirror in
@@ -276,14 +276,14 @@ import Testing
     }
 
     @Test(arguments: ["", "x", "gd2-view-1 00\n{}", "gd2-view-1\n", "\u{0}\n\n"])
-    func aDamagedViewIsAsNoneAndIsSaid(contents: String) async throws {
+    func aCorruptViewIsDroppedAndLogged(contents: String) async throws {
         try TemporaryFolder.with { directory in
             try Data(contents.utf8).write(to: URL(filePath: directory + "/view"))
             try expectDroppedView(directory)
         }
     }
 
-    @Test func aViewCutOrBentAnywhereIsAsNone() async throws {
+    @Test func aViewTruncatedOrCorruptedAnywhereIsDropped() async throws {
         try await TemporaryFolder.with { directory in
             let key = keys.prefix + "options/x"
             try await withMirror(directory) { mirror in
@@ -305,7 +305,7 @@ import Testing
         }
     }
 
-    @Test func aViewBentBySeedIsAsNone() async throws {
+    @Test func aFuzzedViewIsDropped() async throws {
         try await TemporaryFolder.with { directory in
             try await withMirror(directory) { mirror in
                 let done = try await store.txn(
@@ -327,7 +327,7 @@ import Testing
         }
     }
 
-    @Test func whatStandsInTheViewsPlaceIsSaid() throws {
+    @Test func aViewPathThatIsNotARegularFileIsLogged() throws {
         try TemporaryFolder.with { directory in
             let path = directory + "/view"
             try FileManager.default.createDirectory(

@@ -3,7 +3,7 @@ import StoreAPI
 import StoreMirror
 import Testing
 
-/// Records that another version of the suite wrote, or that are damaged.
+/// Covers records that are corrupt or were written by another version of gd2.
 @Suite struct UnreadableVolumeTests {
     private let identity = StoreIdentity(
         cluster: ClusterID(high: 1, low: 1), peer: PeerID(high: 2, low: 2), epoch: Epoch(1))
@@ -36,7 +36,7 @@ import Testing
                 values: MirroredValues(known)))
     }
 
-    @Test func aVolumeThatCannotBeReadIsNotTakenForGone() throws {
+    @Test func anUnreadableVolumeIsNotTreatedAsDeleted() throws {
         let read = try state(head: nil)
         #expect(read.volumes[id] != nil && read.unreadableVolumes.isEmpty)
         let keys = identity.keys
@@ -49,7 +49,7 @@ import Testing
         let damaged = try state(head: nil, layout: "{}")
         #expect(damaged.volumes.isEmpty && damaged.unreadableVolumes == [id])
         #expect(damaged.unreadable == [keys.volumeHead(id)])
-        // It would let in whom its options keep out.
+        // Without its options, the volume would admit clients that they deny.
         let open = try state(head: nil, options: "{\"x")
         #expect(open.volumes.isEmpty && open.unreadableVolumes == [id])
         #expect(open.unreadable == [keys.volumeOptions(id)])

@@ -3,7 +3,8 @@ import GlusterRPC
 import Testing
 
 @Suite struct GlusterXDRTests {
-    /// As a brick of GlusterFS 10.3 sends it: AUTH_GLUSTERFS v2 with an empty credential.
+    /// Returns the call that a GlusterFS 10.3 brick sends: AUTH_GLUSTERFS v2 with an empty
+    /// credential.
     private func signInCall() -> [UInt8] {
         var xdr = XDRWriter()
         for word in [3, 0, 2, Programs.portmap, 1, 4] as [UInt32] { xdr.put(word) }
@@ -17,7 +18,7 @@ import Testing
         return xdr.bytes
     }
 
-    @Test func aSignInOfARealBrickIsRead() throws {
+    @Test func parsesASignInFromARealBrick() throws {
         guard case .call(let header, let body) = try Message(signInCall()) else {
             Issue.record("not a call")
             return
@@ -30,12 +31,13 @@ import Testing
         #expect(port == 57_784)
     }
 
-    /// Refusals of glusterfsd 10.3: it reports `child_up` only of a brick that it has.
+    /// Error responses from glusterfsd 10.3, which reports `child_up` only for a brick that it
+    /// hosts.
     @Test(arguments: [
         (["child_up": "1", "ERROR": "UUID not specified"], true),
         (["child_up": "0", "ERROR": "Not received child_up for this xlator"], false),
         (["ERROR": "UUID not specified"], false), ([:], false),
-    ]) func brickIsRecognisedByItsAnswer(answer: [String: String], isServing: Bool) throws {
+    ]) func recognizesABrickByItsResponse(answer: [String: String], isServing: Bool) throws {
         var xdr = XDRWriter()
         xdr.put(Int32(-1))
         xdr.put(Int32(22))
@@ -44,7 +46,7 @@ import Testing
         #expect(throws: XDRError.self) { try SetVolume.isServing(xdr.bytes.prefix(7)) }
     }
 
-    @Test func aCallCutAnywhereIsRefusedOrHasNoWholeArguments() {
+    @Test func aTruncatedCallFailsToParse() {
         let call = signInCall()
         for count in 0..<call.count - 4 {
             guard let message = try? Message(Array(call.prefix(count))),
@@ -55,7 +57,7 @@ import Testing
         }
     }
 
-    @Test func recordsAreJoinedWhereverTheStreamIsCut() throws {
+    @Test func recordsAreReassembledWhereverTheStreamIsSplit() throws {
         let first = signInCall()
         var stream: [UInt8] = [0, 0, 0, 8] + first.prefix(8)
         stream += RecordDecoder.encode(Array(first.dropFirst(8)))
@@ -78,7 +80,7 @@ import Testing
         }
     }
 
-    @Test func anEndlessRowOfEmptyFragmentsIsRefused() {
+    @Test func rejectsTooManyEmptyFragments() {
         var decoder = RecordDecoder(limit: 16)
         let fragments = [UInt8](repeating: 0, count: 4 * (RecordDecoder.fragmentsMax + 1))
         #expect(throws: RecordError.tooManyFragments(limit: RecordDecoder.fragmentsMax)) {
@@ -86,7 +88,7 @@ import Testing
         }
     }
 
-    @Test func aDictHasNoPaddingAndCountsTheNulOfValuesAlone() throws {
+    @Test func aDictHasNoPaddingAndOnlyValueLengthsIncludeTheNul() throws {
         let bytes: [UInt8] =
             [0, 0, 0, 1, 0, 0, 0, 5, 0, 0, 0, 2] + Array("count".utf8) + [0, 0x31, 0]
         #expect(GlusterDict(texts: ["count": "1"]).bytes == bytes)
@@ -96,13 +98,13 @@ import Testing
         }
     }
 
-    @Test func aVolfileIsAnsweredWithItsLength() {
+    @Test func aVolfileReplyIncludesItsLength() {
         #expect(
             GetSpecReply.volfile("abc").bytes
                 == [0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 3, 0x61, 0x62, 0x63, 0, 0, 0, 0, 0])
     }
 
-    @Test func aClientIsToldOfOtherServers() {
+    @Test func aVolfileReplyListsOtherServers() {
         let dict = GlusterDict(texts: ["cluster.brick-vol-servers": "h2:24007 h3:24007"]).bytes
         let reply = GetSpecReply.volfile("abc", servers: ["h2:24007", "h3:24007"]).bytes
         #expect(reply.dropFirst(16).starts(with: [0, 0, 0, UInt8(dict.count)] + dict))
@@ -114,7 +116,7 @@ import Testing
                 == [255, 255, 255, 255, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0])
     }
 
-    @Test func aCallOfAnotherRPCVersionIsDeniedWithTheOnesKnown() throws {
+    @Test func anotherRPCVersionIsDeniedWithTheSupportedRange() throws {
         var call = signInCall()
         call[11] = 3
         guard case .wrongVersion(let xid) = try Message(call) else {

@@ -3,7 +3,7 @@ import GlusterRPC
 import Seeded
 import Testing
 
-/// Whatever arrives is read or refused; nothing traps, and nothing is longer than what was sent.
+/// Any input must be parsed or rejected without a trap, and no result may be longer than its input.
 @Suite struct HostileMessageTests {
     private static func getSpec() -> [UInt8] {
         var xdr = XDRWriter()
@@ -25,7 +25,7 @@ import Testing
     }
 
     @Test(arguments: [1, 2, 3, 4] as [UInt64])
-    func aBentGETSPECIsReadOrRefused(seed: UInt64) throws {
+    func aFuzzedGETSPECIsParsedOrRejected(seed: UInt64) throws {
         var random = SplitMix(seed: seed)
         let good = Self.getSpec()
         var whole = XDRReader(good[...])
@@ -43,7 +43,7 @@ import Testing
     }
 
     @Test(arguments: [5, 6] as [UInt64])
-    func aBentDictIsReadOrRefused(seed: UInt64) throws {
+    func aFuzzedDictIsParsedOrRejected(seed: UInt64) throws {
         var random = SplitMix(seed: seed)
         let good = GlusterDict(texts: ["a": "1", "some-longer-key": "value", "": ""]).bytes
         #expect(try GlusterDict(good[...]).text("some-longer-key") == "value")
@@ -54,14 +54,14 @@ import Testing
             read += 1
             let length = dict.values.values.reduce(0) { $0 + $1.count }
             #expect(length <= bytes.count)
-            // What was read is written and read again as the same.
+            // A parsed dictionary must round-trip.
             #expect(try GlusterDict(dict.bytes[...]) == dict)
         }
         #expect(read > 0 && read < 10_000)
     }
 
     @Test(arguments: [7, 8] as [UInt64])
-    func aBentPortmapCallIsReadOrRefused(seed: UInt64) {
+    func aFuzzedPortmapCallIsParsedOrRejected(seed: UInt64) {
         var random = SplitMix(seed: seed)
         var read = 0
         for _ in 0..<5_000 {
@@ -83,7 +83,7 @@ import Testing
         #expect(read > 0 && read < 5_000)
     }
 
-    @Test func bytesAtRandomAreReadOrRefused() {
+    @Test func randomBytesAreParsedOrRejected() {
         var random = SplitMix(seed: 9)
         for length in 0..<2_000 {
             let bytes = random.bytes(length % 200)

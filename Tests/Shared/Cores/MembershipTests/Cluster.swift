@@ -1,7 +1,7 @@
 import GlusterModel
 import Membership
 
-/// Members and peers of a table's row; peer n is called "hn" and its member has the id n.
+/// The members and nodes for one test case. Node N is named "hN", and its member has ID N.
 struct Cluster: CustomStringConvertible {
     var members: [Member] = []
     var candidates: [Candidate] = []
@@ -9,7 +9,8 @@ struct Cluster: CustomStringConvertible {
 
     static func peer(_ number: Int) -> PeerID { PeerID(high: 0, low: UInt64(number)) }
 
-    /// Peers 1 to `peers`, of which `voters` vote and `learners` learn; the first voter leads.
+    /// Creates nodes 1 to `peers` with the given voters and learners. The first voter is the
+    /// leader.
     init(peers: Int, voters: [Int], learners: [Int] = []) {
         candidates = (0..<peers).map { Candidate(peer: Self.peer($0 + 1), name: "h\($0 + 1)") }
         members = voters.map { Member(id: UInt64($0), peer: Self.peer($0)) }
@@ -19,7 +20,7 @@ struct Cluster: CustomStringConvertible {
         }
     }
 
-    /// The member of peer `number` has not answered for so long.
+    /// Marks the member on node `number` as unhealthy for `seconds`.
     func dead(_ number: Int, _ seconds: Int = 1_000) -> Self {
         member(number) {
             $0.isHealthy = false
@@ -27,7 +28,7 @@ struct Cluster: CustomStringConvertible {
         }
     }
 
-    /// The peer, and its member if it has one.
+    /// Marks node `number` as unreachable, along with its member if it has one.
     func gone(_ number: Int, _ seconds: Int = 1_000) -> Self {
         dead(number, seconds).peer(number) {
             $0.isReachable = false
@@ -35,7 +36,7 @@ struct Cluster: CustomStringConvertible {
         }
     }
 
-    /// The node of member `number` has given up its data.
+    /// Marks member `number` as one whose node has discarded its data.
     func givenUp(_ number: Int) -> Self {
         dead(number, 0).member(number) { $0.isGivenUp = true }
     }
@@ -78,7 +79,7 @@ struct Cluster: CustomStringConvertible {
     var description: String { "\(members) of \(candidates)" }
 }
 
-/// A step without its words.
+/// A `MembershipStep` without its reason text.
 enum Deed: Hashable {
     case nothing
     case wait

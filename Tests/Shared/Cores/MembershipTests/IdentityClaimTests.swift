@@ -18,38 +18,38 @@ private func claim(
 }
 
 struct IdentityClaimTests {
-    @Test func aNodeThatWasNeverElsewhereAndKnowsNobodyServes() {
+    @Test func aNodeWithNoOtherAddressesOrPeersServes() {
         let ownTwice = [own, Place(host: "fd00::4", port: 24_008), Place(host: "::1", port: 1)]
         let claim = claim(recorded: ownTwice + [Place(host: "127.0.0.1", port: 24_008)])
         #expect(claim.queries.isEmpty)
         #expect(claim.verdict == .serve)
     }
 
-    @Test func aRunAtARecordedAddressThatIsNotOursRefuses() {
+    @Test func refusesToServeIfAnotherRunIsAtARecordedAddress() {
         var claim = claim(recorded: [old, own], peers: [h1])
         #expect(Set(claim.queries) == [.place(old), .peer(h1)])
         #expect(claim.verdict == .wait)
         #expect(claim.take(.run("other", at: old)) == [])
         #expect(claim.verdict == .refuse(.init(place: old)))
-        // Nothing that comes later changes it.
+        // Later events do not change the verdict.
         _ = claim.take(.word(.answersNot, from: h1, isCurrent: true))
         _ = claim.take(.timeUp)
         #expect(claim.verdict == .refuse(.init(place: old)))
     }
 
-    @Test func aRunOfAnOlderVersionWithoutAnIdRefusesToo() {
+    @Test func refusesToServeIfAnOlderRunHasNoID() {
         var claim = claim(recorded: [old])
         _ = claim.take(.run("", at: old))
         #expect(claim.verdict == .refuse(.init(place: old)))
     }
 
-    @Test func ourOwnRunAtAnAddressThatLeadsBackIsNobodyElse() {
+    @Test func ourOwnRunAtAnotherAddressIsNotADuplicate() {
         var claim = claim(recorded: [old])
         _ = claim.take(.run("mine", at: old))
         #expect(claim.verdict == .serve)
     }
 
-    @Test func whereNobodyAnswersThePlaceIsTaken() {
+    @Test func servesIfNoRecordedAddressResponds() {
         var claim = claim(recorded: [old, far])
         _ = claim.take(.run(nil, at: old))
         #expect(claim.verdict == .wait)
@@ -57,7 +57,7 @@ struct IdentityClaimTests {
         #expect(claim.verdict == .serve)
     }
 
-    @Test func silenceIsWaitedForNoLongerThanTheTime() {
+    @Test func stopsWaitingAtTheTimeout() {
         var claim = claim(recorded: [old], peers: [h1])
         _ = claim.take(.word(.answersNot, from: h1, isCurrent: true))
         #expect(claim.verdict == .wait)
@@ -65,14 +65,14 @@ struct IdentityClaimTests {
         #expect(claim.verdict == .serve)
     }
 
-    @Test func aPeerThatKnowsSparesTheOthers() {
+    @Test func oneCurrentPeerResponseIsEnough() {
         var claim = claim(peers: [h1, h3])
         _ = claim.take(.word(.answersNot, from: h1, isCurrent: true))
         #expect(claim.verdict == .serve)
     }
 
     @Test(arguments: [IdentityClaim.Sighting?.none, .unknown])
-    func aPeerThatDoesNotKnowLeavesItToTheOthers(_ word: IdentityClaim.Sighting?) {
+    func anInconclusiveResponseWaitsForOtherPeers(_ word: IdentityClaim.Sighting?) {
         var claim = claim(peers: [h1, h3])
         _ = claim.take(.word(word, from: h1, isCurrent: true))
         #expect(claim.verdict == .wait)
@@ -80,13 +80,13 @@ struct IdentityClaimTests {
         #expect(claim.verdict == .serve)
     }
 
-    @Test func aPeerWithoutTheStoreIsNotTheLastWord() {
+    @Test func aPeerWithoutTheStoreIsNotAuthoritative() {
         var claim = claim(peers: [h1, h3])
         _ = claim.take(.word(.answersNot, from: h1, isCurrent: false))
         #expect(claim.verdict == .wait)
     }
 
-    @Test func whatAPeerSaysIsLookedAfterAndNotBelieved() {
+    @Test func aPeerReportIsVerifiedDirectly() {
         var claim = claim(peers: [h1])
         let word = IdentityClaim.Sighting.answers(run: "other", at: far)
         #expect(claim.take(.word(word, from: h1, isCurrent: true)) == [.place(far)])
@@ -98,14 +98,14 @@ struct IdentityClaimTests {
         #expect(claim.verdict == .refuse(.init(place: far)))
     }
 
-    @Test func theRunBeforeThisOneOnTheSameMachineIsNobodyElse() {
+    @Test func aPreviousRunOnTheSameNodeIsNotADuplicate() {
         var claim = claim(peers: [h1])
         let word = IdentityClaim.Sighting.answers(run: "before", at: own)
         #expect(claim.take(.word(word, from: h1, isCurrent: true)) == [])
         #expect(claim.verdict == .serve)
     }
 
-    @Test func inDoubtAllPeersAreHeard() {
+    @Test func aDoubtfulClaimWaitsForAllPeers() {
         var claim = IdentityClaim(
             run: "mine", own: ["10.0.0.4"], recorded: [], peers: [h1, h3], isDoubtful: true)
         _ = claim.take(.memberRuns(h1))
@@ -116,11 +116,11 @@ struct IdentityClaimTests {
         _ = claim.take(.word(nil, from: h3, isCurrent: false))
         #expect(claim.verdict == .serve)
         #expect(claim.isOutdated(own: h2, recordedVoters: [h1, h2, h3]))
-        // Where this one's vote is needed, its data is all there is.
+        // If quorum needs this node's vote, its data is the only data available.
         #expect(!claim.isOutdated(own: h2, recordedVoters: [h1, h2]))
         #expect(!claim.isOutdated(own: h2, recordedVoters: [h2]))
         #expect(claim.isOutdated(own: h2, recordedVoters: [h1]))
-        // What a peer that follows the store says is newer.
+        // The voter list from a peer that is in sync with the store is newer.
         _ = claim.take(.voters([h1, h2, h3]))
         #expect(claim.isOutdated(own: h2, recordedVoters: [h2]))
     }
@@ -130,7 +130,7 @@ struct IdentityClaimTests {
             (["10.0.0.9", "h2"], true), (["10.0.0.4", "h2"], false), ([], false),
             (["10.0.0.9", "10.0.0.4"], false),
         ])
-    func whoRegisteredElsewhereLastIsInDoubt(_ addresses: [String], _ isElsewhere: Bool) {
+    func aNodeLastRegisteredElsewhereIsInDoubt(_ addresses: [String], _ isElsewhere: Bool) {
         var claim = claim(peers: [h1])
         _ = claim.take(.memberRuns(h1))
         #expect(!claim.isOutdated(own: h2, recordedVoters: [h1]))
@@ -138,7 +138,7 @@ struct IdentityClaimTests {
         #expect(claim.isOutdated(own: h2, recordedVoters: [h1]) == isElsewhere)
     }
 
-    @Test func aPlaceIsAskedOnce() {
+    @Test func eachAddressIsQueriedOnce() {
         var claim = claim(recorded: [far], peers: [h1, h3])
         let word = IdentityClaim.Sighting.answers(run: "other", at: far)
         #expect(claim.take(.word(word, from: h1, isCurrent: true)) == [])
@@ -148,26 +148,26 @@ struct IdentityClaimTests {
 }
 
 struct PeerRunsTests {
-    @Test func aRestartIsNoSecondMachine() {
+    @Test func aRestartIsNotADuplicateNode() {
         var runs = PeerRuns()
         for run in ["a", "a", "b", "b", "c"] {
             #expect(runs.called(h1, run: run, from: "x") == nil)
         }
     }
 
-    @Test func aRunThatComesBackLivesBesideAnother() {
+    @Test func aRunThatReappearsRevealsADuplicate() {
         var runs = PeerRuns()
         #expect(runs.called(h1, run: "a", from: "A") == nil)
         #expect(runs.called(h1, run: "b", from: "B") == nil)
         #expect(runs.called(h3, run: "a", from: "C") == nil)
         #expect(runs.called(h1, run: "a", from: "A") == ["B", "A"])
-        // It is said once for these two, and again for a third.
+        // The duplicate is reported once for this pair, and again for a third run.
         #expect(runs.called(h1, run: "b", from: "B") == nil)
         #expect(runs.called(h1, run: "c", from: "D") == nil)
         #expect(runs.called(h1, run: "b", from: "B") == ["D", "B"])
     }
 
-    @Test func aVersionWithoutIdsSaysNothing() {
+    @Test func runsWithoutAnIDAreIgnored() {
         var runs = PeerRuns()
         for run in ["", "a", "", "b", ""] {
             #expect(runs.called(h1, run: run, from: "x") == nil)

@@ -8,7 +8,7 @@ import Testing
             (0, 0, 0, 0), (1, 1, 1, 1), (2, 1, 1, 1), (3, 3, 3, 3), (4, 3, 3, 3), (5, 3, 5, 5),
             (6, 3, 5, 5), (7, 3, 5, 7), (400, 3, 5, 7),
         ])
-    func howManyVoteFollowsFromThePeers(peers: Int, ofThree: Int, ofFive: Int, ofSeven: Int) {
+    func voterCountDependsOnNodeCount(peers: Int, ofThree: Int, ofFive: Int, ofSeven: Int) {
         for (votersMax, wanted) in [(3, ofThree), (5, ofFive), (7, ofSeven)] {
             let settings = MembershipSettings(votersMax: votersMax)
             #expect(
@@ -16,13 +16,13 @@ import Testing
         }
     }
 
-    /// Whose votes are forgotten must not vote again.
+    /// A member that has lost the record of its votes must not vote again.
     @Test(
         arguments: [
             (false, 0, true), (false, 7, true), (false, 9, true), (true, 7, true), (true, 0, false),
             (true, 9, false),
         ] as [(Bool, UInt64, Bool)])
-    func aMemberThatRanRunsAgainOnlyWhereItsDataIs(isStarted: Bool, output: UInt64, may: Bool) {
+    func aStartedMemberRestartsOnlyWithItsOwnData(isStarted: Bool, output: UInt64, may: Bool) {
         let member = Member(id: 7, peer: nil, isStarted: isStarted)
         #expect(member.mayRun(where: output) == may)
     }
@@ -33,7 +33,7 @@ import Testing
             (Cluster(peers: 2, voters: [1]), .add(2)),
             (Cluster(peers: 2, voters: [1], learners: [2]), .nothing),
             (Cluster(peers: 3, voters: [1], learners: [2]), .promote(2)),
-            // Two voters are gone through only when the third is within reach.
+            // The store passes through two voters only if the third node is reachable.
             (Cluster(peers: 3, voters: [1], learners: [2]).gone(3, 5), .wait),
             (Cluster(peers: 3, voters: [1], learners: [2]).maintained(3), .nothing),
             (Cluster(peers: 3, voters: [1, 2]), .add(3)),
@@ -58,13 +58,13 @@ import Testing
                     .with { $0.settings = MembershipSettings(votersMax: 3) }, .remove(5)
             ),
         ])
-    func itGrowsAsThePeersDo(cluster: Cluster, deed: Deed) {
+    func membershipGrowsWithTheCluster(cluster: Cluster, deed: Deed) {
         #expect(Deed(cluster.next) == deed)
     }
 
     @Test(
         arguments: [
-            // At once, and although no other peer can take its place but its own.
+            // The member is removed immediately, even if only its own node can replace it.
             (Cluster(peers: 3, voters: [1, 2, 3]).givenUp(3), Deed.remove(3)),
             (Cluster(peers: 3, voters: [1, 2, 3]).givenUp(3).maintained(3), .remove(3)),
             (Cluster(peers: 3, voters: [1, 2, 3]).givenUp(3).dead(2, 5), .wait),
@@ -72,29 +72,29 @@ import Testing
             (Cluster(peers: 2, voters: [1], learners: [2]).givenUp(2), .remove(2)),
             (Cluster(peers: 3, voters: [1, 2]), .add(3)),
         ])
-    func whatWasGivenUpIsTakenOutAndAddedAnew(cluster: Cluster, deed: Deed) {
+    func anAbandonedMemberIsRemovedAndAddedAgain(cluster: Cluster, deed: Deed) {
         #expect(Deed(cluster.next) == deed)
     }
 
     @Test(
         arguments: [
-            // 3 → 2: to one voter, which is the leader, and one learner.
+            // 3 → 2 nodes: the leader remains the only voter, with one learner.
             (Cluster(peers: 3, voters: [1, 2, 3]).leaving(3), Deed.remove(3)),
             (Cluster(peers: 2, voters: [1, 2]), .remove(2)),
             (Cluster(peers: 2, voters: [2, 1]), .remove(1)),
             (Cluster(peers: 3, voters: [1, 2, 3]).leaving(3).gone(3, 0), .remove(3)),
             (Cluster(peers: 2, voters: [1, 2]).dead(2), .wait),
-            // The leader goes: another leads first.
+            // If the leader is leaving, leadership moves first.
             (Cluster(peers: 3, voters: [1, 2, 3]).leaving(1), .lead(2)),
             (Cluster(peers: 3, voters: [2, 1, 3]).leaving(1), .remove(1)),
-            // 2 → 1: the learner becomes voter and leader before.
+            // 2 → 1 nodes: the learner first becomes a voter and the leader.
             (Cluster(peers: 2, voters: [1], learners: [2]).leaving(2), .remove(2)),
             (Cluster(peers: 2, voters: [1], learners: [2]).leaving(1), .promote(2)),
             (Cluster(peers: 2, voters: [1, 2]).leaving(1), .lead(2)),
             (Cluster(peers: 2, voters: [2, 1]).leaving(1), .remove(1)),
             (Cluster(peers: 2, voters: [1], learners: [2]).leaving(1).dead(2, 5), .wait),
             (Cluster(peers: 1, voters: [1]).leaving(1), .wait),
-            // A healthy one that goes is replaced before, a dead one after.
+            // A healthy voter is replaced before its removal, and a dead voter afterward.
             (Cluster(peers: 4, voters: [1, 2, 3]).leaving(3), .add(4)),
             (Cluster(peers: 4, voters: [1, 2, 3], learners: [4]).leaving(3), .promote(4)),
             (Cluster(peers: 4, voters: [1, 2, 3, 4]).leaving(3), .remove(3)),
@@ -108,11 +108,11 @@ import Testing
             (Cluster(peers: 4, voters: [1, 2, 3, 4]), .remove(4)),
             (Cluster(peers: 4, voters: [1, 2, 3, 4]).dead(2, 1), .remove(2)),
             (Cluster(peers: 3, voters: [1, 2, 3, 4, 5]), .remove(4)),
-            // With a dead voter the healthy ones stay until it is out.
+            // Healthy voters stay until the dead voter has been removed.
             (Cluster(peers: 3, voters: [1, 2, 3]).leaving(2).dead(3, 1), .remove(3)),
             (Cluster(peers: 4, voters: [1, 2, 3]).leaving(2).dead(3, 1), .wait),
         ])
-    func itShrinksAsThePeersDo(cluster: Cluster, deed: Deed) {
+    func membershipShrinksWithTheCluster(cluster: Cluster, deed: Deed) {
         #expect(Deed(cluster.next) == deed)
     }
 
@@ -126,7 +126,7 @@ import Testing
                     .with { $0.settings.replaceAfter = .seconds(60) }, .remove(3)
             ),
             (Cluster(peers: 4, voters: [1, 2, 3]).dead(3).maintained(3), .wait),
-            // Nobody could take its place.
+            // No node can replace the dead voter.
             (Cluster(peers: 3, voters: [1, 2, 3]).dead(3), .wait),
             (Cluster(peers: 4, voters: [1, 2, 3]).dead(3).gone(4), .wait),
             (Cluster(peers: 4, voters: [1, 2, 3]).dead(3).maintained(4), .wait),
@@ -134,13 +134,14 @@ import Testing
                 Cluster(peers: 4, voters: [1, 2, 3]).dead(3).peer(4) { $0.mayVote = false },
                 .wait
             ),
-            // A second one is dead.
+            // A second voter is dead.
             (Cluster(peers: 7, voters: [1, 2, 3, 4, 5]).dead(3).dead(4, 1), .wait),
-            // A learner is there already.
+            // A learner already exists.
             (Cluster(peers: 4, voters: [1, 2, 3], learners: [4]).dead(3), .remove(3)),
-            // Four voters need three: the dead one goes, though nobody takes its place.
+            // Four voters have a quorum of three, so remove the dead one even without a
+            // replacement.
             (Cluster(peers: 5, voters: [1, 2, 3, 4]).dead(4).gone(5), .remove(4)),
-            // Nothing can be done without a quorum, nor without a leader.
+            // No step is possible without a quorum or a leader.
             (Cluster(peers: 4, voters: [1, 2, 3]).dead(2).dead(3), .wait),
             (Cluster(peers: 4, voters: [1, 2, 3]).leaving(2).dead(2).dead(3), .wait),
             (Cluster(peers: 2, voters: [1, 2]).member(1) { $0.isLeader = false }, .wait),
@@ -167,14 +168,14 @@ import Testing
             (Cluster(peers: 2, voters: [1], learners: [2]).member(2, dormant(5)), .wait),
             (Cluster(peers: 2, voters: [1], learners: [2]).member(2, dormant(600)), .remove(2)),
             (Cluster(peers: 2, voters: [1], learners: [2]).dead(2).maintained(2), .wait),
-            // Its gd2-store is away and its etcd is well.
+            // The learner's gd2-store is unreachable, but its etcd is healthy.
             (
                 Cluster(peers: 2, voters: [1], learners: [2]).gone(2).member(2) {
                     $0.isHealthy = true
                     $0.unhealthyFor = .zero
                 }, .nothing
             ),
-            // Of no peer, of none any more, or a second one.
+            // Members with no node, members of a removed node, and duplicate members.
             (Cluster(peers: 3, voters: [1, 2, 3], learners: [9]), .remove(9)),
             (Cluster(peers: 3, voters: [1, 2, 3], learners: [9]).dead(3, 1), .remove(9)),
             (
@@ -195,11 +196,11 @@ import Testing
                 .remove(9)
             ),
         ])
-    func membersThatAreOfNoUseAreTakenOut(cluster: Cluster, deed: Deed) {
+    func unusableMembersAreRemoved(cluster: Cluster, deed: Deed) {
         #expect(Deed(cluster.next) == deed)
     }
 
-    @Test func aNewVoterIsPreferredInAZoneOfItsOwn() {
+    @Test func prefersANewVoterInASeparateZone() {
         let zones = Cluster(peers: 4, voters: [1], learners: [])
             .peer(1) { $0.zone = "a" }.peer(2) { $0.zone = "a" }
             .peer(3) { $0.zone = "b" }.peer(4) { $0.zone = "" }

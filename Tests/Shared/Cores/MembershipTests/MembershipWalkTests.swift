@@ -3,8 +3,8 @@ import Seeded
 import Testing
 
 @Suite struct MembershipWalkTests {
-    /// Lets time pass until no step was taken for longer than a dead member is waited for; false
-    /// when that does not happen in a time that is enough for all growing and shrinking.
+    /// Advances time until no step has run for longer than the timeout for a dead member. Returns
+    /// false if that does not happen within the time that any resize needs.
     private static func comesToRest(_ world: inout MembershipWorld) -> Bool {
         var lastStep = 0
         for second in 0..<1_000 {
@@ -14,7 +14,7 @@ import Testing
         return false
     }
 
-    /// Everybody lives: as many voters as should be, all else gone.
+    /// With all nodes up, expects the target number of voters and no leftover nodes or learners.
     private static func expectComplete(_ world: MembershipWorld, _ seed: UInt64) {
         let peers = world.staying.count
         let wanted = MembershipPlan.votersWanted(peers: peers, settings: world.settings)
@@ -24,12 +24,12 @@ import Testing
     }
 
     @Test(arguments: 1...rounds(4 as UInt64, long: 20))
-    func aWalkUpAndDownNeverLosesItsQuorum(seed: UInt64) {
+    func growingAndShrinkingNeverLosesQuorum(seed: UInt64) {
         var world = MembershipWorld(seed: seed)
         for peers in [1, 2, 3, 5, 3, 2, 1] {
             while world.staying.count < peers { world.join() }
             for _ in 0..<50 {
-                // One peer more than there are to be comes and goes.
+                // One node more than the target count joins and leaves.
                 switch Int.random(in: 0..<5, using: &world.generator) {
                 case 0 where world.staying.count <= peers: world.join()
                 case 1 where world.staying.count > peers: world.leave()
@@ -37,7 +37,7 @@ import Testing
                 }
                 for _ in 0..<Int.random(in: 0..<90, using: &world.generator) { world.tick() }
             }
-            // Some stay dead: it comes to rest all the same.
+            // Membership must settle even if some nodes stay down.
             world.healMajority()
             #expect(Self.comesToRest(&world), "seed \(seed): never at rest")
             #expect(world.hasQuorum, "seed \(seed)")
@@ -59,7 +59,7 @@ import Testing
         #expect(world.steps >= 10, "seed \(seed)")
     }
 
-    @Test func aLearnerThatHasNotCaughtUpIsTriedAgain() {
+    @Test func promotionOfALaggingLearnerIsRetried() {
         var refused = 0
         for seed in 1...10 {
             var world = MembershipWorld(seed: UInt64(seed))

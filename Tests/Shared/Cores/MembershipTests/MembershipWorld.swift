@@ -3,7 +3,8 @@ import Membership
 import Seeded
 import Testing
 
-/// Peers that die, come back, join and leave, and an etcd that takes steps as the real one does.
+/// Simulates nodes that crash, return, join and leave, and an etcd that applies membership steps as
+/// the real one does.
 struct MembershipWorld {
     struct Node {
         var isAlive = true
@@ -15,13 +16,13 @@ struct MembershipWorld {
     private(set) var nodes: [PeerID: Node] = [:]
     private(set) var members: [Member] = []
     private(set) var now = Duration.zero
-    /// Steps that were carried out.
+    /// The number of steps that were applied.
     private(set) var steps = 0
-    /// Peers that came, that began to leave, and that died.
+    /// The numbers of nodes that joined, started to leave and crashed.
     private(set) var joins = 0
     private(set) var leaves = 0
     private(set) var kills = 0
-    /// Promotions that etcd refused, since the learner had not caught up.
+    /// Promotions that etcd rejected because the learner had not caught up.
     private(set) var refused = 0
     let settings: MembershipSettings
     var generator: SplitMix
@@ -41,7 +42,7 @@ struct MembershipWorld {
         members[first].isLeader = true
     }
 
-    // MARK: What happens to it
+    // MARK: Events
 
     mutating func join() {
         nodes[PeerID(high: 0, low: peerNext)] = Node(changed: now)
@@ -49,7 +50,7 @@ struct MembershipWorld {
         joins += 1
     }
 
-    /// As an operator would: refused when it isn't safe.
+    /// Removes a random node as an operator would. Does nothing if the removal is unsafe.
     mutating func leave() {
         guard let peer = staying.randomElement(using: &generator), staying.count > 1,
             MembershipPlan.refusal(
@@ -64,7 +65,7 @@ struct MembershipWorld {
         switch Int.random(in: 0..<10, using: &generator) {
         case 0...2: setAlive(peer, false)
         case 3...7:
-            // The one that is dead for the longest, so that not all stay dead.
+            // Revive the node that has been down the longest, so that no node stays down forever.
             let dead = nodes.filter { !$0.value.isAlive }
             if let first = dead.min(by: { ($0.value.changed, $0.key) < ($1.value.changed, $1.key) })
             {
@@ -89,16 +90,16 @@ struct MembershipWorld {
         }
     }
 
-    /// Brings voters back until a majority lives.
+    /// Revives voters until the store has quorum.
     mutating func healMajority() {
         for member in members where !member.isLearner && !hasQuorum {
             if let peer = member.peer { setAlive(peer, true) }
         }
     }
 
-    // MARK: A second of it
+    // MARK: Simulation
 
-    /// Carries out one step; false when there was none.
+    /// Advances one second and applies one step. Returns false if no step was applied.
     @discardableResult mutating func tick() -> Bool {
         now += .seconds(1)
         forgetThoseWhoLeft()
@@ -157,7 +158,7 @@ struct MembershipWorld {
         }
     }
 
-    // MARK: How it is
+    // MARK: State
 
     var staying: [PeerID] { nodes.filter { !$0.value.isLeaving }.map(\.key).sorted() }
     var voters: [Member] { members.filter { !$0.isLearner } }

@@ -29,7 +29,7 @@ import Testing
         #expect(probes(self.facts(of: 1), seconds: 100).count == 100)
     }
 
-    @Test func theLeaderVisitsANodeOnceWhenItComesBack() {
+    @Test func theLeaderProbesAReturningNodeOnce() {
         var (rota, facts) = (ProbeSchedule(), facts(of: 0))
         let others = Set(Self.peers[1..<3])
         #expect(rota.next(facts) == others)
@@ -46,7 +46,7 @@ import Testing
         #expect(Set(rounds.joined()).count == 999 && rounds.allSatisfy { $0.count <= 22 })
     }
 
-    @Test func searchesOfManyNodesGetRareAndThoseOfFewDoNot() {
+    @Test func searchesBackOffOnlyInLargeClusters() {
         let pauses = { peers in [0, 1, 3, 100].map(ClusterPace(peers: peers).search) }
         #expect(pauses(1_000) == [.milliseconds(500), .seconds(1), .seconds(4), .seconds(10)])
         #expect(Set(pauses(50)) == [.milliseconds(500)])

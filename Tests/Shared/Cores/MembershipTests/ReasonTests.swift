@@ -47,7 +47,7 @@ import Testing
     ]
 
     @Test(arguments: reasons)
-    func aReasonHasTheArithmetic(cluster: Cluster, text: String) {
+    func aReasonIncludesTheVoterCounts(cluster: Cluster, text: String) {
         #expect(reason(cluster) == text)
     }
 
@@ -81,7 +81,7 @@ import Testing
         #expect(cluster.refusal(peer) == text)
     }
 
-    @Test func forceTakesWhatComesToAnEnd() {
+    @Test func forceAllowsOnlyRemovalsThatCanFinish() {
         let one = Cluster(peers: 3, voters: [1, 2, 3]).dead(3)
         #expect(one.refusal(2, force: true) == nil)
         let two = Cluster(peers: 3, voters: [1, 2, 3]).dead(2).dead(3)

@@ -33,7 +33,7 @@ import Testing
             of: topology, from: volume.nextIndex, by: places, force: force, using: &generator)
     }
 
-    /// Whatever the layout, it is the same as if all sets had been there from the beginning.
+    /// For every layout, the result matches a volume that was created with all its sets.
     @Test(arguments: [(3, 0, false), (2, 1, false), (2, 0, true)])
     func setsAreNumberedAsInANewVolume(copies: Int, arbiters: Int, thin: Bool) throws {
         let spec = { (set: inout VolumeSpec.Subvolume) in
@@ -52,7 +52,7 @@ import Testing
         #expect(done.topology.thinArbiter == old.thinArbiter)
     }
 
-    @Test func aBrickMustBeApartFromThoseThatAreThere() throws {
+    @Test func aNewBrickMustNotOverlapExistingBricks() throws {
         let old = try Self.volume({ $0.type = "distribute" }, bricks: 2)
         for path in ["/b", "/b/1", "/b/1/sub", "/b-1"] {
             #expect(throws: PlacementError.self) {
@@ -62,7 +62,7 @@ import Testing
         #expect(try Self.expand(old, [try Self.place(1, "/n")]).added.map(\.index) == [2])
     }
 
-    /// A set that was made with force does not stand in the way of a good one.
+    /// A set that was created with force does not block a valid new set.
     @Test func onlyNewSetsNeedHostsOfTheirOwn() throws {
         let old = try Self.volume({ $0.copies = 2 }, bricks: 2)
         let same = try [Self.place(5, "/n/1"), Self.place(5, "/n/2")]

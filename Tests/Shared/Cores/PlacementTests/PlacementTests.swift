@@ -4,7 +4,7 @@ import Seeded
 import Testing
 
 @Suite struct PlacementTests {
-    /// `bricks` bricks, each on a host of its own within a subvolume.
+    /// Returns a subvolume of `bricks` bricks, by default each on a separate node.
     private static func subvolume(
         _ type: String, _ bricks: Int, hosts: Int = 1_000, from first: Int = 0,
         _ change: (inout VolumeSpec.Subvolume) -> Void = { _ in }
@@ -83,7 +83,7 @@ import Testing
             .disperse(bricks: 5, redundancy: 2), 1
         ),
     ])
-    func whatIsPossibleIsPlaced(form: Form, layout: SubvolumeLayout, subvolumes: Int) throws {
+    func placesValidLayouts(form: Form, layout: SubvolumeLayout, subvolumes: Int) throws {
         let topology = try Self.place([form.spec()])
         #expect(topology.layout == layout)
         #expect(topology.subvolumes.count == subvolumes)
@@ -135,7 +135,7 @@ import Testing
             Form(type: "disperse", bricks: 4, data: 4), .badDisperse(bricks: 4, redundancy: 0),
             "redundancy must be 1"
         ),
-        // No client of GlusterFS mounts these.
+        // GlusterFS clients cannot mount these layouts.
         (Form(type: "replicate", bricks: 17), .badReplica(17), "expected 2 to 16"),
         (
             Form(type: "disperse", bricks: 18, redundancy: 1),
@@ -170,7 +170,7 @@ import Testing
         }
     }
 
-    @Test func numbersAtRandomNeverTrapAndFitWhenAccepted() throws {
+    @Test func randomCountsNeverTrapAndAreValidWhenAccepted() throws {
         var generator = SplitMix(seed: 20_260)
         let pool = [nil, 0, 1, 2, 3, 4, 6, 4_096, .max, .min]
         for _ in 0..<5_000 {
@@ -189,7 +189,7 @@ import Testing
         }
     }
 
-    @Test func gd2sFormHasOneEntryASubvolume() throws {
+    @Test func acceptsGD2FormatWithOneEntryPerSubvolume() throws {
         let form = Form(type: "replicate", bricks: 3, copies: 2, arbiters: 1)
         let topology = try Self.place([form.spec(), form.spec(from: 3)])
         #expect(topology.layout == .replicate(copies: 2, arbiter: true))
@@ -244,7 +244,7 @@ import Testing
     ])
     func bricksOfOneHostDoNotOverlap(one: String, other: String, overlap: Bool) throws {
         let host = PeerID(high: 1, low: 1)
-        // Between the two in the order of bytes, and below neither.
+        // "/b!" sorts between the two paths in byte order, but is inside neither.
         let bricks = try [one, "/b!", other].map {
             VolumeSpec.RequestedBrick(peer: host, path: try BrickPath(validating: $0))
         }
@@ -256,7 +256,7 @@ import Testing
         }
     }
 
-    @Test func twoBricksOfOneHostMayNotHaveOneNameInVolfiles() throws {
+    @Test func bricksOnOneNodeCannotShareAVolfileName() throws {
         let specs = try [(1, "/a/b"), (1, "/a-b"), (2, "/a/b"), (1, "/a/c")].map { host, path in
             VolumeSpec.RequestedBrick(
                 peer: PeerID(high: 1, low: UInt64(host)), path: try BrickPath(validating: path))

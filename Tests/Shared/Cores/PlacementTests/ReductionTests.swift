@@ -23,7 +23,7 @@ import Testing
         return try Reduction(of: old, without: indices.map { old.bricks[$0] }, size: size)
     }
 
-    @Test func aSetGoesAndTheOthersKeepTheirIndices() throws {
+    @Test func removingASetKeepsTheOtherIndices() throws {
         let done = try Self.reduce(
             .replicate(copies: 3, arbiter: false), sets: 3, without: [4, 3, 5])
         #expect(done.topology.bricks.map(\.index) == [0, 1, 2, 6, 7, 8])
@@ -31,7 +31,7 @@ import Testing
         #expect(!done.hasFewerCopies && done.removed.count == 3)
     }
 
-    @Test func eachSetKeepsFewerCopies() throws {
+    @Test func reducesTheReplicaCountOfEachSet() throws {
         let two = try Self.reduce(
             .replicate(copies: 3, arbiter: false), sets: 2, without: [1, 3], size: 2)
         #expect(two.topology.bricks.map(\.index) == [0, 2, 4, 5])

@@ -6,7 +6,7 @@ import Testing
 @Suite struct ReplacementTests {
     private static func peer(_ number: UInt64) -> PeerID { PeerID(high: 1, low: number) }
 
-    /// Brick N on host N, `/b/N`.
+    /// Returns a topology in which brick N is `/b/N` on node N.
     private static func topology(
         _ layout: SubvolumeLayout, sets: Int = 1, thinArbiter: Bool = false
     ) throws -> Topology {
@@ -39,7 +39,7 @@ import Testing
     private static let arbiter = SubvolumeLayout.replicate(copies: 2, arbiter: true)
     private static let disperse = SubvolumeLayout.disperse(bricks: 3, redundancy: 1)
 
-    @Test func theNewBrickKeepsPlaceAndIndexAndHasAnIDOfItsOwn() throws {
+    @Test func theNewBrickKeepsThePositionAndIndexButGetsANewID() throws {
         let before = try Self.topology(Self.arbiter, sets: 2)
         let done = try Self.replace(5, of: before, by: 9, "/n")
         #expect(done.new.index == 5 && done.new.isArbiter && done.new.id != done.old.id)
@@ -49,7 +49,7 @@ import Testing
         #expect(done.topology.layout == before.layout)
     }
 
-    /// What begins with `/b/2` is brick 2, on host 2.
+    /// The brick to replace is `/b/2` on node 2.
     @Test(arguments: [
         (host: 2, path: "/b/2", force: true, says: "the old and the new brick are both"),
         (2, "/b/2/sub", true, "use a separate directory"),
@@ -67,14 +67,14 @@ import Testing
         #expect(error?.description.contains(says) == true, "\(error?.description ?? "")")
     }
 
-    @Test func aPlaceOnTheSameHostOrOfAnotherSetNeedsNoForce() throws {
+    @Test func theSameNodeOrANodeOfAnotherSetNeedsNoForce() throws {
         let topology = try Self.topology(Self.replica, sets: 2)
         _ = try Self.replace(2, of: topology, by: 2, "/n")
         _ = try Self.replace(2, of: topology, by: 3, "/n")
         _ = try Self.replace(2, of: topology, by: 1, "/n", force: true)
     }
 
-    @Test func onlyCopyCanMoveButNotBeFilled() throws {
+    @Test func aDistributeBrickCanMoveButCannotHeal() throws {
         let move = try Self.replace(0, of: Self.topology(.distribute), by: 9, "/n", force: true)
         #expect(throws: ReplacementError.distribute) { try move.checkData(online: []) }
     }
@@ -93,9 +93,9 @@ import Testing
             (arbiter, [1], true), (arbiter, [2], false), (arbiter, [1, 2], true),
             (arbiter, [], false),
             (disperse, [1, 2], true), (disperse, [1], false), (disperse, [], false),
-            // The brick itself, and those of another set, do not count.
+            // The replaced brick and the bricks of other sets do not count.
             (replica, [0, 3, 4, 5], false), (disperse, [0, 1, 3, 4], false),
-        ] as [(SubvolumeLayout, Set<Int>, Bool)]) func othersOfTheSetHaveToHaveTheData(
+        ] as [(SubvolumeLayout, Set<Int>, Bool)]) func theRestOfTheSetMustHaveTheData(
             layout: SubvolumeLayout, online: Set<Int>, isEnough: Bool
         ) throws
     {

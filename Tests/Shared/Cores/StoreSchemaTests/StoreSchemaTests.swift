@@ -15,7 +15,7 @@ import Testing
         return NodeBuilds(name: name, programs: programs)
     }
 
-    @Test func theNewestSchemaOfABuildIsThatOfItsNewestGate() {
+    @Test func aBuildSupportsTheSchemaOfItsNewestGate() {
         #expect(Self.old.newest == 2 && Self.new.newest == 3)
         #expect(SuiteBuild(version: "0.9", gates: []).newest == 1)
         #expect(SuiteBuild.current.gates.contains(.thinArbiter))
@@ -23,20 +23,22 @@ import Testing
         #expect(schemas == schemas.sorted() && schemas.allSatisfy { $0 > SchemaPlan.first })
     }
 
-    /// The present schema, the builds of three nodes' stores, and what it is raised to.
+    /// Each case lists the current schema, the gd2-store builds on three nodes, and the new schema.
     @Test(
         arguments: [
             (1, [old, old, old], 2), (2, [old, old, old], nil), (2, [new, old, new], nil),
             (2, [new, new, new], 3), (1, [new, new, new], 3), (1, [new, nil, new], nil),
-            // It is never lowered.
+            // The schema is never lowered.
             (3, [new, old, new], nil), (3, [old, old, old], nil),
         ] as [(Int, [SuiteBuild?], Int?)])
-    func itIsRaisedToWhatAllRead(present: Int, builds: [SuiteBuild?], wanted: Int?) {
+    func schemaIsRaisedToTheNewestThatAllNodesSupport(
+        present: Int, builds: [SuiteBuild?], wanted: Int?
+    ) {
         let nodes = builds.enumerated().map { Self.node("h\($0.offset)", $0.element) }
         #expect(SchemaPlan.next(present: present, nodes: nodes) == wanted)
     }
 
-    @Test func oneOldProgramOfANodeHoldsItBack() {
+    @Test func oneOldProgramBlocksASchemaUpgrade() {
         let nodes = [
             Self.node("h2", Self.new, rest: Self.old), Self.node("h1", Self.new, rest: Self.new),
             Self.node("h3", nil),
@@ -50,7 +52,7 @@ import Testing
         #expect(SchemaPlan.next(present: 1, nodes: []) == nil)
     }
 
-    @Test func aClosedGateSaysWhoClosesIt() throws {
+    @Test func aClosedGateListsTheBlockingNodes() throws {
         let mixed = [Self.node("h1", Self.new), Self.node("h2", Self.old)]
         let text = try #require(
             SchemaPlan.refusal(Self.gate, present: 2, build: Self.new, nodes: mixed))
@@ -64,7 +66,7 @@ import Testing
         #expect(here?.contains("upgrade this node") == true)
     }
 
-    @Test func aBuildIsRefusedOutsideOfItsSchemas() {
+    @Test func aBuildIsRejectedOutsideItsSchemaRange() {
         let build = SuiteBuild(version: "2.0", lowest: 2, gates: [Self.gate])
         #expect(build.report.refusal(of: "gd2-store", at: 2) == nil)
         #expect(build.report.refusal(of: "gd2-store", at: 3) == nil)
@@ -75,7 +77,7 @@ import Testing
         #expect(build.report.refusal(of: "gd2-rest", at: 1)?.contains("enables schema 2") == true)
     }
 
-    @Test func whatAProgramSaysOfItselfIsReadBack() {
+    @Test func callerBuildRoundTripsThroughText() {
         let output = CallerBuild(program: "gd2-rest", report: Self.new.report)
         #expect("\(output)" == "gd2-rest 1.1 1 3" && CallerBuild("\(output)") == output)
         for text in [

@@ -12,7 +12,7 @@ import Testing
         (.procedureUnavailable, [0, 0, 0, 3]), (.garbageArguments, [0, 0, 0, 4]),
         (.systemError, [0, 0, 0, 5]),
     ])
-    func anAnswerHasTheBytesOfRFC5531(answer: Answer, end: [UInt8]) throws {
+    func replyEncodingMatchesRFC5531(answer: Answer, end: [UInt8]) throws {
         let record = answer.record(xid: 0x0102_0304)
         let accepted: [UInt8] = [1, 2, 3, 4, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
         #expect(record == accepted + end)
@@ -46,7 +46,7 @@ import Testing
         #expect(throws: XDRError.tooLong(length: 4_097, limit: 4_096)) { try Message(record) }
     }
 
-    @Test func aDeniedReplyHasFailed() throws {
+    @Test func aDeniedReplyParsesAsAFailure() throws {
         let denied = Answer.versionDenied(xid: 3)
         guard case .reply(xid: 3, .failed) = try Message(denied) else {
             Issue.record("not read as a denial")
@@ -54,7 +54,7 @@ import Testing
         }
     }
 
-    @Test func bentBytesNeverTrapAndChangeNoneButTheirOwnPlace() {
+    @Test func corruptBytesNeverTrapOrAffectOtherFields() {
         var generator = SplitMix(seed: 21)
         let header = CallHeader(xid: 1, program: 2, version: 3, procedure: 4)
         let call = callRecord(header, body: generator.bytes(24))
@@ -71,7 +71,7 @@ import Testing
         }
     }
 
-    @Test func aStreamAtRandomNeverTrapsNorGivesMoreThanItGot() {
+    @Test func aRandomStreamNeverTrapsOrYieldsMoreThanItsInput() {
         var generator = SplitMix(seed: 22)
         for _ in 0..<2_000 {
             var decoder = RecordDecoder(limit: 64)
@@ -90,7 +90,7 @@ import Testing
         }
     }
 
-    @Test func recordsOfFragmentsComeOutAsTheyWentIn() throws {
+    @Test func fragmentedRecordsRoundTrip() throws {
         var generator = SplitMix(seed: 23)
         for _ in 0..<300 {
             var (stream, records): ([UInt8], [[UInt8]]) = ([], [])
@@ -113,7 +113,7 @@ import Testing
         }
     }
 
-    @Test func fragmentsTogetherAreHeldToTheLimit() throws {
+    @Test func theLimitAppliesToTheSumOfFragments() throws {
         var decoder = RecordDecoder(limit: 8)
         _ = try decoder.add([0, 0, 0, 8, 1, 2, 3, 4, 5, 6, 7, 8] as [UInt8])
         #expect(decoder.isPartial)

@@ -12,7 +12,7 @@ private func exchange(_ phase: RotationPhase) -> CARotation {
 private let voter = RotationPeer.Role.voter(isHealthy: true, isLeader: false)
 private let leader = RotationPeer.Role.voter(isHealthy: true, isLeader: true)
 
-/// What a node has that is ready for the phase after `phase`.
+/// Returns the inventory of a node that is ready for the phase after `phase`.
 private func ready(_ phase: RotationPhase, isMember: Bool = true) -> KeyInventory {
     let (node, member, shown): (Set<String>, Set<String>, AuthorityNames) =
         switch phase {
@@ -42,7 +42,7 @@ private func peer(
             [RotationPhase.trusting, .issuing, .retiring],
             [.issuing, .retiring, RotationPhase.done]
         ))
-    func aPhaseEndsWhenEveryPeerIsReady(_ phase: RotationPhase, _ next: RotationPhase) {
+    func aPhaseAdvancesWhenEveryNodeIsReady(_ phase: RotationPhase, _ next: RotationPhase) {
         var peers = [
             peer(1, leader, ready(phase)), peer(2, voter, ready(phase)),
             peer(3, .client, ready(phase, isMember: false)),
@@ -58,23 +58,23 @@ private func peer(
         #expect(exchange(phase).lacks(peers).map(\.what) == [.unreported])
     }
 
-    @Test func aRecordThatDoesNotKnowWhatANodeHasIsOfThePast() {
+    @Test func aRecordIsSupersededIfANodeHasAnUnknownCA() {
         let done = exchange(.done)
         #expect(!done.isSuperseded(trusted: ["n2"], shown: "n2"))
-        // It was away.
+        // The node was offline during the rotation.
         #expect(!done.isSuperseded(trusted: ["n1", "n2"], shown: "n1"))
         #expect(done.isSuperseded(trusted: ["n3"], shown: "n3"))
         #expect(done.isSuperseded(trusted: ["n2", "n3"], shown: "n2"))
         for phase in [RotationPhase.trusting, .issuing, .retiring] {
             #expect(!exchange(phase).isSuperseded(trusted: ["n1"], shown: "n1"))
             #expect(!exchange(phase).isSuperseded(trusted: ["n2"], shown: "n2"))
-            // From an attempt before this one, whose keys were lost.
+            // CA n0 is from an earlier attempt whose keys were lost.
             #expect(!exchange(phase).isSuperseded(trusted: ["n1", "n0"], shown: "n1"))
             #expect(exchange(phase).isSuperseded(trusted: ["n3"], shown: "n3"))
         }
     }
 
-    @Test func eachThingThatIsMissingIsNamed() {
+    @Test func reportsEachMissingPrerequisite() {
         func lack(
             _ phase: RotationPhase, _ change: (inout KeyInventory) -> Void
         ) -> [PendingNode.What] {
@@ -97,14 +97,14 @@ private func peer(
             exchange(.retiring).lacks([peer(1, dead, ready(.retiring))]).map(\.what) == [.member])
     }
 
-    @Test func membersStartAnewOneAtATimeWithTheLeaderLast() {
+    @Test func membersRestartOneAtATimeWithTheLeaderLast() {
         let due = ready(.issuing)
         var peers = [
             peer(1, leader, due), peer(2, voter, due), peer(3, voter, due),
             peer(4, .learner(isHealthy: true), due),
         ]
         let exchange = exchange(.retiring)
-        // Their gd2-stores are ready.
+        // gd2-store is ready on every node.
         for index in peers.indices { peers[index].inventory?.node.trusted = ["n2"] }
         let own = ready(.retiring)
         #expect(exchange.next(peers, own: own, restartSlot: nil) == .restartMember(peers[3].peer))
@@ -122,7 +122,7 @@ private func peer(
         #expect(exchange.next(peers, own: own, restartSlot: nil) == .restartMember(peers[0].peer))
     }
 
-    @Test func theOnlyVoterStartsAnewItself() {
+    @Test func theOnlyVoterRestartsItself() {
         var own = ready(.trusting)
         own.member?.trusted = ["m1"]
         let peers = [peer(1, leader, own)]
@@ -131,7 +131,7 @@ private func peer(
                 == .restartMember(peers[0].peer))
     }
 
-    @Test func withoutTheNewKeysItBeginsAnew() {
+    @Test func rotationStartsOverWithoutTheNewKeys() {
         var own = ready(.trusting)
         own.nextKeys = []
         #expect(
@@ -144,8 +144,8 @@ private func peer(
         #expect(exchange(.done).next([peer(1, leader, own)], own: own, restartSlot: nil) == .wait)
     }
 
-    /// Who leads now may not have got the keys yet from the one who made them.
-    @Test func anotherVoterWithTheNewKeysTakesTheLead() {
+    /// The current leader may not have received the keys yet from the node that created them.
+    @Test func anotherVoterWithTheNewKeysBecomesLeader() {
         let without = ready(.trusting, isMember: false)
         func next(_ other: RotationPeer) -> RotationStep {
             exchange(.trusting).next(
@@ -161,7 +161,7 @@ private func peer(
         #expect(next(peer(2, .client, without)) == .startOver)
     }
 
-    @Test func theLeadGoesOnlyToOneThatHasTheNewKeys() {
+    @Test func leadershipMovesOnlyToAVoterWithTheNewKeys() {
         var own = ready(.trusting)
         own.member?.trusted = ["m1"]
         var other = ready(.trusting)
@@ -172,7 +172,7 @@ private func peer(
         #expect(exchange.next(Array(peers[..<2]), own: own, restartSlot: nil) == .wait)
     }
 
-    @Test func whoseTurnItIsStartsAnewBeforeAnyOther() {
+    @Test func theRestartSlotHolderRestartsFirst() {
         var due = ready(.trusting)
         due.member?.trusted = ["m1"]
         var peers = [

@@ -7,21 +7,21 @@ private let all: Set<String> = ["n1", "m1"]
 private let gone = PeerID(high: 0, low: 7)
 
 @Suite struct KeyHolderTests {
-    @Test func aPeerHasWhatIsWrittenDownAndIsTrustedStill() {
+    @Test func aNodeHoldsTheRecordedKeysThatAreStillTrusted() {
         let known = KeyHolder(epoch: epoch, authorities: ["n0", "n1"])
         #expect(KeyHolder.had(known, in: epoch, of: all) == ["n1"])
         let none = KeyHolder(epoch: epoch, authorities: [])
         #expect(KeyHolder.had(none, in: epoch, of: all).isEmpty)
     }
 
-    @Test func aPeerOfWhichNothingIsCertainMayHaveAll() {
+    @Test func aNodeWithoutACurrentRecordMayHoldAllKeys() {
         #expect(KeyHolder.had(nil, in: epoch, of: all) == all)
-        // The store was restored since, and may have forgotten.
+        // The store has been restored since, so the record may be incomplete.
         let before = KeyHolder(epoch: Epoch(2), authorities: [])
         #expect(KeyHolder.had(before, in: epoch, of: all) == all)
     }
 
-    @Test func whatAPeerOnceHadStays() {
+    @Test func keysThatANodeOnceHeldStayRecorded() {
         let known = KeyHolder(epoch: epoch, authorities: ["n1"])
         #expect(KeyHolder.next(known, keys: [], in: epoch, retired: []) == nil)
         #expect(
@@ -35,7 +35,7 @@ private let gone = PeerID(high: 0, low: 7)
                 == KeyHolder(epoch: epoch, authorities: []))
     }
 
-    @Test func whatNobodyTrustsAnyMoreIsCrossedOutUnlessAPeerStillHasIt() {
+    @Test func retiredKeysAreDroppedUnlessTheNodeStillHoldsThem() {
         let known = KeyHolder(epoch: epoch, authorities: ["n1", "n2"])
         #expect(
             KeyHolder.next(known, keys: ["n2"], in: epoch, retired: ["n1"])?.authorities == ["n2"])
@@ -57,7 +57,7 @@ private let gone = PeerID(high: 0, low: 7)
         return one.next(after: .seconds(60))
     }
 
-    @Test func anExchangeBeginsWhenAPeerWithKeysIsRemovedAndAllIsQuiet() {
+    @Test func rotationStartsAfterAKeyHolderIsRemovedAndTheClusterSettles() {
         #expect(next { _ in } == .begin)
         #expect(next { $0.removed = [] } == .nothing)
         #expect(next { $0.quiet = .seconds(59) } == .wait(.moment(.seconds(1))))
@@ -67,19 +67,19 @@ private let gone = PeerID(high: 0, low: 7)
         #expect(revocation(quiet: .zero).next(after: .zero) == .begin)
     }
 
-    @Test func aPeerIsForgottenWhenNoAuthorityOfItsKeysIsTrusted() {
+    @Test func aNodeIsForgottenWhenNoneOfItsCAsIsTrusted() {
         #expect(next { $0.trusted = ["n2", "m2"] } == .forget([gone]))
-        // One of the two is enough to get in.
+        // Either CA key is enough to gain access.
         #expect(next { $0.trusted = ["n2", "m1"] } == .begin)
-        // Neither quiet nor older programs matter for that.
+        // Unsettled membership and older programs do not delay forgetting a node.
         #expect(
             next { one in
                 (one.trusted, one.isOpen, one.isSettled) = (["n2", "m2"], false, false)
             } == .forget([gone]))
     }
 
-    /// It had begun before the removal, and had given the peer what is trusted now.
-    @Test func anExchangeThatGaveAPeerItsNewKeysIsFollowedByAnother() {
+    /// The rotation started before the removal and gave the node the keys that are now trusted.
+    @Test func aRotationThatReachedTheRemovedNodeIsRepeated() {
         let had: Set<String> = ["n1", "m1", "n2", "m2"]
         var one = revocation(had: had, trusted: had)
         one.isExchanging = true
@@ -90,8 +90,8 @@ private let gone = PeerID(high: 0, low: 7)
         #expect(one.next(after: .zero) == .forget([gone]))
     }
 
-    /// It had begun before the removal, and had not reached the peer.
-    @Test func anExchangeThatPassedAPeerByIsEnough() {
+    /// The rotation started before the removal but had not reached the node.
+    @Test func aRotationThatMissedTheRemovedNodeIsEnough() {
         var one = revocation(had: all, trusted: ["n1", "m1", "n2", "m2"])
         one.isExchanging = true
         #expect(one.next(after: .zero) == .wait(.exchange))
@@ -99,7 +99,7 @@ private let gone = PeerID(high: 0, low: 7)
         #expect(one.next(after: .zero) == .forget([gone]))
     }
 
-    @Test func whoIsDoneIsForgottenBeforeAnotherExchangeBegins() {
+    @Test func revokedNodesAreForgottenBeforeAnotherRotationStarts() {
         let other = PeerID(high: 0, low: 8)
         let step = next { one in
             one.removed.append(RemovedHolder(peer: other, authorities: ["n0"]))

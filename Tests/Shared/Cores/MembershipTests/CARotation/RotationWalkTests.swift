@@ -3,8 +3,9 @@ import Membership
 import Seeded
 import Testing
 
-/// Nodes that follow the store late, die, come back, lose their leader: at every moment each two
-/// that live and have met the store can shake hands, and a quorum of etcd runs.
+/// Simulates nodes that lag behind the store, crash, return and lose their leader. At every step,
+/// any two live nodes that have reached the store must be able to complete a TLS handshake, and
+/// etcd must have quorum.
 @Suite struct RotationWalkTests {
     private struct Node {
         var has: KeyInventory
@@ -21,7 +22,7 @@ import Testing
         var leader = 0
         var phase = RotationPhase.trusting
         var restartSlot: PeerID?
-        /// What some leader saw a while ago: it may act on it when another one leads already.
+        /// A leader's earlier view. That leader may still act on it after leadership has moved.
         var earlier: Sight?
         var beganAnew = false
         let voters: Int
@@ -39,7 +40,7 @@ import Testing
             }
         }
 
-        /// The leader's node gives the keys that it has to a member.
+        /// Copies the leader's new keys to a member.
         mutating func giveKeys(to index: Int) {
             guard index < voters, nodes[index].isUp, nodes[leader].isUp, phase == .trusting else {
                 return
@@ -59,7 +60,7 @@ import Testing
             }
         }
 
-        /// One node does what the phase that it knows of wants.
+        /// Applies the current phase on one node.
         mutating func follow(_ index: Int) {
             guard nodes[index].isUp else { return }
             nodes[index].phase = phase
@@ -77,7 +78,8 @@ import Testing
             }
         }
 
-        /// Nothing is done where the member trusts those already, or its files say others.
+        /// Does nothing if the member already trusts these CAs, or if its files are for another
+        /// phase.
         mutating func restart(_ index: Int, trusting requests: RotationPhase) {
             let trusted: Set<String> = requests == .trusting ? ["m1", "m2"] : ["m2"]
             guard nodes[index].isUp, nodes[index].phase == requests,
@@ -105,7 +107,7 @@ import Testing
             act(on: sight)
         }
 
-        /// What the store has is changed by compare-and-set: not on a sight that is out of date.
+        /// Store updates use compare-and-set, so a stale view cannot change the store.
         mutating func act(on sight: Sight) {
             let exchange = CARotation(
                 phase: sight.phase, oldNode: [old.node], oldMember: [old.member], new: new)
@@ -127,7 +129,7 @@ import Testing
             }
         }
 
-        /// The first two nodes that could not shake hands.
+        /// The first pair of nodes that could not complete a TLS handshake.
         var strangers: (Int, Int)? {
             for left in nodes.indices {
                 for right in nodes.indices where left != right {
@@ -145,7 +147,7 @@ import Testing
     }
 
     @Test(arguments: 0..<20)
-    func nobodyIsLeftBehind(_ seed: Int) {
+    func allNodesStayConnectedThroughoutARotation(_ seed: Int) {
         var random = SplitMix(seed: UInt64(seed))
         var world = World(5, voters: 3)
         var turns = 0

@@ -13,13 +13,13 @@ import Testing
         Dictionary(uniqueKeysWithValues: numbers.map { (PeerID(high: 1, low: $0), "h\($0)") })
     }
 
-    @Test func nobodyIsFencedWhereAllFollow() throws {
+    @Test func noNodeIsFencedWhenAllFollowTheStore() throws {
         let holders = [Self.holder(1, .follows), Self.holder(2, .follows)]
         let fencing = try Fencing(of: holders, fences: [:])
         #expect(fencing.fenced.isEmpty && fencing.following == holders)
     }
 
-    @Test func whoIsSilentAndNamedIsFenced() throws {
+    @Test func anUnreachableNodeIsFencedOnRequest() throws {
         let holders = [Self.holder(2, Self.unreachable), Self.holder(1, .follows)]
         let fencing = try Fencing(of: holders, fences: Self.fences([2]))
         #expect(fencing.fenced.map(\.name) == ["h2"] && fencing.following.map(\.name) == ["h1"])
@@ -27,7 +27,7 @@ import Testing
 
     @Test(
         arguments: [
-            // Each that is silent has to be named.
+            // Every unreachable node must be listed.
             (
                 [holder(1, .follows), holder(2, unreachable)], [],
                 "h2 has been unreachable for 12 s (timed out)"
@@ -39,7 +39,7 @@ import Testing
                 [holder(2, .unreachable(seconds: nil, why: ""))], [],
                 "h2 is unreachable; it has bricks"
             ),
-            // One that answers is not fenced, whatever else it is.
+            // A reachable node cannot be fenced, whatever its state.
             (
                 [holder(1, .follows), holder(2, .follows)], [2],
                 "h2 is reachable, and only unreachable nodes can be fenced"
@@ -48,19 +48,19 @@ import Testing
                 [holder(1, .hasNoStore)], [1],
                 "h1 is reachable, and only unreachable nodes can be fenced"
             ),
-            // Nor is one that holds nothing.
+            // A node without bricks of the volume cannot be fenced either.
             ([holder(1, .follows)], [9], "h9 has no bricks of this volume"),
-            // One that answers and has no store would miss the change.
+            // A reachable node that cannot reach the store would miss the change.
             ([holder(1, .follows), holder(2, .hasNoStore)], [], "h2 cannot reach the store"),
         ] as [([Fencing.Holder], [UInt64], String)])
-    func othersAreRefused(holders: [Fencing.Holder], fences: [UInt64], says: String) {
+    func rejectsMissingOrInvalidFences(holders: [Fencing.Holder], fences: [UInt64], says: String) {
         let refusal = #expect(throws: Fencing.Refusal.self) {
             try Fencing(of: holders, fences: Self.fences(fences))
         }
         #expect(refusal?.description.contains(says) == true, "\(refusal?.description ?? "")")
     }
 
-    @Test func theDangerAndBothWaysOutAreSaid() {
+    @Test func theErrorExplainsTheRiskAndBothRemedies() {
         let text = Fencing.Refusal.unfenced([Self.holder(3, Self.unreachable)]).description
         #expect(text.contains("could serve the old topology"))
         #expect(text.contains("bring it back first, or") && text.contains("powering it off"))

@@ -48,21 +48,21 @@ import Testing
         (says(4), .contradicted),
         (says(2), .nothing),
         (says(nil), .contradicted),
-        // It has not seen the volume's last change, maybe not its creation.
+        // The peer has not seen the volume's last change, and may not have seen its creation.
         (says(nil, revision: head - 1), .nothing),
         (says(3, revision: head - 1), .confirmed),
         (says(3, epoch: 3), .contradicted),
         (says(nil, epoch: 3, revision: 1), .contradicted),
         (says(1, epoch: 3, revision: 1), .contradicted),
         (says(9, epoch: 1, revision: 900), .nothing),
-    ]) func aPeersWordIsJudgedByEpochThenGeneration(
+    ]) func aPeerResponseIsComparedByEpochThenGeneration(
         _ word: KnownGeneration, _ finding: ViewedTopology.Finding
     ) throws {
         let topology = try Self.topology(on: [Self.own, Self.second])
         #expect(topology.compared(with: word) == finding)
     }
 
-    @Test func whatOnlyThisNodeHoldsCannotHaveMoved() throws {
+    @Test func aVolumeOnlyOnThisNodeNeedsNoConfirmation() throws {
         let never = Freshness.stale(age: nil)
         var guarding = TopologyGuard()
         for topology in [
@@ -89,9 +89,9 @@ import Testing
         (.stale(age: .zero), true),
         (.stale(age: TopologyLimits.grace), true),
         (.stale(age: TopologyLimits.grace + .milliseconds(1)), false),
-        // After a start it says nothing that it never was current.
+        // After a restart the view has never been current, so the grace period does not apply.
         (.stale(age: nil), false),
-    ]) func aViewThatWasCurrentAMomentAgoCounts(_ freshness: Freshness, _ isServed: Bool) throws {
+    ]) func aRecentlyCurrentViewIsTrusted(_ freshness: Freshness, _ isServed: Bool) throws {
         let topology = try Self.topology(on: [Self.own, Self.second])
         let guarding = TopologyGuard()
         #expect(guarding.allows(topology, freshness: freshness, now: .zero) == isServed)
@@ -105,7 +105,7 @@ import Testing
             ([second: says(3), third: says(nil)], false),
             ([second: says(2), third: nil], false),
             ([second: nil, third: nil], false),
-            // This node's own gd2-brickd may know better, and confirms nothing.
+            // The local gd2-brickd can contradict the topology, but cannot confirm it.
             ([second: says(3), own: says(4)], false),
             ([second: says(3), own: says(nil)], false),
             ([second: says(3), own: says(2)], true),
@@ -117,7 +117,7 @@ import Testing
             ([second: says(3), third: nil, own: says(3)], true),
             ([:], false),
         ] as [([PeerID: KnownGeneration?], Bool)])
-    func oneConfirmationIsEnoughUnlessAnybodyKnowsBetter(
+    func oneConfirmationIsEnoughUnlessContradicted(
         _ answers: [PeerID: KnownGeneration?], _ isServed: Bool
     ) throws {
         let topology = try Self.topology(on: [Self.own, Self.second, Self.third])
@@ -127,14 +127,14 @@ import Testing
         #expect(
             guarding.decide(on: topology, freshness: stale, now: .zero)
                 == .ask(peers + [Self.own]))
-        // While the answers are awaited nobody asks again.
+        // No new query is sent while responses are pending.
         #expect(guarding.decide(on: topology, freshness: stale, now: .zero) == .wait)
         guarding.answered(topology, by: answers, now: .seconds(1))
         let verdict = guarding.decide(on: topology, freshness: stale, now: .seconds(1))
         #expect(verdict == (isServed ? .serve : .wait))
     }
 
-    @Test func aConfirmationHoldsForATimeAndForOneGeneration() throws {
+    @Test func aConfirmationExpiresAndCoversOneGeneration() throws {
         let topology = try Self.topology(on: [Self.own, Self.second])
         let next = try Self.topology(on: [Self.own, Self.third], generation: 4)
         var guarding = TopologyGuard()
@@ -146,13 +146,13 @@ import Testing
         #expect(
             guarding.decide(on: topology, freshness: stale, now: TopologyLimits.confirmationKept)
                 == .ask([Self.second, Self.own]))
-        // A later contradiction takes it back at once.
+        // A later contradiction revokes the confirmation immediately.
         guarding.answered(topology, by: [Self.second: Self.says(3)], now: .zero)
         guarding.answered(topology, by: [Self.second: Self.says(4)], now: .seconds(1))
         #expect(!guarding.allows(topology, freshness: stale, now: .seconds(1)))
     }
 
-    @Test func peersThatDidNotConfirmAreAskedAgainAfterAWhile() throws {
+    @Test func peersThatDidNotConfirmAreQueriedAgainLater() throws {
         let topology = try Self.topology(on: [Self.own, Self.second])
         var guarding = TopologyGuard()
         let stale = Freshness.stale(age: nil)

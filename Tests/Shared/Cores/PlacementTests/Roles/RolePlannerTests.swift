@@ -44,7 +44,7 @@ import Testing
         #expect(owners(chain) == [0, 1, 2])
     }
 
-    @Test func laterRolesMoveNoEarlierOnes() throws {
+    @Test func laterRolesDoNotDisplaceEarlierOnes() throws {
         let roles = try [
             demand([0], .occasional), demand([0, 1], holder: 0), demand([0, 1], .standing),
         ]
@@ -59,12 +59,12 @@ import Testing
             planner.plan(roles) { $1.index == 0 }.map(\.reason) == [.onlyExcluded, .onlyExcluded])
     }
 
-    @Test func zonesDecideBetweenEquals() throws {
+    @Test func zonesBreakTies() throws {
         let planner = RolePlanner(zones: [Self.peer(0): "a", Self.peer(1): "a", Self.peer(2): "b"])
         #expect(owners(try [demand([0, 1, 2]), demand([0, 1, 2])], planner) == [0, 2])
     }
 
-    /// Each plan is made from the holders of the one before, as in a cluster.
+    /// Each plan starts from the holders in the previous plan, as in a real cluster.
     @Test(arguments: 1...5 as ClosedRange<UInt64>)
     func randomLossesLeaveOneOwnerAndAFairShare(seed: UInt64) throws {
         var random = SplitMix(seed: seed)
