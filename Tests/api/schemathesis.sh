@@ -1,7 +1,7 @@
-# schemathesis sends valid and invalid requests to the routes: no answer is a 5xx or differs from the OpenAPI document.
+# schemathesis sends valid and invalid requests to the routes: no response is a 5xx or violates the OpenAPI document.
 . Tests/e2e/node.sh
 ip address add 10.9.0.1/24 dev lo
-# It makes up paths of bricks, too. GlusterFS needs /tmp.
+# schemathesis also generates brick paths, so make / read-only. GlusterFS needs a writable /tmp.
 mount --bind /tmp /tmp && mount -o remount,bind,ro / || fail "the root file system stays writable"
 node_start
 cli volume create gv0 replica 3 localhost:/run/bricks/{a,b,c} force && cli volume start gv0 || fail gv0
@@ -21,11 +21,11 @@ try() {
         --phases coverage,fuzzing --max-examples 20 --request-timeout 70 --suppress-health-check all --warnings off "$@" || failed=1
 }
 failed=0
-# A stream has no end. The others need further hosts or restart the node's programs, and then a 503 is the right answer.
+# The event stream never ends. The other operations need more nodes or restart the daemons, so a 503 is correct.
 never='EventsStream|AddPeer|Join|Recover|ExchangeAuthorities'
-# It reuses values from responses, and these name the disks of the machine that runs the test.
+# schemathesis reuses values from responses, which include the disks of the machine that runs the test.
 never+='|DeviceAdd'
-# These take away what the others need.
+# These operations run last because they remove state that other operations need.
 last='VolumeStop|VolumeDelete|MaintenanceEnter|EditPeer'
 try --exclude-operation-id-regex "^($never|$last)\$"
 try --include-operation-id-regex "^($last)\$"

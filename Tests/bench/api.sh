@@ -1,7 +1,7 @@
 # gd2's REST API without the CLI, for Tests/bench/inside.
 REST=/run/gd2/rest.sock
 
-api() { # WHAT METHOD PATH [BODY]: the milliseconds until the answer
+api() { # WHAT METHOD PATH [BODY]: records the response time in milliseconds
     local what=$1 body=() answer
     [ -z "${4:-}" ] || body=(-d "$4")
     answer=$(curl -s -o /run/answer -w '%{http_code} %{time_total}' --unix-socket $REST \
@@ -19,7 +19,7 @@ api_create() { # WHAT VOLUME BRICKS: a distributed volume
     done
     api "$1" POST /v1/volumes '{"name":"'"$2"'","force":true,"subvols":['"${bricks#,}"']}'
 }
-# A request that asks no other program, on a connection of its own as the others are.
+# Baseline: a request that involves no other program. Like the other requests, it uses a new connection.
 api_nothing() { api nothing GET /ping; }
 api_operations() {
     local i name

@@ -1,8 +1,7 @@
-# What gd2 is measured by, for Tests/bench/api.sh: each part of its work done by what it is done with,
-# alone.
+# Baselines for Tests/bench/api.sh: each component that gd2 builds on, measured on its own.
 
-# A brick of glusterd's volfile, from exec to its sign-in at a server that does nothing else, and three
-# at once; once each. Without glusterd's part there is no volfile.
+# Times a brick with glusterd's volfile from exec to its sign-in at a stub server, then three bricks in parallel,
+# one run each. The volfile exists only if the glusterd part of the benchmark has run.
 bare_bricks() {
     # shellcheck disable=SC2034 # Tests/bench/samples.sh reads it.
     local of=bare kind count
@@ -21,7 +20,7 @@ bare_etcd_start() {
     etcd --data-dir /var/lib/gd2/bare --listen-client-urls $BARE_ETCD --advertise-client-urls $BARE_ETCD \
         --listen-peer-urls http://127.0.0.1:23791 --log-level error >/run/bare-etcd.log 2>&1 &
     bare_etcd=$!
-    # The frame's head (not compressed, its length), then key and value (etcd's rpc.proto).
+    # The gRPC frame header (uncompressed flag, length), then the key and value (etcd's rpc.proto).
     { printf '\0\0\0\1\14\12\3key\22\204\2'; head -c 260 /dev/zero | tr '\0' x; } >/run/put
     until_done bare_put || fail "etcd alone does not get ready"
 }
@@ -31,14 +30,14 @@ bare_put() {
         --data-binary @/run/put -w '%{time_pretransfer} %{time_total}\n' -o /dev/null \
         $BARE_ETCD/etcdserverpb.KV/Put
 }
-# Commits of etcd's: Puts by gRPC, as gd2-store would send them, from when the connection is there.
+# Times etcd commits: gRPC Puts like those of gd2-store, excluding connection setup.
 bare_commits() {
     local of=bare
     for _ in $(seq 10); do sample commit "$(bare_put | awk '{ print ($2 - $1) * 1000 }')"; done
 }
 
-# What a creation and a deletion ask of other programs, alone: two writes through gd2-store and between them a
-# call of gd2-brickd that does nothing. A process that has made its connections before does it when told.
+# Times only the calls that a create or delete makes to other programs: two writes through gd2-store, with a no-op
+# call to gd2-brickd between them. A coprocess connects in advance and makes the calls on request.
 bare_calls_start() { coproc CALLS { exec "$BIN/gd2-bench-calls" /run/gd2/store.sock /run/gd2/brickd.sock; }; }
 bare_calls() {
     local of=bare took
@@ -47,7 +46,7 @@ bare_calls() {
 }
 bare_calls_stop() { kill "$CALLS_PID"; wait "$CALLS_PID"; }
 
-# A Hummingbird route that answers with the same bytes as GET /v1/volumes/base.
+# A Hummingbird route that returns the same bytes as GET /v1/volumes/base.
 bare_http_start() {
     bare_http=
     [ -n "${BARE:-}" ] || return 0
@@ -63,7 +62,7 @@ bare_http_load() { # CONNECTIONS
 }
 bare_http_stop() { [ -z "$bare_http" ] || { kill "$bare_http"; wait "$bare_http"; }; rm -f /run/bare.sock; }
 
-# A SwiftNIO server that answers each record with as many bytes as GETSPEC of a volume of one brick has.
+# A SwiftNIO server that replies to each record with as many bytes as the GETSPEC reply for a one-brick volume.
 BARE_RPC_PORT=24100 BARE_RPC_BYTES=1600
 bare_rpc_calls() {
     # shellcheck disable=SC2034 # Tests/bench/samples.sh reads it.

@@ -3,12 +3,12 @@
 
   bare_brick.py new|again COUNT RUNS VOLUME VOLFILE BRICK-PATH
 
-A new brick is an empty directory each time: its first start makes hundreds of directories there. One that
-starts again has had such a start before, which is not printed.
+With "new", each run starts from an empty directory, in which the brick creates hundreds of directories.
+With "again", the brick has already been started once, and that first start is not printed.
 
-The management server is this program: it answers DUMP, GETSPEC and SIGNIN and does nothing else, so
-the time is what glusterfsd itself needs.  BRICK-PATH gets the volume id that VOLFILE names; further
-bricks lie beside it.
+This program is the management server. It only responds to DUMP, GETSPEC and SIGNIN, so the time is
+that of glusterfsd alone. BRICK-PATH gets the volume ID from VOLFILE; additional bricks are created
+next to it.
 """
 
 import concurrent.futures
@@ -45,7 +45,7 @@ def record(connection):
 
 
 def serve(connection, volfile):
-    """Answers until the brick has signed in: the time of that."""
+    """Serves requests until the brick signs in, and returns the time of the sign-in."""
     while True:
         call = record(connection)
         if not call:

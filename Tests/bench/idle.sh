@@ -1,4 +1,4 @@
-# What an idle node costs: percent of a core for each program, on three voters and a node that isn't one.
+# CPU usage of idle nodes, in percent of a core for each program, on three voters and one non-voter.
 # Run it with a release build: VERBOSE=1 BIN=$PWD/.build/release Tests/e2e/run Tests/bench/idle.sh
 . Tests/e2e/nodes.sh
 nodes_start 4
@@ -8,7 +8,7 @@ must volume create gv0 replica 3 h{2,3,4}:/run/bricks/b force
 must volume start gv0
 wait_for 60 "a healthy cluster" cli_on 1 doctor || fail "$(cli_on 1 doctor)"
 must cluster members
-used() { # The clock of a process also counts threads that have ended (clock_getcpuclockid(3)).
+used() { # A process's CPU clock also counts threads that have exited (clock_getcpuclockid(3)).
     for i in 1 2 3 4; do
         on $i python3 -c 'import sys, time
 for pid in sys.argv[2:]: print(sys.argv[1], open(f"/proc/{pid}/comm").read().strip(), time.clock_gettime_ns(~int(pid) << 3 | 2))' h$i $(on $i pgrep "^(gd2-|etcd)")

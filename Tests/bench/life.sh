@@ -1,4 +1,4 @@
-# What an operator does with a volume in use, for Tests/bench/inside.
+# Typical administration of a volume that is in use, for Tests/bench/inside.
 life() {
     # shellcheck disable=SC2034 # Tests/bench/samples.sh reads part.
     local part=life files=${BENCH_FILES:-10000} i

@@ -10,13 +10,13 @@ import Testing
 
 @testable import RESTControl
 
-/// Bricks of other nodes; this node's gd2-brickd is away in these tests, and waited for in vain.
+/// Bricks on other nodes. The local gd2-brickd is down in these tests, so requests to it time out.
 @Suite struct NodeBricksTests {
     private static let own = PeerID(high: 2, low: 2)
     private static let near = PeerID(high: 7, low: 7)
     private static let far = PeerID(high: 8, low: 8)
 
-    /// What gd2-brickd answers of its one brick.
+    /// Returns gd2-brickd's status response for a single brick.
     private static func answer(index: Int, port: Int) throws -> [UInt8] {
         let state = BrickState(
             report: BrickReport(index: index, path: "/b", phase: .online, pid: 9, port: port),
@@ -37,7 +37,7 @@ import Testing
         }
     }
 
-    @Test func whatANodeSaysIsShownAndWhoSaysNothingIsNamed() async throws {
+    @Test func showsLiveStatusAndListsUnreachableNodes() async throws {
         try await Self.withThreeNodes { rest in
             await rest.cluster.set(answer: try Self.answer(index: 0, port: 50_000), of: Self.near)
             await rest.cluster.set(
@@ -57,12 +57,12 @@ import Testing
             #expect(
                 bricks[1].message == "last reported as online; n3 has been unreachable for 12 s")
             #expect(status.missingNodes?.map(\.message) == ["n3 has been unreachable for 12 s"])
-            // One that is known not to answer is not waited for.
+            // No request is sent to a node that is known to be unreachable.
             #expect(await rest.cluster.requests == ["VolumeStatus of \(Self.near)"])
         }
     }
 
-    @Test func aNodeThatIsSilentIsNotWaitedForLong() async throws {
+    @Test func statusRequestToAnUnresponsiveNodeTimesOut() async throws {
         try await Self.withThreeNodes { rest in
             await rest.cluster.setSilent(Self.near)
             await rest.cluster.set(answer: try Self.answer(index: 1, port: 50_000), of: Self.far)
@@ -78,7 +78,7 @@ import Testing
         }
     }
 
-    @Test func aStepOfANodeThatIsSilentFailsAtOnce() async throws {
+    @Test func stepOnAnUnreachableNodeFailsImmediately() async throws {
         try await Self.withThreeNodes { rest in
             await rest.cluster.setSilent(Self.far)
             await rest.cluster.set(
@@ -110,7 +110,7 @@ import Testing
         }
     }
 
-    @Test func thisNodesOwnBricksAreShownAsReportedToo() async throws {
+    @Test func localBricksAlsoFallBackToTheLastReport() async throws {
         try await RESTFixture.with { rest in
             try await rest.addVolume("gv0", state: .started, bricksOn: [Self.own])
             let answer = try await rest.send(.get, "/v1/volumes/gv0/status")
@@ -120,7 +120,7 @@ import Testing
         }
     }
 
-    @Test func aStepOfAnotherNodeIsRelayedAndItsFailureComesBack() async throws {
+    @Test func relaysARemoteStepAndReturnsItsError() async throws {
         try await Self.withThreeNodes { rest in
             let command = StepCommand(
                 transaction: TransactionID(high: 1, low: 1), step: 0, isUndo: false,

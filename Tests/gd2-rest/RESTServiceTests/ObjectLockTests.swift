@@ -6,7 +6,7 @@ import Testing
 
 @testable import RESTControl
 
-/// What is said of a lock that somebody has.
+/// The error message for a lock that is already held.
 @Suite struct ObjectLockTests {
     private static let session = IncarnationID(high: 1, low: 1)
     private static let peer = PeerID(high: 2, low: 2)
@@ -17,7 +17,7 @@ import Testing
             session: session, operation: "create-volume", since: since, peer: peer, job: job)
     }
 
-    @Test func itIsSaidWhoHasItWhereSinceWhenAndWhatToDo() {
+    @Test func conflictNamesTheHolderNodeAgeAndNextStep() {
         let job = JobID(high: 3, low: 3)
         let error = Self.holder(peer: Self.peer, job: job)
             .conflict("volume/gv0", peerName: "n2", isOurs: true, now: Self.since + 12)
@@ -34,18 +34,18 @@ import Testing
     @Test(arguments: [
         (5.0, "started 5 s ago by that node's clock"), (-5, "that node's clock is 5 s ahead"),
     ])
-    func anAgeByTwoClocksSaysSo(seconds: Double, text: String) {
+    func ageNotesThatItUsesAnotherNodesClock(seconds: Double, text: String) {
         let error = Self.holder(peer: Self.peer, job: nil)
             .conflict("volume/gv0", peerName: "n2", isOurs: false, now: Self.since + seconds)
         #expect(error.message.contains(text))
     }
 
-    /// Locks of versions before, and of versions after this one.
+    /// Locks written by older and newer versions.
     @Test(arguments: [
         #"{"schema":1,"session":"\#(session)","operation":"x","since":0}"#,
         #"{"schema":2,"session":"\#(session)","operation":"x","since":0,"lane":[1]}"#,
     ])
-    func aLockOfAnotherVersionIsRead(json: String) throws {
+    func decodesALockFromAnotherVersion(json: String) throws {
         let holder = try RecordCoding.decode(ObjectLock.Holder.self, from: Array(json.utf8))
         #expect(holder.peer == nil && holder.job == nil)
         let error = holder.conflict("volume/gv0", peerName: nil, isOurs: false, now: Self.since)

@@ -12,11 +12,12 @@ import Transaction
 
 @testable import RESTControl
 
-/// A coordinator dies at each place of a transaction; two others see the same leftovers at once.
+/// A coordinator crashes at each point of a transaction, and two other coordinators find the
+/// orphaned transaction at the same time.
 @Suite struct OrphanRecoveryTests {
     enum Change: String, Sendable, CaseIterable {
         case create, delete
-        /// A creation that a node refuses.
+        /// A create that one node rejects.
         case fail
     }
 
@@ -39,13 +40,13 @@ import Transaction
         .map { (.fail, $0) }
 
     @Test(arguments: places)
-    func whatADeadCoordinatorLeftEndsOnce(change: Change, point: String) async throws {
+    func orphanedTransactionIsFinishedOnce(change: Change, point: String) async throws {
         try await Self.die(change, at: point, schema: SuiteBuild.current.newest)
     }
 
-    /// As while there are older nodes: the lock is taken in a write of its own.
+    /// While the cluster has older nodes, the lock is acquired in a separate write.
     @Test(arguments: [(Change.create, "rest-journal"), (.delete, "rest-commit")])
-    func aLockThatWasTakenFirstIsLeftToNobody(change: Change, point: String) async throws {
+    func separatelyAcquiredLockIsReleased(change: Change, point: String) async throws {
         try await Self.die(change, at: point, schema: 1)
     }
 
@@ -73,7 +74,7 @@ import Transaction
                 }
             }
             #expect(try await eventually { first.store.isCut }, "\(point) was not reached")
-            // Steps that it had begun have ended when its lease does.
+            // The coordinator's running steps have finished by the time its lease expires.
             await cluster.store.expireLease(lease)
             #expect(
                 try await eventually {
@@ -85,16 +86,16 @@ import Transaction
 
             if schema >= FeatureGate.events.schema { try await Self.checkEvents(cluster) }
 
-            // It comes back and finds its transaction gone.
+            // The coordinator reconnects and finds that its transaction is gone.
             first.store.isCut = false
             try await Self.checkWhole(cluster, change)
             #expect(cluster.ends.most <= 1)
-            // The dead one's token, and that of the one that took over.
+            // One token for the crashed coordinator and one for its successor.
             #expect(cluster.nodes.marks.withLock { $0.tokens.count } <= 2)
         }
     }
 
-    /// Holds one step until all jobs have ended, as a coordinator that is stopped does.
+    /// Blocks one step until all jobs have finished, to simulate a suspended coordinator.
     private final class Pause: Sendable {
         struct State {
             var isArmed = false
@@ -113,9 +114,9 @@ import Transaction
         }
     }
 
-    /// Its step, or the undo, meets no journal then: that says nothing of what became of it.
+    /// The resumed step or undo finds no journal, which does not reveal the transaction's outcome.
     @Test(arguments: Change.allCases)
-    func aCoordinatorThatWasStoppedTellsTheTrueEnd(change: Change) async throws {
+    func resumedCoordinatorReportsTheActualOutcome(change: Change) async throws {
         let pause = Pause()
         try await SharedCluster.with(before: pause.pass) { cluster, group in
             let first = try Coordinator(
@@ -161,7 +162,7 @@ import Transaction
         return value.lease
     }
 
-    /// Each job has exactly one event, whichever node has ended the job.
+    /// Each job has exactly one event, regardless of which node finished the job.
     private static func checkEvents(_ cluster: SharedCluster) async throws {
         let stored = try await cluster.store.list(prefix: cluster.keys.events).values.flatMap {
             try RecordCoding.decode(StoredEvents.self, from: $0.value).events
@@ -173,7 +174,7 @@ import Transaction
         #expect(stored.map(\.name).sorted() == expected.sorted())
     }
 
-    /// The volume is there with all its bricks, or nothing of it is.
+    /// Checks that the volume either exists with all its bricks or has left nothing behind.
     private static func checkWhole(_ cluster: SharedCluster, _ change: Change) async throws {
         let names = try await cluster.count(cluster.keys.volumeNames)
         let volumes = try await cluster.count(cluster.keys.volumes)
@@ -188,8 +189,8 @@ import Transaction
         }
     }
 
-    /// Also when the one that was to undo it died first.
-    @Test func aCancelledJobIsCancelledByWhoTakesItOver() async throws {
+    /// The coordinator that should have rolled the job back crashes first.
+    @Test func successorCompletesAJobsCancellation() async throws {
         try await SharedCluster.with { cluster, group in
             let first = try Coordinator(
                 1, cluster.store, cluster.nodes, directory: cluster.directory, dyingAt: "rest-step")
@@ -218,8 +219,8 @@ import Transaction
         }
     }
 
-    /// As tries that were given up, whose writes reach the store after all has ended.
-    @Test func writesThatComeLateChangeNothing() async throws {
+    /// Simulates abandoned attempts whose writes reach the store after the transactions finish.
+    @Test func lateWritesHaveNoEffect() async throws {
         try await SharedCluster.with { cluster, group in
             let node = try Coordinator(
                 1, cluster.store, cluster.nodes, directory: cluster.directory)
@@ -241,7 +242,7 @@ import Transaction
         }
     }
 
-    @Test func aLockOfTheSameSessionIsNotTakenFromItsJob() async throws {
+    @Test func jobCannotTakeAnotherJobsLockInTheSameSession() async throws {
         try await SharedCluster.with { cluster, group in
             let node = try Coordinator(
                 1, cluster.store, cluster.nodes, directory: cluster.directory)
@@ -265,8 +266,9 @@ import Transaction
         }
     }
 
-    /// The taking is on its way while another change holds the lock, and arrives after that one.
-    @Test func aLockThatIsTakenLateDoesNotStay() async throws {
+    /// The lock request is in flight while another change holds the lock, and arrives after that
+    /// change releases it.
+    @Test func lockAcquiredLateIsReleased() async throws {
         try await SharedCluster.with { cluster, group in
             let node = try Coordinator(
                 1, cluster.store, cluster.nodes, directory: cluster.directory)
@@ -293,7 +295,7 @@ import Transaction
         }
     }
 
-    @Test func aTransactionWhoseCoordinatorDiedKeepsOthersFromItsObject() async throws {
+    @Test func orphanedTransactionBlocksOtherChangesToItsObject() async throws {
         try await SharedCluster.with { cluster, group in
             let first = try Coordinator(
                 1, cluster.store, cluster.nodes, directory: cluster.directory, dyingAt: "rest-step")
@@ -305,7 +307,7 @@ import Transaction
             let journal = try #require(
                 try await cluster.store.list(prefix: key.transactions).values.first)
             await cluster.store.expireLease(lease)
-            // Somebody whose session owns the journal now, and who has not the lock yet.
+            // Simulate a successor whose session owns the journal but does not hold the lock yet.
             var record = try RecordCoding.decode(TransactionRecord.self, from: journal.value)
             let taker = IncarnationID(high: 8, low: 8)
             record.owner = taker

@@ -10,11 +10,12 @@ import Testing
 
 @testable import RESTControl
 
-/// A node has a session only while it uses one, or stands by in a large cluster.
+/// A node has a session only while it uses one, or while it is a standby in a large cluster.
 @Suite struct SessionTests {
     private typealias Group = ThrowingTaskGroup<Void, any Error>
 
-    /// The session of a node whose view is current. `isCut`: the session gets no answers.
+    /// Returns the session of a node whose view is current. With `isCut`, the session cannot reach
+    /// the store.
     private static func session(
         _ number: UInt64, _ cluster: SharedCluster, _ group: inout Group,
         keptFor: Duration = .milliseconds(50), isCut: Bool = false,
@@ -37,8 +38,8 @@ import Testing
         return session
     }
 
-    /// Nothing changes in the store meanwhile.
-    @Test func anUnusedSessionIsGivenUpAndAnotherStartedWhenNeeded() async throws {
+    /// The store does not change during this test.
+    @Test func idleSessionIsClosedAndANewOneStartsOnDemand() async throws {
         try await SharedCluster.with { cluster, group in
             let session = try await Self.session(1, cluster, &group)
             let first = try await session.keeping { try await session.require() }
@@ -48,7 +49,7 @@ import Testing
         }
     }
 
-    @Test func workThatTakesLongKeepsItsSession() async throws {
+    @Test func longRunningWorkKeepsItsSession() async throws {
         try await SharedCluster.with { cluster, group in
             let busy = try await Self.session(1, cluster, &group)
             let other = try await Self.session(2, cluster, &group, keptFor: .milliseconds(300))
@@ -62,7 +63,7 @@ import Testing
         }
     }
 
-    @Test func aChangeIsToldWhyTheStoreGivesNoSession() async throws {
+    @Test func errorExplainsWhyNoSessionIsAvailable() async throws {
         try await SharedCluster.with { cluster, group in
             let clock = ManualClock()
             let session = try await Self.session(
@@ -81,7 +82,7 @@ import Testing
         }
     }
 
-    @Test func aLargeClusterHasSessionsThatNobodyUses() async throws {
+    @Test func largeClusterKeepsStandbySessions() async throws {
         try await SharedCluster.with { cluster, group in
             for number in 4...10 as ClosedRange<UInt64> {
                 let key = cluster.keys.peer(Coordinator.peer(number))

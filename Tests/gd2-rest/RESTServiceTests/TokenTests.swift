@@ -21,7 +21,7 @@ import Testing
         }.joined()
     }
 
-    /// Those among the arguments of a test are made long before it runs.
+    /// The default lifetime is long because test arguments are created well before the test runs.
     private static func token(
         _ request: String = "GET&/v1/volumes", algorithm: String = "HS256",
         expiresIn seconds: Double = 86_400, secret: [UInt8] = RESTFixture.secret,
@@ -51,7 +51,7 @@ import Testing
     }
 
     @Test(arguments: ["bearer", "Bearer"])
-    func aGoodTokenIsAccepted(scheme: String) async throws {
+    func acceptsAValidToken(scheme: String) async throws {
         let answer = try await get(authorization: "\(scheme) \(Self.token())")
         #expect(answer?.status == 200)
         #expect(answer?.body == Data("[]".utf8))
@@ -74,13 +74,13 @@ import Testing
                 "invalid"
             ),
         ] as [(String?, String)])
-    func anyOtherTokenIsRefused(authorization: String?, hint: String) async throws {
+    func rejectsAnInvalidToken(authorization: String?, hint: String) async throws {
         let answer = try #require(try await get(authorization: authorization))
         #expect(answer.status == 401)
         #expect(try answer.error().errors.first?.message.contains(hint) == true)
     }
 
-    @Test func withoutASecretNoTokenIsGood() async throws {
+    @Test func noTokenIsAcceptedWithoutASecret() async throws {
         let answer = try await get(authorization: "bearer \(Self.token(secret: []))", secret: nil)
         #expect(answer?.status == 503)
     }
@@ -90,7 +90,7 @@ import Testing
         #expect(try await get(path, authorization: nil)?.status == 200)
     }
 
-    @Test func anotherUserOfThisHostIsNotAllowed() async throws {
+    @Test func rejectsAnotherLocalUser() async throws {
         try await RESTFixture.with { rest in
             let answer = try await rest.send(
                 .get, "/v1/volumes", origin: .local(uid: 64_999, gid: 64_999))

@@ -15,8 +15,8 @@ import Testing
         return WriteQuorum(of: Volume(head: head, topology: topology, options: options))?.bricks
     }
 
-    /// As GlusterFS's clients decide it.
-    @Test func layoutsAndOptionsSayHowManyBricksAreNeeded() throws {
+    /// Follows the rules that GlusterFS clients apply.
+    @Test func quorumDependsOnLayoutAndOptions() throws {
         #expect(try Self.needed(.distribute) == nil)
         #expect(try Self.needed(.replicate(copies: 2, arbiter: false)) == 1)
         #expect(try Self.needed(.replicate(copies: 2, arbiter: true)) == 2)
@@ -29,7 +29,7 @@ import Testing
         #expect(try Self.needed(three, fixed) == 3)
     }
 
-    /// A brick whose node does not answer may be online.
+    /// A brick on an unreachable node may still be online.
     @Test(
         arguments: [
             (2, 0, true), (2, 1, true), (1, 1, nil), (1, 0, false), (0, 3, nil), (0, 1, false),

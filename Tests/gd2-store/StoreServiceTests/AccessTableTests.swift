@@ -12,7 +12,7 @@ import Testing
     private static let txn = TransactionID(high: 4, low: 4)
     private let table = AccessTable(keys: keys, peer: own)
 
-    /// A key; who may read it, who may write it. `admin` may both.
+    /// Each case is a key, its readers and its writers. `admin` may both read and write.
     @Test(
         arguments: [
             (keys.epoch, ["gd2-rest", "gd2-pmap", "gd2-brickd"], []),
@@ -54,7 +54,9 @@ import Testing
             (keys.prefix + "no-such/key", [], []), ("/gluster/another/peers/x", [], []),
             ("/", [], []),
         ] as [(String, Set<String>, Set<String>)])
-    func whoMayReadAndWriteAKey(key: String, readers: Set<String>, writers: Set<String>) {
+    func enforcesTheReadersAndWritersOfEachKey(
+        key: String, readers: Set<String>, writers: Set<String>
+    ) {
         let range = AccessTable.KeyRange(start: Array(key.utf8), end: [])
         for program in ["gd2-rest", "gd2-pmap", "gd2-brickd", "nobody"] {
             let (reads, writes) = (
@@ -71,7 +73,7 @@ import Testing
         #expect(table.refusal(reading: range, by: []) != nil)
     }
 
-    /// Another node's gd2-store, which asks its own callers what they may read.
+    /// Another node's gd2-store, which enforces read access for its own callers.
     @Test(
         arguments: [
             (keys.peer(own), true), (keys.alive(own), true), (keys.alive(other), false),
@@ -82,13 +84,13 @@ import Testing
             (keys.featureRecords("x", of: VolumeID(high: 0, low: 1)), false),
             (keys.volumeReport(volume, by: own), false), (keys.restTokenSecret, false),
         ])
-    func aPeersStoreReadsAllAndWritesOfPeersAlone(key: String, writes: Bool) {
+    func remoteStoreReadsEverythingButWritesOnlyPeerKeys(key: String, writes: Bool) {
         let range = AccessTable.KeyRange(start: Array(key.utf8), end: [])
         #expect(table.refusal(reading: range, by: ["gd2-store"]) == nil)
         #expect((table.refusal(writing: range, by: ["gd2-store"]) == nil) == writes)
     }
 
-    @Test func aRangeIsReadOnlyWhenAllOfItMayBe() {
+    @Test func rangeIsReadableOnlyIfEveryKeyInItIs() {
         func mayRead(_ start: String, _ end: [UInt8], _ program: String) -> Bool {
             let range = AccessTable.KeyRange(start: Array(start.utf8), end: end)
             return table.refusal(reading: range, by: [program]) == nil
@@ -96,18 +98,18 @@ import Testing
         let keys = Self.keys
         #expect(mayRead(keys.volumes, StoreKeys.rangeEnd(keys.volumes), "gd2-pmap"))
         #expect(mayRead(keys.volumes + "x", StoreKeys.rangeEnd(keys.volumes), "gd2-pmap"))
-        // Up to the next prefix, everything of the cluster, and everything there is.
+        // Ranges that reach into the next prefix, cover the whole cluster, or have no upper bound.
         #expect(!mayRead(keys.volumes, StoreKeys.rangeEnd(keys.volumes) + [0], "gd2-pmap"))
         #expect(!mayRead(keys.prefix, StoreKeys.rangeEnd(keys.prefix), "gd2-rest"))
         #expect(!mayRead(keys.volumes, [0], "gd2-rest"))
         #expect(mayRead(keys.prefix, StoreKeys.rangeEnd(keys.prefix), "admin"))
         #expect(!mayRead(keys.prefix, [0], "admin"))
-        // What only begins alike is another key.
+        // A key that merely starts with the same characters is outside the prefix.
         #expect(!mayRead(String(keys.volumes.dropLast()) + "2/x", [], "gd2-rest"))
         #expect(!mayRead(String(keys.volumes.dropLast()), [], "gd2-rest"))
     }
 
-    @Test func onlyWhoHoldsLocksIsGivenLeases() {
+    @Test func grantsLeasesOnlyToProgramsThatHoldLocks() {
         #expect(table.mayGrantLeases(["gd2-rest"]))
         #expect(table.mayGrantLeases(["admin", "gd2-brickd"]))
         #expect(!table.mayGrantLeases(["gd2-pmap"]))
@@ -115,7 +117,7 @@ import Testing
         #expect(!table.mayGrantLeases([]))
     }
 
-    @Test func aRefusalSaysWhoAndWhat() {
+    @Test func denialNamesTheProgramAndTheKeys() {
         let range = AccessTable.KeyRange(
             start: Array(Self.keys.peers.utf8), end: StoreKeys.rangeEnd(Self.keys.peers))
         #expect(

@@ -4,7 +4,8 @@ import Testing
 @testable import StoreService
 
 @Suite struct ChangeSignalTests {
-    /// How often a pause of four ticks asks whether it is calm. `step` gets that number.
+    /// Returns how many times a pause of four ticks checks for idleness. `step` receives the count
+    /// so far.
     private static func queries(
         _ changes: ChangeSignal, since seen: Int = 0, step: @escaping @Sendable (Int) -> Bool
     ) async throws -> Int {
@@ -19,7 +20,7 @@ import Testing
         return count.withLock { $0 }
     }
 
-    @Test func aKeeperRestsOnlyWhileNothingHappens() async throws {
+    @Test func pauseLastsOnlyWhileIdle() async throws {
         #expect(try await Self.queries(ChangeSignal()) { _ in false } == 1)
         #expect(try await Self.queries(ChangeSignal()) { _ in true } == 4)
         #expect(try await Self.queries(ChangeSignal()) { $0 < 2 } == 2)
@@ -31,7 +32,7 @@ import Testing
         #expect(requests == 2)
     }
 
-    @Test func whatHappensDuringALookIsNotMissed() async throws {
+    @Test func changeDuringACheckIsNotMissed() async throws {
         let changes = ChangeSignal()
         let seen = changes.number
         changes.happened()

@@ -5,7 +5,7 @@ import Testing
 @Suite struct ConnectionTableTests {
     private typealias Way = ConnectionTable.Way
 
-    @Test func theOldestInTheHandshakeMakesWay() {
+    @Test func evictsTheOldestPendingHandshake() {
         var table = ConnectionTable(handshakesMax: 2, totalMax: 10)
         let first = table.accept()
         let second = table.accept()
@@ -13,7 +13,7 @@ import Testing
         let third = table.accept()
         #expect(third.way == Way(number: first.number, reason: .crowded))
         #expect(table.count == 2)
-        // Who is through keeps his place.
+        // A connection that has completed its handshake is not evicted.
         table.prove(second.number)
         let fourth = table.accept()
         let fifth = table.accept()
@@ -21,7 +21,7 @@ import Testing
         #expect(fifth.way?.number == third.number)
     }
 
-    @Test func aFullTableLetsInWhoMakesWayHimself() {
+    @Test func fullTableEvictsAPendingHandshakeOrRejectsTheNewConnection() {
         var table = ConnectionTable(handshakesMax: 5, totalMax: 3)
         for _ in 0..<3 {
             let (number, way) = table.accept()
@@ -38,7 +38,7 @@ import Testing
         #expect(table.count == 3)
     }
 
-    @Test func onlyWhoIsInTheHandshakeExpires() {
+    @Test func onlyPendingHandshakesExpire() {
         var table = ConnectionTable(handshakesMax: 5, totalMax: 5)
         let (late, proven, ended) = (
             table.accept().number, table.accept().number, table.accept().number
@@ -47,14 +47,14 @@ import Testing
         table.end(ended)
         let expired = [late, late, proven, ended].map { table.expire($0) }
         #expect(expired == [true, false, false, false])
-        // One that has gone proves nothing any more.
+        // Completing the handshake of an expired connection has no effect.
         table.prove(late)
         #expect(table.count == 1)
         table.end(proven)
         #expect(table.count == 0)
     }
 
-    @Test func refusalsAreSaidOnceAMinute() {
+    @Test func rejectionsAreReportedOnceAMinute() {
         var count = RefusalCount()
         let begin = ContinuousClock.now
         let minute = Duration.seconds(60)

@@ -12,7 +12,7 @@ import Testing
     private static let year: TimeInterval = 365 * 86_400
     private static let now = Date(timeIntervalSince1970: 56 * year)
 
-    @Test func aClockThatIsSetBackMakesNoNewCertificates() throws {
+    @Test func settingTheClockBackDoesNotReissueCertificates() throws {
         try Self.with { certificates in
             #expect(certificates.begin == nil)
             #expect(certificates.authority == nil)
@@ -27,8 +27,8 @@ import Testing
         }
     }
 
-    /// By which gd2-store knows that the etcd that runs trusts another one.
-    @Test func anAuthorityWhoseKeyIsGoneIsAnotherThen() throws {
+    /// gd2-store uses the change to detect that the running etcd trusts a different CA.
+    @Test func replacesACAWhoseKeyIsMissing() throws {
         try Self.with { certificates in
             #expect(try certificates.prepare(now: Self.now))
             let first = try #require(certificates.authority)
@@ -40,8 +40,8 @@ import Testing
         }
     }
 
-    /// An etcd that runs has read its authority at its start, and would refuse another one's.
-    @Test func thoseOfAClockThatWasWrongAreGoodWhenItIsSetRight() throws {
+    /// etcd reads its CA at startup and would reject certificates from a different CA.
+    @Test func certificatesStayValidAfterTheClockIsCorrected() throws {
         try Self.with { certificates in
             let released = Date(timeIntervalSince1970: 1_788_220_800)
             let times = [
@@ -53,7 +53,7 @@ import Testing
         }
     }
 
-    @Test func aClockThatIsSetForwardMakesNewLeavesOfTheSameAuthority() throws {
+    @Test func settingTheClockForwardReissuesLeavesFromTheSameCA() throws {
         try Self.with { certificates in
             #expect(try certificates.prepare(now: Date(timeIntervalSince1970: 0)))
             let before = try Data(contentsOf: URL(filePath: certificates.path("client-ca.pem")))

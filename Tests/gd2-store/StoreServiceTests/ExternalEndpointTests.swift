@@ -8,12 +8,12 @@ import Testing
 
 @testable import StoreService
 
-/// What is asked of an endpoint of an external etcd.
+/// Health checks of an external etcd endpoint.
 @Suite struct ExternalEndpointTests {
-    /// An etcd with users, as it answers one without the role root.
+    /// An etcd with authentication enabled, as seen by a user without the root role.
     private struct Etcd: RegistrableRPCService {
         func registerMethods<Transport: ServerTransport>(with router: inout RPCRouter<Transport>) {
-            // As 3.6.0 to 3.6.11.
+            // Matches etcd 3.6.0 to 3.6.11.
             router.registerHandler(
                 forMethod: Etcdserverpb_Maintenance.Method.Status.descriptor,
                 deserializer: ProtobufDeserializer<Etcdserverpb_StatusRequest>(),
@@ -56,7 +56,7 @@ import Testing
         }
     }
 
-    @Test func anEtcdThatDoesNotTellItsStatusServesAllTheSame() async throws {
+    @Test func usesAnEndpointThatDeniesStatusRequests() async throws {
         try await Self.with { endpoint in
             var reply: Etcdserverpb_RangeResponse?
             while reply == nil {
@@ -69,7 +69,7 @@ import Testing
         }
     }
 
-    @Test func oneThatRefusesTheKeysIsNotUsed() async throws {
+    @Test func doesNotUseAnEndpointThatDeniesReads() async throws {
         try await Self.with { endpoint in
             while endpoint.problem?.contains("permission denied") != true {
                 try Task.checkCancellation()

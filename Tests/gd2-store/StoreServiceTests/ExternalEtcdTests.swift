@@ -19,7 +19,7 @@ struct ExternalEtcdTests {
         ("http://localhost:2379", "http://localhost:2379", true),
         ("http://127.example.org:2379", "http://127.example.org:2379", false),
     ])
-    func anEndpointIsRead(text: String, meant: String, isLoopback: Bool) throws {
+    func parsesAnEndpoint(text: String, meant: String, isLoopback: Bool) throws {
         let url = try #require(EndpointURL(text))
         #expect(url.description == meant)
         #expect(url.isLoopback == isLoopback)
@@ -32,13 +32,13 @@ struct ExternalEtcdTests {
         "https://h:1/v3",
         "https://u@h:1", "https://h:1,https://i:1",
     ])
-    func whatIsNoEndpointIsRefused(text: String) {
+    func rejectsAnInvalidEndpoint(text: String) {
         #expect(EndpointURL(text) == nil)
         let problems = Self.problems { $0.etcdEndpoints = [text] }
         #expect(problems == ["invalid etcd-endpoints URL \"\(text)\": expected https://HOST:PORT"])
     }
 
-    @Test func plainTextGoesToThisHostAloneUnlessAskedFor() {
+    @Test func plaintextRequiresLoopbackOrEtcdInsecure() {
         let text = "http://10.0.0.5:2379"
         let problems = Self.problems { $0.etcdEndpoints = [text] }
         #expect(problems.count == 1)
@@ -50,7 +50,7 @@ struct ExternalEtcdTests {
             }.isEmpty)
     }
 
-    @Test func settingsThatDoNotFitTogetherAreNamed() {
+    @Test func reportsInconsistentSettings() {
         let endpoints = ["https://a:1", "https://a:1"]
         #expect(
             Self.problems { $0.etcdEndpoints = endpoints }
@@ -90,7 +90,7 @@ struct ExternalEtcdTests {
         return why
     }
 
-    @Test func aClusterBeginsOnlyWhereNothingCanBeLost() throws {
+    @Test func foundsAClusterOnlyIfNoDataCanBeLost() throws {
         #expect(try Self.admission(stored: nil) == .founding)
         let own = Self.refusal(try Self.admission(ownData: true, stored: nil))
         #expect(own.contains("copy it there first"))
@@ -105,18 +105,19 @@ struct ExternalEtcdTests {
                 "is missing from this etcd"))
     }
 
-    @Test func theSameEtcdStaysAdmittedWhateverItsEpoch() throws {
+    @Test func sameEtcdStaysAdmittedRegardlessOfEpoch() throws {
         for epoch in [UInt64(3), 4, 5] {
             #expect(try Self.admission("aa", stored: epoch) == .admitted)
         }
     }
 
-    @Test func aFounderTakesWhatItFounded() throws {
+    @Test func founderAdoptsTheStoreThatItCreated() throws {
         #expect(try Self.admission(stored: 4) == .taken)
     }
 
-    /// A copy that nobody has said to be the one is not taken: it may be old.
-    @Test func anotherEtcdIsTakenByANewerEpochAlone() throws {
+    /// A copy of the store may be outdated, so it is adopted only after an administrator raises its
+    /// epoch.
+    @Test func adoptsAnotherEtcdOnlyWithANewerEpoch() throws {
         for (etcd, own) in [("bb", false), (nil, true)] {
             #expect(try Self.admission(etcd, ownData: own, stored: 5) == .taken)
             for epoch in [UInt64(3), 4] {

@@ -9,12 +9,12 @@ import Testing
     private let now = Date(timeIntervalSince1970: 1_000)
     private let invitations = Invitations()
 
-    @Test func anInvitationServesOnce() async throws {
+    @Test func invitationCanBeUsedOnce() async throws {
         invitations.add("key", until: now.addingTimeInterval(60))
         #expect(invitations.isOpen("key", now: now))
         #expect(!invitations.isOpen("other", now: now))
         let first = try await invitations.use("key", now: now) { [invitations] in
-            // Nobody else comes in by it meanwhile.
+            // No other node can use the invitation while it is in use.
             #expect(!invitations.isOpen("key", now: now))
             return 1
         }
@@ -22,7 +22,7 @@ import Testing
         #expect(try await invitations.use("key", now: now) { 2 } == nil)
     }
 
-    @Test func whoIsRefusedMayTryAgain() async throws {
+    @Test func rejectedJoinCanReuseTheInvitation() async throws {
         invitations.add("key", until: now.addingTimeInterval(60))
         await #expect(throws: Refused.self) {
             try await invitations.use("key", now: now) { throw Refused() }
@@ -30,7 +30,7 @@ import Testing
         #expect(try await invitations.use("key", now: now) { 1 } == 1)
     }
 
-    @Test func anInvitationEnds() async throws {
+    @Test func invitationExpiresOrIsRevoked() async throws {
         invitations.add("key", until: now.addingTimeInterval(60))
         let later = now.addingTimeInterval(61)
         #expect(!invitations.isOpen("key", now: later))

@@ -6,7 +6,7 @@ import Testing
 
 @testable import StoreService
 
-/// Whom a cluster does not let in beside its peers, and what the administrator is told.
+/// Joins that conflict with an existing node, and the errors that the administrator sees.
 @Suite struct JoinConflictTests {
     private let first = Peer(
         id: PeerID(high: 1, low: 1), name: "h1", addresses: ["h1", "10.0.0.1"],
@@ -16,7 +16,7 @@ import Testing
         JoinAcceptance.conflict(PeerID(high: id, low: 1), name, [address], among: [first])?.message
     }
 
-    @Test func aNodeOfItsOwnIdNameAndAddressIsLetIn() {
+    @Test func acceptsANodeWithAUniqueIDNameAndAddress() {
         #expect(refusal(2, "h2", "10.0.0.2") == nil)
     }
 
@@ -26,15 +26,15 @@ import Testing
         #expect(output.contains("identity.json"))
     }
 
-    /// Its first join was done, and the answer was lost.
-    @Test func whoseJoinWasCutOffIsToldHowToJoinAgain() throws {
+    /// The node's first join succeeded, but the response was lost.
+    @Test func errorExplainsHowToRetryAnInterruptedJoin() throws {
         let output = try #require(refusal(1, "h1", "10.0.0.1"))
         #expect(output.contains("glustercli peer remove h1 --force"))
         #expect(output.contains("identity.json"))
     }
 
     @Test(arguments: [("h1", "10.0.0.9"), ("h9", "10.0.0.1")])
-    func anOtherNodesNameOrAddressIsRefused(name: String, address: String) throws {
+    func rejectsADuplicateNameOrAddress(name: String, address: String) throws {
         #expect(try #require(refusal(2, name, address)).contains("glustercli peer remove h1"))
     }
 

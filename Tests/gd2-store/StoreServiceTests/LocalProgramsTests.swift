@@ -9,13 +9,13 @@ import Testing
         programs.unreachable(at: began + .seconds(seconds))
     }
 
-    @Test func programsHaveAMomentToStart() {
+    @Test func programsGetAStartupGracePeriod() {
         let programs = LocalPrograms(isWitness: false, began: began)
         #expect(unreachable(programs, after: 9).isEmpty)
         #expect(unreachable(programs, after: 10) == ["gd2-brickd", "gd2-pmap", "gd2-rest"])
     }
 
-    @Test func whoFollowsRunsAndWhoHasStoppedDoesNot() {
+    @Test func programIsUnreachableAfterItsLastWatchCloses() {
         let programs = LocalPrograms(isWitness: false, began: began)
         for program in ["gd2-brickd", "gd2-pmap", "gd2-rest"] {
             programs.count(program, 1, at: began)
@@ -29,7 +29,7 @@ import Testing
         #expect(unreachable(programs, after: 900).isEmpty)
     }
 
-    @Test func aWitnessNeedsNoOthers() {
+    @Test func witnessNeedsNoOtherPrograms() {
         #expect(unreachable(LocalPrograms(isWitness: true, began: began), after: 100).isEmpty)
     }
 }

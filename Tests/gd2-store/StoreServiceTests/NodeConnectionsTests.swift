@@ -9,7 +9,7 @@ import Testing
 @testable import StoreService
 
 @Suite struct NodeConnectionsTests {
-    /// Runs `body` with a peer that has two addresses and accepts connections on neither.
+    /// Runs `body` with a node that has two addresses and accepts connections on neither.
     private func with(_ body: (NodeConnections, Peer) async throws -> Void) async throws {
         try await TemporaryFolder.with { directory in
             let certificates = ClusterCertificates(
@@ -30,7 +30,7 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func aCallMovesToTheConnectionThatReplacesItsOwn(isWaiting: Bool) async throws {
+    func callMovesToTheReplacementConnection(isWaiting: Bool) async throws {
         try await with { connections, peer in
             var hosts: [String?] = []
             try await connections.call(peer, within: .untilTheTestEnds) { node, options in

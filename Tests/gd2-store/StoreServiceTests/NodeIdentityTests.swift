@@ -21,14 +21,14 @@ import Testing
         try Data("{}".utf8).write(to: path)
     }
 
-    /// A new one would end all bricks of the one that was.
+    /// A new identity would stop all bricks that belong to the old identity.
     @Test(
         arguments: [
             "member.json", "role.json", "place.json", "voters.json", "view", "etcd/member/snap/db",
             "etcd-epoch-2/member/snap/db", "aside/member/snap/db",
             "pki/00000000-0000-0001-0000-000000000001/node.key",
         ])
-    func anIdentityThatIsGoneIsNotMadeAnew(name: String) throws {
+    func doesNotRegenerateALostIdentity(name: String) throws {
         try TemporaryFolder.with { directory in
             try Self.put(name, in: directory)
             let found = #expect(throws: StoreServiceError.self) {
@@ -45,13 +45,14 @@ import Testing
         }
     }
 
-    /// The first start ended before it was written; disks and snapshots were put there by hand.
+    /// The first start exited before it wrote the identity, or disks and snapshots were added
+    /// manually.
     @Test(
         arguments: [
             "identity.json.new", "etcd/lost+found/x", "snapshots/a.db", "pki/client-ca.key",
         ]
     )
-    func whatMayBeThereBeforeTheFirstStartIsNoTrace(name: String) throws {
+    func filesThatPredateTheFirstStartDoNotImplyALostIdentity(name: String) throws {
         try TemporaryFolder.with { directory in
             try Self.put(name, in: directory)
             let identity = try NodeIdentity.prepare(directory: directory)
@@ -59,7 +60,7 @@ import Testing
         }
     }
 
-    @Test func aStoreThatHasLostTheClusterIsNone() {
+    @Test func rejectsAStoreThatHasLostTheCluster() {
         var identity = Self.identity(1)
         #expect(identity.epoch(ofStoreSaying: nil, isDirect: true) == Epoch(1))
         identity.hasStore = true
@@ -72,7 +73,7 @@ import Testing
         #expect(identity.epoch(ofStoreSaying: nil, isDirect: false) == nil)
     }
 
-    @Test func thatTheStoreHasTheClusterIsKeptUnlessItIsAnotherByNow() throws {
+    @Test func savesHasStoreUnlessTheClusterHasChanged() throws {
         try TemporaryFolder.with { directory in
             let identity = try NodeIdentity.prepare(directory: directory)
             try identity.saveHasStore(directory: directory)
@@ -88,7 +89,7 @@ import Testing
         arguments: [
             (3, nil, 3, 3), (3, nil, 4, 4), (3, nil, 2, nil), (3, nil, nil, 3), (3, 3, 2, 3),
         ] as [(UInt64, UInt64?, UInt64?, UInt64?)])
-    func aStoreOfThePastIsNone(
+    func rejectsAStoreWithAnOlderEpoch(
         own: UInt64, recovering: UInt64?, stored: UInt64?, found: UInt64?
     ) {
         let epoch = Self.identity(own, recovering: recovering)
@@ -96,11 +97,11 @@ import Testing
         #expect(epoch?.number == found)
     }
 
-    /// Old voters may be a quorum of the old store still while this node's new etcd starts.
+    /// The old voters may still form a quorum of the old store while this node's new etcd starts.
     @Test(
         arguments: [(3, 3, 2, nil), (3, nil, 2, nil), (3, 3, 3, 3), (3, nil, nil, 3)]
             as [(UInt64, UInt64?, UInt64?, UInt64?)])
-    func whoRecoversTakesNoOldStoreOfOthersForItsNewOne(
+    func recoveringNodeDoesNotMistakeTheOldStoreForTheNewOne(
         own: UInt64, recovering: UInt64?, stored: UInt64?, found: UInt64?
     ) {
         let epoch = Self.identity(own, recovering: recovering)

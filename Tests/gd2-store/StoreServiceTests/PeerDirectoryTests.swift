@@ -6,7 +6,7 @@ import Testing
 
 @testable import StoreService
 
-/// Whom a node takes for the members of the store, whoever tells it so and when.
+/// A node's list of store members, which is updated from both the store and other nodes.
 @Suite struct PeerDirectoryTests {
     private let cluster = ClusterID(high: 1, low: 1)
     private let own = PeerID(high: 0, low: 1)
@@ -29,8 +29,8 @@ import Testing
             identity: identity, revision: 1, values: MirroredValues([value]), freshness: freshness)
     }
 
-    /// An answer to a probe may come after the store was reached.
-    @Test func whatAnotherTellsCountsWhileTheStoreIsNotFollowed() throws {
+    /// A probe response may arrive after the node has connected to the store.
+    @Test func usesReportedMembersOnlyWhileTheViewIsNotCurrent() throws {
         let directory = PeerDirectory(own: own, cluster: cluster, voters: [])
         directory.learn([member(first)])
         #expect(directory.isMember(first))
@@ -53,9 +53,9 @@ import Testing
         #expect(directory.otherVoters == [second])
     }
 
-    /// Two peers tell of a recovery, and the second has to wait longer for this node's etcd to end:
-    /// what the store said meanwhile stays.
-    @Test func anEpochIsFollowedOnce() throws {
+    /// Two nodes report a recovery, and the second report waits longer for this node's etcd to
+    /// exit. It must not overwrite the members that were read from the store in the meantime.
+    @Test func advancesToAnEpochOnlyOnce() throws {
         try TemporaryFolder.with { dir in
             let state = StoreState(identity: try NodeIdentity.prepare(directory: dir))
             let directory = PeerDirectory(own: own, cluster: cluster, voters: [])

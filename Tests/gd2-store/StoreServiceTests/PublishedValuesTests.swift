@@ -45,7 +45,7 @@ import Testing
         ("address", "h3.example.net.", "https://h3.example.net:2380"),
         ("etcd-peer-address", " 10.0.0.3:2381 ", "https://10.0.0.3:2381"),
     ])
-    func harmlessFormIsPublishedClean(key: String, value: String, url: String) {
+    func normalizesValuesBeforePublishing(key: String, value: String, url: String) {
         let configuration = Self.configuration(key, value)
         #expect(configuration.problems() == [])
         #expect(configuration.peerURL == url)

@@ -18,7 +18,7 @@ import Testing
         #expect(compaction(at: 13_000, after: 2_000) == nil)
     }
 
-    @Test func onlyTheAlarmForSpaceMeansFull() {
+    @Test func onlyTheNoSpaceAlarmMeansFull() {
         func isFull(_ errors: String...) -> Bool {
             SpaceController.isFull(.with { $0.errors = errors })
         }

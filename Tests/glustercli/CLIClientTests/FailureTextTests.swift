@@ -5,9 +5,9 @@ import Testing
 @testable import CLIClient
 @testable import GD2Client
 
-/// Errors and warnings about answers that are missing, old or can't be written.
+/// Errors and warnings about responses that are missing, stale or cannot be written.
 @Suite struct FailureTextTests {
-    /// Has the text of a NIOSSL error.
+    /// Mimics the description of a NIOSSL error.
     private struct Failure: Error, CustomStringConvertible {
         var description: String
     }
@@ -67,7 +67,7 @@ import Testing
             !APIClient.failure(404, body, isMissingSecret: true).message.contains("secret-file"))
     }
 
-    @Test func unwritableAnswerIsAnError() throws {
+    @Test func unwritableOutputIsAnError() throws {
         let full = open("/dev/full", O_WRONLY)
         try #require(full >= 0)
         defer { close(full) }
@@ -84,7 +84,7 @@ import Testing
         }
     }
 
-    @Test func longAnswerIsWrittenCompletely() throws {
+    @Test func longOutputIsWrittenCompletely() throws {
         var template = Array("/tmp/gd2-answer-XXXXXX".utf8CString)
         let file = mkstemp(&template)
         try #require(file >= 0)
@@ -96,14 +96,14 @@ import Testing
         #expect(lseek(file, 0, SEEK_END) == 1 << 20)
     }
 
-    @Test func writeErrorNamesWhatExists() {
+    @Test func writeErrorNamesTheJobThatContinues() {
         let error = #expect(throws: GD2Error.self) {
             try writing(orElse: "job j1 continues") { throw GD2Error(.internal, "full") }
         }
         #expect(error == GD2Error(.internal, "full; job j1 continues"))
     }
 
-    @Test func oldAnswersHaveAWarning() {
+    @Test func staleResponsesHaveAWarning() {
         #expect(
             APIClient.staleness("42", laterEpoch: nil)
                 == "warning: the store has been unreachable for 42 s; "

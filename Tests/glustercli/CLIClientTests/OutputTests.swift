@@ -9,7 +9,7 @@ import Testing
         "sets": [["bricks": [["path": "/a", "port": 1], ["path": "/b"]]]],
     ]
 
-    @Test func textStaysTextInYAML() {
+    @Test func quotesAmbiguousStringsInYAML() {
         let expected = #"""
             empty: []
             name: "no"
@@ -26,7 +26,7 @@ import Testing
         #expect(YAML.text(Self.volume) == expected)
     }
 
-    @Test func fieldsReachIntoListsAndKeysWithDots() {
+    @Test func selectsFieldsInListsAndDottedKeys() {
         let selection = FieldSelection(
             ["NAME", "options.a.b", "sets.bricks.path", "nam"], of: [Self.volume])
         #expect(selection.rows == [["no", "10", "/a,/b", "-"]])

@@ -6,7 +6,7 @@ import Testing
     @Test(arguments: [
         ("90s", 90), ("30m", 1_800), ("1h", 3_600), ("7d", 604_800), ("45", 45),
     ])
-    func durationsAreRead(text: String, seconds: Int) throws {
+    func parsesDurations(text: String, seconds: Int) throws {
         #expect(try TimeText.seconds(text) == seconds)
     }
 

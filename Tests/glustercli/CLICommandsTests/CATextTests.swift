@@ -19,7 +19,7 @@ import Testing
                 """)
     }
 
-    @Test func completedRotationHasItsTime() {
+    @Test func completedRotationShowsItsFinishTime() {
         let rotation = CARotationInfo(phase: "done", began: 0, ended: 60, lacking: [])
         #expect(CAText.progress(rotation) == "completed at 1970-01-01T00:01:00Z")
     }

@@ -8,7 +8,7 @@ import Testing
     }
 
     @Test(arguments: [
-        // The order in gluster's scripts.
+        // The order that scripts written for gluster use.
         ("--mode=script volume stop gv0", "volume stop --mode=script gv0"),
         ("--mode script volume stop gv0", "volume stop --mode script gv0"),
         ("-o json --timeout 5 pool list", "pool list -o json --timeout 5"),
@@ -27,7 +27,7 @@ import Testing
         ("--mode", "--mode"),
         ("peer probe h2", "peer probe h2"),
     ])
-    func optionsMoveBehindTheCommand(line: String, parsed: String) throws {
+    func movesOptionsAfterTheCommand(line: String, parsed: String) throws {
         #expect(try CommandArguments.ordered(Self.arguments(line)) == Self.arguments(parsed))
     }
 

@@ -4,7 +4,7 @@ import Testing
 @testable import CLICommands
 
 @Suite struct FirewallTextTests {
-    @Test func portsOfTheSameNetworksAreOneRule() {
+    @Test func mergesPortsWithTheSameNetworksIntoOneRule() {
         let back = ["10.0.1.0/24", "fd00:1::/64"]
         let ports = [
             FirewallPort(port: 24_008, use: "gd2-store", from: back),
@@ -22,7 +22,7 @@ import Testing
                 """)
     }
 
-    @Test func aSilentNodeIsNamed() {
+    @Test func listsAnUnreachableNode() {
         let text = FirewallText.table([FirewallInfo(node: "h2", ports: nil)])
         #expect(text.contains("h2") && text.contains("unreachable"))
     }

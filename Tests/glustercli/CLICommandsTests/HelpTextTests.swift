@@ -19,7 +19,7 @@ import Testing
         }
     }
 
-    @Test func ownOptionsRemain() throws {
+    @Test func commandSpecificOptionsAreStillListed() throws {
         let command = try #require(
             Self.commands().first { CommandArguments.name(of: $0) == "glustercli peer replace" })
         let help = HelpText.shortened(Glustercli.helpMessage(for: command))

@@ -3,7 +3,7 @@ import Testing
 
 @testable import CLICommands
 
-/// Commands that have another name now, or that glusterd's users know.
+/// Aliases for renamed commands and for commands that glusterd users are used to.
 @Suite struct OldCommandsTests {
     @Test(arguments: [
         ("cluster authority show", "CAShow"), ("cluster authority exchange", "CARotate"),

@@ -31,7 +31,7 @@ import Testing
         id: "j1", operation: "replace-brick", object: "volume/gv0", state: .running,
         progress: .init(done: 3, steps: 5, text: "3 of 5 steps"))
 
-    @Test func allIsWellOnOneLine() {
+    @Test func healthyClusterIsSummarizedOnOneLine() {
         let overview = Overview(
             peers: [Self.peer("h1"), Self.peer("h2")],
             volumes: [Self.volume("gv0", .started), Self.volume("gv1", .created)], jobs: [],
@@ -48,7 +48,7 @@ import Testing
                 """)
     }
 
-    @Test func whatIsNotWellIsNamed() {
+    @Test func listsUnhealthyNodesAndVolumes() {
         let overview = Overview(
             peers: [Self.peer("h1"), Self.peer("h2", online: false)],
             volumes: [
@@ -78,8 +78,8 @@ import Testing
                 """)
     }
 
-    /// A volume with two copies always has one that says so.
-    @Test func whatIsWrongNowComesFirst() {
+    /// A replica 2 volume always has a SPLIT_BRAIN_LAYOUT finding.
+    @Test func currentFailuresTakePrecedenceOverLayoutRisks() {
         let overview = Overview(
             peers: [], volumes: [Self.volume("gv0", .started)], jobs: [],
             problems: [
@@ -89,8 +89,8 @@ import Testing
         #expect(overview.volumes.map(\.health) == ["unknown"])
     }
 
-    /// Hundreds of problems have one cause more often than not.
-    @Test func aPageIsNotExceeded() {
+    /// Hundreds of problems usually share one cause.
+    @Test func truncatesTheProblemListToOnePage() {
         let overview = Overview(
             peers: [], volumes: [], jobs: [],
             problems: (0..<500).map { Self.problem("PEER_SILENT", "node", "h\($0)") })

@@ -32,8 +32,8 @@ import Testing
         }
     }
 
-    /// Clients find the bricks of a node that runs by its name.
-    @Test func onlyADeadNodeGivesItsNameAway() async throws {
+    /// Clients use a running node's name to find its bricks.
+    @Test func onlyAnOfflineNodesNameCanBeReused() async throws {
         let other = try await find("h3", "h5", "code", among: ["h3": true])
         #expect(other.new == nil && !other.isNameTaken)
         let same = try await find("h3", "h3", "code", among: ["h3": false])

@@ -29,7 +29,7 @@ import Testing
         return [own, ahead, dead, peer("h4", online: false)]
     }
 
-    @Test func statusShowsWhichNodesAnswer() {
+    @Test func statusShowsWhichNodesAreReachable() {
         #expect(
             PeerText.status(Self.peers) == """
                 NAME  ID     ROLE    REACHABLE        CLOCK SKEW  LAST SEEN      REASON
@@ -162,7 +162,7 @@ import Testing
                 """)
     }
 
-    @Test func metadataIsReadAndEscaped() throws {
+    @Test func parsesAndEscapesMetadata() throws {
         #expect(RoutePath.escaped("a b&ü") == "a%20b%26%C3%BC")
         #expect(try Pairs.parse(["a=1", "b=x=y", "c="]) == ["a": "1", "b": "x=y", "c": ""])
         #expect(throws: GD2Error.self) { try Pairs.parse(["=x"]) }

@@ -25,7 +25,7 @@ import Testing
         } catch { return (error as? Refusal)?.message ?? Glustercli.message(for: error) }
     }
 
-    @Test func shortOptionsAreTakenOut() throws {
+    @Test func extractsShortOptions() throws {
         let call = try GlusterCall(["--timeout=600"])
         let given = try GlusterArguments(
             Self.split("gv0 -f replica -o json 3 -y -"), call, accepting: .force)
@@ -41,7 +41,7 @@ import Testing
     }
 
     @Test(arguments: ["gv0", "gv0 -x", "gv0 a -1", "gv0 a -f", "gv0 a b", "gv0 a b c", "gv0 a -o"])
-    func badWordsHaveTheParsersErrors(line: String) async {
+    func invalidArgumentsProduceTheParsersErrors(line: String) async {
         let error = Self.error {
             _ = try GlusterArguments(
                 Self.split(line), GlusterCall([]), required: ["<name>", "<action>"], most: 2)
@@ -49,7 +49,7 @@ import Testing
         #expect(await error == Self.parserError("volume barrier \(line)"))
     }
 
-    @Test func aMissingListIsNamed() async throws {
+    @Test func errorNamesAMissingArgumentList() async throws {
         let verb = try GlusterVerb.find(Self.split("volume clear-locks gv0 /f"))
         let refusal = await #expect(throws: Refusal.self) {
             try await verb.run(["gv0", "/f"], GlusterCluster(GlusterCall([])))
@@ -62,7 +62,7 @@ import Testing
         #expect(await error == Self.parserError("volume status gv0 \(word)"))
     }
 
-    @Test func geoReplicationTakesFlagsAsWords() throws {
+    @Test func geoReplicationAcceptsFlagsWithoutDashes() throws {
         let flags = try GlusterGeo.Flags(Self.split("push-pem ssh-port 2222 force"), of: "create")
         #expect(flags.port == 2222 && flags.isForced && flags.others.isEmpty)
         #expect(try GlusterGeo.Flags(["reset-sync-time"], of: "delete").resetsSyncTime)

@@ -4,8 +4,8 @@ import Testing
 @testable import GlusterFront
 
 @Suite struct GlusterCallTests {
-    /// As gsyncd, Ansible and people write them.
-    @Test func optionsStandAnywhere() throws {
+    /// gsyncd, Ansible and users put options in different positions.
+    @Test func acceptsOptionsInAnyPosition() throws {
         let call = try GlusterCall([
             "--mode=script", "volume", "info", "--xml", "gv0", "--log-level=ERROR",
             "--timeout=600",
@@ -16,7 +16,7 @@ import Testing
     }
 
     @Test(arguments: ["--timeout=0", "--timeout=x", "--zml"])
-    func unknownOptionsAreNamed(_ option: String) {
+    func rejectsInvalidOptions(_ option: String) {
         #expect(throws: GD2Error.self) { try GlusterCall([option, "volume", "info"]) }
     }
 
@@ -29,7 +29,7 @@ import Testing
             ("volume foo", nil),
             ("volume", nil), ("foo", nil), ("volume quota gv0 list", "volume quota"), ("", nil),
         ] as [(String, String?)])
-    func wordsCanBeShortened(_ line: String, _ name: String?) {
+    func commandsCanBeAbbreviated(_ line: String, _ name: String?) {
         let fields = line.split(separator: " ").map(String.init)
         #expect((try? GlusterVerb.find(fields))?.name == name)
     }
@@ -43,7 +43,7 @@ import Testing
         #expect(GlusterHelp.missing(["volume", "barriers"]) == nil)
     }
 
-    @Test func theNameDecides() {
+    @Test func executableNameSelectsGlusterMode() {
         #expect(GlusterFront.isCalled("/usr/sbin/gluster"))
         #expect(GlusterFront.isCalled("gluster"))
         #expect(!GlusterFront.isCalled("/usr/bin/glustercli"))

@@ -8,7 +8,7 @@ import Testing
         try GlusterVerb.find(name.split(separator: " ").map(String.init))
     }
 
-    @Test func refusalsHaveTheFormOfGlusterd() throws {
+    @Test func errorsMatchGlusterdsFormat() throws {
         let error = GD2Error(.conflict, "it is full")
         let arguments = ["gv0", "a", "b"]
         let set = try Self.verb("volume set gv0 a b").refusal(error, arguments)
@@ -21,7 +21,7 @@ import Testing
         #expect(start.line == "volume start: gv0: failed: it is full")
     }
 
-    /// What users name a file or an option stays text.
+    /// User-supplied file and option names must not be parsed as markup.
     @Test func textIsEscaped() {
         var brick = XML("brick", "a<b>&\u{1}")
         brick.attributes = [("uuid", "\"x\"")]

@@ -4,7 +4,7 @@ import Testing
 
 @testable import GlusterFront
 
-/// glusterd 10.3 wrote the expected lines.
+/// The expected output comes from glusterd 10.3.
 struct SnapshotVerbTests {
     private func snapshot(_ description: String) -> ListedSnapshot {
         let info = VolumeInfo(
@@ -16,7 +16,7 @@ struct SnapshotVerbTests {
                 createdAt: "2026-11-21T00:21:03Z"), taken: 2)
     }
 
-    @Test func infoIsLikeGlusterds() {
+    @Test func infoMatchesGlusterdOutput() {
         let lines = [
             "Snapshot                  : s2",
             "Snap UUID                 : 1ed457a6-8597-493c-9d66-c51ce2919ba2",

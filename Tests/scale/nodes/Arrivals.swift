@@ -5,17 +5,17 @@ import Glibc
 import SwiftProtobuf
 import Synchronization
 
-/// One write, so that lines of several processes don't mix.
+/// Uses a single write, so that lines from several processes do not interleave.
 func say(_ line: String) { _ = write(1, line + "\n", line.utf8.count + 1) }
 
-/// Prints how long each change took until all nodes of this process had it. A change carries the
-/// time at which it was asked for, in the option `user.sent`.
+/// Prints how long each change took to reach all nodes in this process. Each change carries the
+/// time of its request in the option `user.sent`.
 final class Arrivals: MessageDeserializer {
     private struct State {
         var revisions: [Int64]
-        /// Changes that some node lacks, by revision.
+        /// Changes that have not reached every node yet, by revision.
         var sentMs: [Int64: Int64] = [:]
-        /// All up to here were searched for changes.
+        /// The last revision that has been scanned for changes.
         var read: Int64 = 0
     }
 
@@ -24,7 +24,7 @@ final class Arrivals: MessageDeserializer {
 
     init(nodes: Int) { state = Mutex(State(revisions: Array(repeating: 0, count: nodes))) }
 
-    /// Of events that another node of this process has read, only the header, which comes first.
+    /// Decodes only the leading header if another node in this process has already read the events.
     func deserialize<Bytes: GRPCContiguousBytes>(_ message: Bytes) throws
         -> Etcdserverpb_WatchResponse
     {

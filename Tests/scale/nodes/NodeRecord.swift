@@ -11,7 +11,7 @@ import SwiftASN1
 import SwiftProtobuf
 import X509
 
-/// What a node keeps of its join.
+/// The state that a node saves after it joins.
 struct NodeRecord: Codable, Sendable {
     var peer: PeerID
     var address: String
@@ -21,7 +21,7 @@ struct NodeRecord: Codable, Sendable {
 
     static let schema = FeatureGate.events.schema
 
-    /// From its file, or by joining.
+    /// Loads the record from its file, or joins the cluster if the file does not exist.
     static func joined(at address: String, _ options: ScaleNodes) async throws -> NodeRecord {
         let path = "\(options.directory)/\(address)"
         if let text = TextFile.read(path) {
@@ -54,7 +54,7 @@ struct NodeRecord: Codable, Sendable {
         return record
     }
 
-    /// With the settings of gd2-store's `NodeConnections`.
+    /// Uses the same settings as gd2-store's `NodeConnections`.
     func transport(to host: String, _ options: ScaleNodes) throws -> HTTP2ClientTransport.Posix {
         try HTTP2ClientTransport.Posix(
             target: .ipv4(address: host, port: 24_008),

@@ -4,9 +4,9 @@ import FoundationEssentials
 import NIOCore
 import NIOPosix
 
-/// Nodes without bricks and without a member of the store, many in one process. Each has its own
-/// address, certificate and connections, and makes the calls that gd2-store makes on
-/// such a node. Of the changes that it is sent it keeps only the revision.
+/// Simulates many nodes in one process, without bricks or store members. Each node has its own
+/// address, certificate and connections, and makes the same calls as gd2-store would. It keeps only
+/// the revision of the changes that it receives.
 @main struct ScaleNodes: AsyncParsableCommand {
     @Option(help: "Where the nodes keep their certificates and revisions.") var directory: String
     @Option(help: "The first two octets of their addresses.") var network: String

@@ -13,7 +13,7 @@ import StoreService
 import SwiftProtobuf
 import Synchronization
 
-/// Checks in, follows the store, and probes and is probed.
+/// A node that checks in, watches the store, and sends and serves probes.
 final class SimulatedNode: Sendable {
     private typealias Client = GRPCClient<HTTP2ClientTransport.Posix>
 
@@ -70,7 +70,7 @@ final class SimulatedNode: Sendable {
             .range(.with { $0.key = Data(key.utf8) }, options: Self.within(limit)).header.revision
     }
 
-    /// The last voter if it answers, else the first that does.
+    /// Returns the previous voter if it is reachable, otherwise the first voter to respond.
     private func find(_ last: Client?) async -> Client? {
         let ask = { @Sendable [self] (voter: Client) async -> Client? in
             (try? await read(keys.epoch, voter, within: pace.timeout)).map { _ in voter }
@@ -84,7 +84,7 @@ final class SimulatedNode: Sendable {
         }
     }
 
-    /// Until the voter fails.
+    /// Runs until the voter fails.
     private func use(_ voter: Client) async throws {
         let now = try await read(keys.epoch, voter)
         _ = revision.compareExchange(expected: 0, desired: now, ordering: .relaxed)
@@ -120,7 +120,7 @@ final class SimulatedNode: Sendable {
         let leases = Etcdserverpb_Lease.Client(wrapping: voter)
         try await leases.leaseKeepAlive(options: Self.within(nil)) { writer in
             while answered.withLock({ .now - $0 }) < pause + self.pace.checkIn {
-                // Lease 0 is the voter's.
+                // Lease 0 stands for the voter's lease.
                 try await writer.write(.init())
                 try await Tick.next(
                     every: pause, offset: self.pace.offset(of: self.record.peer, in: pause))

@@ -16,7 +16,7 @@ import Transaction
 @Suite struct JobRoutesTests {
     private static let id = "00000000-0000-0000-0000-000000000009"
 
-    /// Nodes that do every step, once `gate` is open.
+    /// Fake nodes that run every step once the gate is open.
     private final class Gate: StepTarget {
         func isAway(_: PeerID) async -> Bool { false }
 
@@ -50,7 +50,7 @@ import Transaction
         try answer.value(JobInfo.self)
     }
 
-    /// The job at its end.
+    /// Waits for the job to finish and returns it.
     private static func ended(_ id: String, _ rest: RESTFixture) async throws -> JobInfo {
         let job = try job(try await rest.send(.get, "/v1/jobs/\(id)?wait=30"))
         #expect(job.state.hasEnded)
@@ -65,16 +65,18 @@ import Transaction
         (.post, "/v1/volumes/options-group?async=true", 400),
         (.post, "/v1/jobs/\(id)/cancel?dry-run=true", 404),
     ])
-    func aRequestHasItsStatus(method: HTTPRequest.Method, path: String, status: Int) async throws {
+    func returnsTheExpectedStatus(method: HTTPRequest.Method, path: String, status: Int)
+        async throws
+    {
         try await RESTFixture.with { rest in
             let answer = try await rest.send(method, path)
             #expect(answer.status == status)
         }
     }
 
-    @Test func aCreationIsAJobAndTakesTwoWrites() async throws {
+    @Test func volumeCreationIsAJobAndTakesTwoWrites() async throws {
         try await RESTFixture.with(steps: Gate()) { rest in
-            // With the first creation the session is there.
+            // The first create request starts the session.
             _ = try await rest.send(.post, "/v1/volumes", body: Self.create("gv0"))
             let before = await rest.store.revision
             let answer = try await rest.send(
@@ -89,7 +91,7 @@ import Transaction
         }
     }
 
-    @Test func anAsynchronousChangeIsAnsweredWithItsJob() async throws {
+    @Test func asyncChangeReturnsItsJob() async throws {
         let gate = Gate()
         try await RESTFixture.with(steps: gate) { rest in
             gate.isOpen = false
@@ -100,7 +102,7 @@ import Transaction
             #expect(answer.headers[.location] == "/v1/jobs/\(job.id)")
             #expect(job.state == .running)
             #expect(job.progress.text == "step 1 of 1: prepare-bricks on n1")
-            // Who wants the same volume meanwhile is told who has it.
+            // A concurrent request for the same volume fails and names the job that holds the lock.
             let refused = try await rest.send(.post, "/v1/volumes", body: Self.create("gv0"))
             #expect(refused.status == 409)
             let fields = try refused.error().errors.first?.fields
@@ -111,7 +113,7 @@ import Transaction
         }
     }
 
-    @Test func aCreationIsCancelledUpToItsCommit() async throws {
+    @Test func creationCanBeCancelledBeforeItCommits() async throws {
         let gate = Gate()
         try await RESTFixture.with(steps: gate) { rest in
             gate.isOpen = false
@@ -138,7 +140,7 @@ import Transaction
         }
     }
 
-    @Test func aDeletionIsPastItsCommitAtOnce() async throws {
+    @Test func deletionCommitsImmediatelyAndCannotBeCancelled() async throws {
         let gate = Gate()
         try await RESTFixture.with(steps: gate) { rest in
             _ = try await rest.send(.post, "/v1/volumes", body: Self.create("gv0"))
@@ -153,7 +155,7 @@ import Transaction
         }
     }
 
-    @Test func theWaitOfAStartIsCancelledAndTheVolumeStaysStarted() async throws {
+    @Test func cancellingAStartLeavesTheVolumeStarted() async throws {
         try await RESTFixture.with(steps: Gate()) { rest in
             _ = try await rest.send(.post, "/v1/volumes", body: Self.create("gv0"))
             let job = try Self.job(
@@ -170,7 +172,7 @@ import Transaction
     }
 
     @Test(arguments: [(true, 201), (false, 503)])
-    func aNodeThatMissedOneProbeIsGivenAnother(answersAgain: Bool, status: Int) async throws {
+    func waitsForAnotherProbeAfterOneMissedProbe(answersAgain: Bool, status: Int) async throws {
         let far = PeerID(high: 8, low: 8)
         func state(_ isReachable: Bool) -> [PeerState] {
             [PeerState(peer: far, isReachable: isReachable, role: .voter, seenAgo: .seconds(1))]
@@ -188,7 +190,7 @@ import Transaction
         }
     }
 
-    @Test func aStartDoesNotWaitForANodeThatIsSilentAndNamesIt() async throws {
+    @Test func startSkipsAndReportsAnUnreachableNode() async throws {
         let far = PeerID(high: 8, low: 8)
         try await RESTFixture.with(steps: Gate()) { rest in
             try await rest.addPeer("n3", number: 8)
@@ -209,7 +211,7 @@ import Transaction
         }
     }
 
-    @Test func aStartThatNodesDoNotAnswerFailsAndNamesThem() async throws {
+    @Test func unconfirmedStartTimesOutAndNamesTheNodes() async throws {
         try await RESTFixture.with(steps: Gate(), convergence: .zero) { rest in
             _ = try await rest.send(.post, "/v1/volumes", body: Self.create("gv0"))
             let answer = try await rest.send(
@@ -217,7 +219,7 @@ import Transaction
             #expect(answer.status == 504)
             let message = try answer.error().errors.first?.message
             #expect(message?.contains("n1 has not confirmed") == true)
-            // Sent again it is answered in the same way, though the volume is started now.
+            // A retry gets the same response, although the volume is now started.
             let again = try await rest.send(
                 .post, "/v1/volumes/gv0/start", headers: Self.headers("s"))
             #expect(again.status == 504)
@@ -225,9 +227,9 @@ import Transaction
         }
     }
 
-    // MARK: The same request twice
+    // MARK: Idempotency keys
 
-    @Test func aRequestThatIsRepeatedIsMadeOnce() async throws {
+    @Test func repeatedRequestRunsOnce() async throws {
         try await RESTFixture.with(steps: Gate()) { rest in
             let body = Self.create("gv0")
             let answers = try await withThrowingTaskGroup(of: RESTFixture.Answer.self) { group in
@@ -265,7 +267,7 @@ import Transaction
             #"{"name":"mine","options":[{"name":"performance.cache-size","onvalue":"64MB"}]}"#
         ),
     ])
-    func theKeyOfAnotherRequestIsRefused(
+    func rejectsAKeyUsedForAnotherRequest(
         method: HTTPRequest.Method, path: String, body: String
     ) async throws {
         try await RESTFixture.with(steps: Gate()) { rest in
@@ -282,7 +284,7 @@ import Transaction
         }
     }
 
-    @Test func optionsAndGroupsAreAnsweredAsBefore() async throws {
+    @Test func repeatedOptionAndGroupRequestsReplayTheResponse() async throws {
         try await RESTFixture.with(steps: Gate()) { rest in
             _ = try await rest.send(.post, "/v1/volumes", body: Self.create("gv0"))
             let group =
@@ -309,7 +311,7 @@ import Transaction
     }
 
     @Test(arguments: ["", String(repeating: "x", count: 129), "é", "a\tb"])
-    func aKeyThatIsNoneIsRefused(key: String) async throws {
+    func rejectsAnInvalidKey(key: String) async throws {
         try await RESTFixture.with { rest in
             let answer = try await rest.send(
                 .post, "/v1/volumes", body: Self.create("gv0"), headers: Self.headers(key))

@@ -14,8 +14,8 @@ import Transaction
 
 @testable import RESTControl
 
-/// Changes that gd2-store makes, asked for twice with one idempotency key. Those of volumes are in
-/// JobRoutesTests and e2e/jobs.
+/// Changes that gd2-store makes, requested twice with the same idempotency key. JobRoutesTests and
+/// e2e/jobs cover volume changes.
 @Suite struct RepeatedRequestsTests {
     private static let body = #"{"addresses":["h2:24008"]}"#
 
@@ -23,7 +23,7 @@ import Transaction
         [try #require(HTTPField.Name(idempotencyHeader)): text]
     }
 
-    @Test func aPeerIsAddedOnceAndBothAreAnsweredAlike() async throws {
+    @Test func repeatedPeerAddRunsOnceAndReplaysTheResponse() async throws {
         try await RESTFixture.with { rest in
             let once = try Self.key("once")
             let first = try await rest.send(.post, "/v1/peers", body: Self.body, headers: once)
@@ -35,7 +35,7 @@ import Transaction
         }
     }
 
-    @Test func twoAtOnceAreOne() async throws {
+    @Test func concurrentDuplicatesRunOnce() async throws {
         try await RESTFixture.with { rest in
             let once = try Self.key("once")
             async let one = rest.send(.post, "/v1/peers", body: Self.body, headers: once)
@@ -46,7 +46,7 @@ import Transaction
         }
     }
 
-    @Test func aRemovedPeerIsRemovedOnce() async throws {
+    @Test func repeatedPeerRemovalRunsOnce() async throws {
         try await RESTFixture.with { rest in
             let added = try await rest.send(.post, "/v1/peers", body: Self.body)
             let path = try #require(added.headers[.location])
@@ -59,7 +59,7 @@ import Transaction
         }
     }
 
-    @Test func theKeyOfAnotherRequestIsRefused() async throws {
+    @Test func rejectsAKeyUsedForAnotherRequest() async throws {
         try await RESTFixture.with { rest in
             let once = try Self.key("once")
             _ = try await rest.send(.post, "/v1/peers", body: Self.body, headers: once)
@@ -70,7 +70,7 @@ import Transaction
         }
     }
 
-    @Test func whatFailedIsTriedAnew() async throws {
+    @Test func failedRequestRunsAgain() async throws {
         try await RESTFixture.with { rest in
             let once = try Self.key("once")
             let wrong = #"{"addresses":["h2"],"code":"wrong"}"#
@@ -175,7 +175,7 @@ import Transaction
     }
 
     @Test(arguments: ["/v1/peers/tokens", "/v1/peers/pair", "/v1/cluster/join"])
-    func whatHasASecretOrNoStoreTakesNoKey(path: String) async throws {
+    func tokenPairAndJoinRoutesRejectKeys(path: String) async throws {
         try await RESTFixture.with { rest in
             let answer = try await rest.send(
                 .post, path, body: #"{"token":"x"}"#, headers: Self.key("once"))

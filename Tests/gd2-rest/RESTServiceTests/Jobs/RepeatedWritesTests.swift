@@ -7,7 +7,7 @@ import Testing
 
 @testable import RESTControl
 
-/// Small writes that are made again when no answer comes.
+/// Small writes that are retried when the response is lost.
 @Suite struct RepeatedWritesTests {
     private static func with(
         _ body: (SharedCluster, Coordinator, _ key: String, _ known: Int64) async throws -> Void
@@ -23,7 +23,7 @@ import Testing
         }
     }
 
-    @Test func oneWhoseAnswerIsLostIsDoneOnce() async throws {
+    @Test func writeWithALostResponseIsAppliedOnce() async throws {
         try await Self.with { cluster, node, key, known in
             node.store.loseAnswer(toWriting: key)
             let result = try await node.core.cluster.local.write(
@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test func anothersThatWasFasterIsNotTakenForOurs() async throws {
+    @Test func competingWriteIsNotMistakenForOurs() async throws {
         try await Self.with { cluster, node, key, known in
             node.store.isCut = true
             async let result = node.core.cluster.local.write(
@@ -57,7 +57,7 @@ import Testing
         }
     }
 
-    @Test func oneThatIsRefusedIsNotMadeAgain() async throws {
+    @Test func rejectedWriteIsNotRetried() async throws {
         try await Self.with { cluster, node, key, known in
             let result = try await node.core.cluster.local.write(
                 [2], at: key, if: [.modRevision(key: key, equals: known + 1)],

@@ -17,7 +17,7 @@ import Testing
         return CertificateRegistry(state, stored, nowSeconds: now)
     }
 
-    @Test func revokingTakesAllCertificatesOfAClientUntilTheyExpire() throws {
+    @Test func revocationCoversAllOfAClientsCertificatesUntilExpiry() throws {
         var book = book(["a": [0, 0], "b": [0]])
         try book.revoke("a")
         #expect(book.state.revoked.map(\.serial) == ["00", "01"])

@@ -26,7 +26,7 @@ import Testing
         try await rest.put([.put(key: key, value: try RecordCoding.encode(peer))])
     }
 
-    @Test func aNetworkIsMadeChangedAndDeleted() async throws {
+    @Test func createsEditsAndDeletesANetwork() async throws {
         try await SetOfThree.with { rest in
             try await rest.write(schema: 3)
             try await Self.setInterfaces(rest, ["10.0.1.7", "10.0.2.7"])
@@ -71,7 +71,8 @@ import Testing
         ),
         (#"{"name":"b","subnets":["10.0.9.0/24"],"hostname":"{node}#"}"#, 400, "invalid host"),
     ])
-    func whatCannotBeSaysWhy(body: String, status: Int, reason: String) async throws {
+    func rejectsAnInvalidNetworkWithAReason(body: String, status: Int, reason: String) async throws
+    {
         try await SetOfThree.with { rest in
             try await rest.write(schema: 3)
             let first = #"{"name":"back","subnets":["10.0.1.0/24"]}"#
@@ -81,8 +82,8 @@ import Testing
         }
     }
 
-    /// Servers go on in the clear, so that they need a network for it.
-    @Test func tlsNeedsANetworkOfServers() async throws {
+    /// Traffic between nodes stays unencrypted, so it needs its own network.
+    @Test func tlsRequiresABackNetwork() async throws {
         try await SetOfThree.with { rest in
             try await rest.write(schema: 3)
             let office = #"{"name":"office","subnets":["10.0.2.0/24"],"tls":"Required"}"#
@@ -107,7 +108,7 @@ import Testing
         ("client1", "client1"), (" c1.example.org\r\n", "c1.example.org"), ("a,b", nil),
         ("a b", nil), ("*", nil), ("", nil), (String(repeating: "c", count: 65), nil),
     ])
-    func certificatesAreForNamesThatAnOptionCanList(text: String, name: String?) throws {
+    func certificateNamesMustBeValidInAnOptionList(text: String, name: String?) throws {
         let request = CertificateReq(name: text)
         guard let name else {
             #expect(throws: GD2Error.self) { try CertificateRoutes.name(request) }
@@ -116,7 +117,7 @@ import Testing
         #expect(try CertificateRoutes.name(request) == name)
     }
 
-    @Test func nodesOfAnEarlierVersionAreNamed() async throws {
+    @Test func errorNamesNodesThatRunAnOlderVersion() async throws {
         try await SetOfThree.with { rest in
             let refused = try await Self.send(
                 rest, .post, "", #"{"name":"back","subnets":["10.0.1.0/24"]}"#)

@@ -30,7 +30,7 @@ import Testing
         return nil
     }
 
-    @Test func aNetworkStaysWhileAVolumeIsLimitedToIt() throws {
+    @Test func cannotDeleteANetworkThatAVolumeIsRestrictedTo() throws {
         let limited = try volume(["auth.networks": "Office, lab"])
         let both = map(.off, "office", "lab")
         #expect(refusal(both, both, limited) == nil)
@@ -38,7 +38,7 @@ import Testing
             refusal(both, map(.off, "office"), limited)?.contains("requires network lab") == true)
     }
 
-    @Test func serversSwitchTLSOnlyWhileVolumesAreStopped() throws {
+    @Test func changingTLSBetweenNodesRequiresStoppedVolumes() throws {
         let (clear, encrypted) = (map(.off), map(.required))
         let started = try volume([:], .started)
         #expect(refusal(clear, encrypted, try volume([:])) == nil)
@@ -48,7 +48,7 @@ import Testing
         }
     }
 
-    @Test func whatIPv6CannotHaveIsRefused() throws {
+    @Test func rejectsSettingsThatIPv6VolumesDoNotSupport() throws {
         let six = ["transport.address-family": "inet6"]
         #expect(refusal(map(.off), map(.required), try volume(six)) != nil)
         let own = try volume(six.merging(["server.ssl": "on"]) { $1 })

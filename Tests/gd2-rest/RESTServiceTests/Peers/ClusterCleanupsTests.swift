@@ -12,7 +12,8 @@ import Transaction
 
 @testable import RESTControl
 
-/// A node without power during a transaction: nobody waits for it, and it is told later.
+/// A node loses power during a transaction. The transaction does not wait for the node, which
+/// cleans up later.
 @Suite struct ClusterCleanupsTests {
     private static let dead = Coordinator.peer(2)
 
@@ -31,12 +32,12 @@ import Transaction
         return journals == 0 && locks == 0 && haveEnded
     }
 
-    /// What is settled in the store the node itself sees a moment later.
+    /// Waits for the node's mirror, which lags slightly behind the store.
     private static func catchUp(_ node: Coordinator, _ cluster: SharedCluster) async throws {
         _ = try await node.mirror.wait(for: cluster.store.revision, timeout: .untilTheTestEnds)
     }
 
-    @Test func aNodeThatDiesBeforeTheUndoIsLeftToItself() async throws {
+    @Test func undoIsDeferredForANodeThatIsDown() async throws {
         try await SharedCluster.with { cluster, group in
             let node = try Coordinator(
                 1, cluster.store, cluster.nodes, directory: cluster.directory)
@@ -49,7 +50,7 @@ import Transaction
             let left = try await Self.left(cluster)
             #expect(left.map(\.peer) == [Self.dead] && left.first?.isUndo == true)
             #expect(left.first?.sinceMs != nil)
-            // What the living node did is undone, and the name is free.
+            // The surviving node's steps are rolled back, and the name is free.
             #expect(cluster.nodes.prepared.isEmpty)
             cluster.nodes.marks.withLock { $0.away = [] }
             try await Self.catchUp(node, cluster)
@@ -58,7 +59,7 @@ import Transaction
     }
 
     @Test(arguments: [true, false])
-    func aDeletedVolumesNameIsFreeThoughANodeIsAway(isKnown: Bool) async throws {
+    func deleteFreesTheNameWhileANodeIsDown(isKnown: Bool) async throws {
         try await SharedCluster.with { cluster, group in
             // A clean-up retries for 10 s before it is handed over.
             let node = try Coordinator(
@@ -70,7 +71,8 @@ import Transaction
             cluster.nodes.marks.withLock { marks in
                 if isKnown { marks.away = [Self.dead] } else { marks.unreachable = [Self.dead] }
             }
-            // One that is only silent is waited for a little, and its client told so.
+            // If the node is not known to be down, the delete waits briefly and reports that to the
+            // client.
             try? await node.delete("gv0")
             #expect(try await eventually { try await Self.isSettled(cluster) })
             let left = try await Self.left(cluster)
@@ -87,7 +89,7 @@ import Transaction
         }
     }
 
-    @Test func whatWasLeftToARemovedPeerIsForgotten() async throws {
+    @Test func dropsPendingCleanupsOfARemovedNode() async throws {
         try await SharedCluster.with { cluster, group in
             let node = try Coordinator(
                 1, cluster.store, cluster.nodes, directory: cluster.directory)

@@ -21,7 +21,7 @@ import Testing
         await rest.cluster.set(answer: try reply.serializedBytes(), of: SetOfThree.peer(number))
     }
 
-    @Test func aNodeWithoutWhichFilesCannotBeWrittenStays() async throws {
+    @Test func rejectsMaintenanceThatWouldBreakWriteQuorum() async throws {
         try await SetOfThree.with { rest in
             try await rest.write(schema: 3)
             for number in [7, 8] as [UInt64] { try await Self.say(number, .online, rest) }

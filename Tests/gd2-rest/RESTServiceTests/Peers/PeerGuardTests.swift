@@ -9,7 +9,7 @@ import Testing
 
 @testable import RESTControl
 
-/// A peer that is removed while a volume is made on it: one of the two is refused.
+/// If a node is removed while a volume is being created on it, one of the two changes is rejected.
 @Suite struct PeerGuardTests {
     private static let peer = PeerID(high: 7, low: 7)
 
@@ -17,13 +17,13 @@ import Testing
         try await rest.store.txn(if: conditions, then: []).succeeded
     }
 
-    @Test func bricksAreCommittedOnlyOnPeersThatStay() async throws {
+    @Test func bricksAreNotCommittedOnANodeBeingRemoved() async throws {
         try await RESTFixture.with { rest in
             try await rest.addPeer("n2")
             let keys = try await rest.store.identity().keys
             let conditions = try PeerGuard.conditions(for: [Self.peer], rest.mirror.view)
             #expect(try await Self.holds(conditions, rest))
-            // An edit of the peer is no reason.
+            // Editing the node does not invalidate the conditions.
             try await rest.addPeer("renamed")
             #expect(try await Self.holds(conditions, rest))
             let lock = keys.lock(PeerGuard.object)
@@ -37,7 +37,7 @@ import Testing
         }
     }
 
-    @Test func aRemovalHoldsTheLockAndGivesItBack() async throws {
+    @Test func removalHoldsAndReleasesTheLock() async throws {
         try await RESTFixture.with { rest in
             try await rest.addPeer("n2")
             #expect(try await rest.send(.delete, "/v1/peers/n2").status == 204)
@@ -47,8 +47,8 @@ import Testing
         }
     }
 
-    /// It would keep everybody from removing peers, and from making volumes.
-    @Test func aLockWhoseTakingWasNotAnsweredDoesNotStay() async throws {
+    /// A leaked lock would block all node removals and volume creations.
+    @Test func lockIsReleasedIfTheAcquireResponseIsLost() async throws {
         try await SharedCluster.with { cluster, group in
             let node = try Coordinator(
                 1, cluster.store, cluster.nodes, directory: cluster.directory)

@@ -8,7 +8,7 @@ import Testing
 @testable import RESTControl
 
 @Suite struct PeerLookupTests {
-    /// Two peers; the first is this node.
+    /// Two nodes. The first is the local node.
     private static let state: ClusterState = {
         var state = ClusterState()
         let peers = [
@@ -18,7 +18,7 @@ import Testing
             Peer(
                 id: PeerID(high: 0, low: 0xab), name: "beta.example.org",
                 addresses: ["h2.example.org", "fd00::2"],
-                // Its name for clients is the other's address.
+                // One of its client addresses, h1, is the first node's address.
                 clientAddresses: ["[fd00::2]:24007", "h1:24007", "192.0.2.2:24007"]),
         ]
         for peer in peers { state.peers[peer.id] = peer }
@@ -47,12 +47,12 @@ import Testing
         "", ".", "h", "h3", "beta", "10.0.0.11", "alph", "alpha..", "24007",
         "00000000-0000-0000-0000-000000000002",
     ])
-    func nobodyIsFound(text: String) { #expect(Self.state.peer(named: text) == nil) }
+    func unknownNameMatchesNoPeer(text: String) { #expect(Self.state.peer(named: text) == nil) }
 }
 
 @Suite struct PeerNamesTests {
-    /// `storage2` is an alias of h2; of `h4` only the name is known; `h2.example.com`
-    /// is another host.
+    /// `storage2` is an alias of h2, `h4` does not resolve, and `h2.example.com` is a different
+    /// host.
     private static let hosts: [String: HostLookup] = [
         "h2": HostLookup(addresses: ["10.0.0.2"]),
         "h2.example.net": HostLookup(addresses: ["10.0.0.2"]),
@@ -78,22 +78,22 @@ import Testing
     @Test(arguments: [
         ("h2.example.net", "h2"), ("H2.lan", "h2"), ("storage2", "h2"), ("192.0.2.2", "h2"),
         ("h3", "h3.example.net"), ("three", "h3.example.net"), ("h4.lan", "H4.lan"),
-        // Another host, two candidates, nobody.
+        // A different host, an ambiguous name, and unknown names.
         ("h2.example.com", nil), ("h4", nil), ("h5", nil), ("10.0.0.9", nil), ("", nil),
     ])
-    func peerIsFoundByWhatTheResolverSays(text: String, name: String?) async {
+    func findsAPeerThroughTheResolver(text: String, name: String?) async {
         let names = PeerNames { Self.hosts[$0] ?? HostLookup() }
         let peer = try? await names.peer(text, in: Self.state)
         #expect(peer?.name == name)
     }
 
-    @Test func whereTheResolverIsSilentNobodyIsGuessed() async {
+    @Test func doesNotGuessWhenTheResolverTimesOut() async {
         let names = PeerNames { _ in nil }
         #expect(await names.ids(of: ["h2.example.net", "storage2"], Self.state).isEmpty)
         #expect(await names.withoutIPv4(["h1", "h2"]).isEmpty)
     }
 
-    @Test func requestsNameTheSamePeer() async throws {
+    @Test func resolvesAliasesInRequestsToPeerIDs() async throws {
         let names = PeerNames { Self.hosts[$0] ?? HostLookup() }
         let brick = BrickReq(peerid: "h2.example.net", path: "/b")
         var create = VolCreateReq(
@@ -117,14 +117,14 @@ import Testing
         (["::1", "10.0.0.1"], false), (["127.0.1.1", "fd00::1"], true), (["::1"], false),
         ([], false),
     ])
-    func hostsWithoutIPv4AreNoticed(addresses: [String], isIPv6: Bool) async {
+    func detectsHostsWithoutIPv4(addresses: [String], isIPv6: Bool) async {
         let names = PeerNames { host in
             HostLookup(addresses: host == "h2" ? Set(addresses) : ["10.0.0.9"])
         }
         #expect(await names.withoutIPv4(["h1", "h2"]) == (isIPv6 ? ["h2"] : []))
     }
 
-    @Test func theSystemIsAsked() async {
+    @Test func queriesTheSystemResolver() async {
         let found = await HostLookup.system("127.0.0.1", limit: .hours(24))
         #expect(found?.addresses == ["127.0.0.1"])
         #expect(await HostLookup.system("no such host", limit: .hours(24)) == HostLookup())

@@ -60,7 +60,7 @@ import Testing
         }
     }
 
-    @Test func metadataOfMoreThan4KiBIsRefusedAlsoWhenItComesInParts() async throws {
+    @Test func metadataLimitOf4KiBAppliesAcrossRequests() async throws {
         try await RESTFixture.with { rest in
             let value = String(repeating: "x", count: 2_100)
             for (key, status) in [("a", 200), ("b", 400)] {
@@ -71,7 +71,7 @@ import Testing
         }
     }
 
-    @Test func anEditChangesWhatItNamesAlone() async throws {
+    @Test func editChangesOnlyTheSpecifiedFields() async throws {
         try await RESTFixture.with { rest in
             let first = try await rest.send(
                 .post, "/v1/peers/n1", body: #"{"metadata":{"a":"1","b":"2"},"zone":"z"}"#)
@@ -94,7 +94,7 @@ import Testing
         (#"{"addresses":[]}"#, 400), (#"{"name":"n2"}"#, 409), (#"{"addresses":["n2"]}"#, 409),
         (#"{"remove-metadata":["_zone"]}"#, 400),
     ])
-    func aWrongEditIsRefused(body: String, status: Int) async throws {
+    func rejectsAnInvalidEdit(body: String, status: Int) async throws {
         try await RESTFixture.with { rest in
             try await rest.addPeer("n2")
             #expect(try await rest.send(.post, "/v1/peers/n1", body: body).status == status)
@@ -102,7 +102,7 @@ import Testing
         }
     }
 
-    @Test func dryRunsOfAddAndEditSayWhatWouldChange() async throws {
+    @Test func addAndEditDryRunsReportTheChanges() async throws {
         try await RESTFixture.with { rest in
             let add = try await rest.send(
                 .post, "/v1/peers?dry-run=true", body: #"{"addresses":["h2"]}"#)
@@ -113,7 +113,7 @@ import Testing
             #expect(
                 try edit.value(DryRunInfo.self).changes.map(\.text)
                     == ["name of node n1 would be set to n9", "zone of node n1 would be set to z"])
-            // What the node itself says is gd2-store's to find out; nothing else is asked of it.
+            // The only request to gd2-store is the check that queries the new node.
             let requests = CheckedChange.addPeer(address: "h2", code: "")
             #expect(await rest.cluster.requests == ["check \(requests)"])
         }
@@ -162,7 +162,7 @@ import Testing
         }
     }
 
-    @Test func probesSayWhoIsUpAndLeasesDoWithoutThem() async throws {
+    @Test func onlineStateComesFromProbesAndFallsBackToLeases() async throws {
         try await RESTFixture.with { rest in
             try await rest.addPeer("n2")
             func peer() async throws -> PeerInfo {
@@ -187,7 +187,7 @@ import Testing
         }
     }
 
-    @Test func aTokenIsMadeListedAndRevoked() async throws {
+    @Test func createsListsAndRevokesAToken() async throws {
         try await RESTFixture.with { rest in
             let made = try await rest.send(
                 .post, "/v1/peers/tokens", body: #"{"valid-seconds":60,"uses":3}"#)
@@ -205,7 +205,7 @@ import Testing
         }
     }
 
-    @Test func aPairingCodeComesWithTheLineToRun() async throws {
+    @Test func pairingCodeIncludesTheCommandToRun() async throws {
         try await RESTFixture.with { rest in
             let pair = try await rest.send(.post, "/v1/peers/pair").value(PairInfo.self)
             #expect(pair.command == "glustercli peer add n1 --code 12-34")

@@ -45,7 +45,7 @@ import Testing
         }
     }
 
-    @Test func recordOfAnAsyncJobEndsWithTheJob() async throws {
+    @Test func recordOfAnAsyncJobCompletesWithTheJob() async throws {
         try await RESTFixture.with(steps: SetOfThree.Nodes()) { rest in
             try await rest.addVolume("gv0", bricksOn: [PeerID(high: 2, low: 2)])
             let job = try await rest.send(.delete, "/v1/volumes/gv0?async").value(JobInfo.self)
@@ -69,7 +69,7 @@ import Testing
         }
     }
 
-    @Test func refusalsDoNotPushOutChanges() {
+    @Test func deniedRequestsDoNotEvictChanges() {
         var (denied, done) = (AuditInfo(id: "a", time: ""), AuditInfo(id: "b", time: ""))
         (denied.result, done.result) = (.denied, .done)
         let flood = Array(repeating: denied, count: RESTControl.Limits.auditOthersKept + 1)

@@ -36,7 +36,7 @@ import Testing
         }
     }
 
-    @Test func roleForSomeVolumesReachesNoOthers() async throws {
+    @Test func volumeScopedRoleCannotAccessOtherVolumes() async throws {
         try await RESTFixture.with(features: ControlPart.features) { rest in
             for name in ["web-1", "db"] {
                 try await rest.addVolume(name, bricksOn: [PeerID(high: 2, low: 2)])
@@ -92,7 +92,7 @@ import Testing
         }
     }
 
-    @Test func tokenEndsWhenItIsRevokedOrItsUserDeleted() async throws {
+    @Test func tokenStopsWorkingWhenRevokedOrItsUserIsDeleted() async throws {
         try await RESTFixture.with { rest in
             let first = try await rest.addUser("a_b", .viewer)
             let second = try await rest.addUser("a_b", .admin)
@@ -128,7 +128,7 @@ import Testing
     }
 
     @Test(arguments: [("a/b", ["v"]), ("", ["v"]), ("ann", []), ("ann", ["*-db"]), ("ann", [""])])
-    func badUserIsRefused(name: String, volumes: [String]) {
+    func rejectsAnInvalidUser(name: String, volumes: [String]) {
         #expect(throws: (any Error).self) {
             try StoredUser(name, UserReq(role: .admin, volumes: volumes))
         }

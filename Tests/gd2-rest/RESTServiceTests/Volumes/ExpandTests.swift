@@ -15,7 +15,7 @@ import Testing
 @Suite struct ExpandTests {
     private static let path = "/v1/volumes/gv0/expand"
 
-    /// New bricks on `hosts`.
+    /// Returns a request body with a new brick on each of `hosts`.
     private static func body(_ hosts: [String], _ more: String = "") -> String {
         let bricks = hosts.enumerated().map { number, host in
             #"{"peerid":"\#(host)","path":"/bricks/new\#(number)"}"#
@@ -55,7 +55,7 @@ import Testing
             (2, 3, false, [[0, 1, 4], [2, 3, 5]]), (2, 4, false, [[0, 1, 4, 5], [2, 3, 6, 7]]),
             (2, 3, true, [[0, 1, 4], [2, 3, 5]]), (1, 2, false, [[0, 2], [1, 3]]),
         ])
-    func eachSetGetsMoreCopies(
+    func addsReplicasToEachSet(
         old: Int, new: Int, hasArbiter: Bool, indices: [[Int]]
     ) throws {
         var generator = SystemRandomNumberGenerator()
@@ -81,7 +81,7 @@ import Testing
             expansion.topology.bricks.filter(\.isArbiter) == (hasArbiter ? expansion.added : []))
     }
 
-    @Test func aSetOfThreeGetsAFourthCopy() async throws {
+    @Test func addsAFourthReplicaToASetOfThree() async throws {
         try await SetOfThree.with { rest in
             async let reported: Void = SetOfThree.report(rest, by: [7, 8, 9, 10])
             let answer = try await rest.send(
@@ -92,7 +92,7 @@ import Testing
         }
     }
 
-    /// Its bricks run when it is started.
+    /// The new bricks start when the volume is started.
     @Test func aStoppedVolumeCanBeExpanded() async throws {
         try await SetOfThree.with(state: .stopped, layout: .distribute) { rest in
             async let reported: Void = SetOfThree.report(rest, by: [7, 8, 9, 10])
@@ -104,7 +104,7 @@ import Testing
         }
     }
 
-    @Test func aStepThatFailsLeavesNothingBehind() async throws {
+    @Test func failedStepLeavesNothingBehind() async throws {
         try await SetOfThree.with(steps: SetOfThree.Nodes(isBroken: true)) { rest in
             let answer = try await rest.send(.post, Self.path, body: Self.body(Self.three))
             #expect(answer.status >= 400)
@@ -130,7 +130,7 @@ import Testing
                     + #"{"peerid":"n8","path":"/b"},{"peerid":"n10","path":"/b"}]}"#,
                 [], 400, "overlap"
             ),
-            // It would hand out the old topology.
+            // n9 would still serve the old topology.
             (body(three), [9], 409, "n9 has been unreachable for 12 s (timed out)"),
             (body(three), [10], 503, "n10 (timed out) is unreachable"),
         ] as [(String, [UInt64], Int, String)])
@@ -177,7 +177,7 @@ import Testing
         }
     }
 
-    @Test func aFenceDoesNotReplaceTheOnlyCopy() async throws {
+    @Test func fenceDoesNotBypassTheOnlineReplicaCheck() async throws {
         try await SetOfThree.with(unreachable: [7, 8, 9]) { rest in
             let answer = try await rest.send(
                 .post, Self.path + "?dry-run=true",

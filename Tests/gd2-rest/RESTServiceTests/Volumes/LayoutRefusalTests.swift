@@ -5,7 +5,7 @@ import Testing
 
 @testable import RESTControl
 
-/// Changes of a volume's bricks that its layout rules out. The error names the cause.
+/// Brick changes that the volume's layout does not allow. The error names the cause.
 @Suite struct LayoutRefusalTests {
     private static let three = SubvolumeLayout.replicate(copies: 3, arbiter: false)
     private static let arbiter = SubvolumeLayout.replicate(copies: 2, arbiter: true)

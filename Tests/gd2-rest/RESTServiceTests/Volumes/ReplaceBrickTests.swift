@@ -23,14 +23,14 @@ import Transaction
             + #""dst-brickpath":"/bricks/new"\#(more.isEmpty ? "" : "," + more)}"#
     }
 
-    @Test func theHeadNamesTheNewGenerationAndTheOldOneIsGone() async throws {
+    @Test func commitsANewGenerationAndDeletesTheOldOne() async throws {
         let nodes = SetOfThree.Nodes()
         try await SetOfThree.with(steps: nodes) { rest in
             async let reported: Void = SetOfThree.report(rest, by: [7, 8, 10])
             let answer = try await rest.send(.post, Self.path, body: Self.body())
             try await reported
             #expect(answer.status == 200, "\(String(decoding: answer.body, as: UTF8.self))")
-            // GD2 answers with the volume of before.
+            // GD2 responds with the volume as it was before the change.
             let bricks = try answer.value(VolumeInfo.self).subvols[0].bricks
             #expect(bricks.map(\.path) == ["/bricks/gv0", "/bricks/gv0", "/bricks/new"])
             #expect(bricks[2].peerID == "\(SetOfThree.peer(10))")
@@ -46,7 +46,7 @@ import Transaction
         }
     }
 
-    @Test func aStepThatFailsLeavesNothingBehind() async throws {
+    @Test func failedStepLeavesNothingBehind() async throws {
         let nodes = SetOfThree.Nodes(isBroken: true)
         try await SetOfThree.with(steps: nodes) { rest in
             let answer = try await rest.send(.post, Self.path, body: Self.body())
@@ -110,7 +110,7 @@ import Transaction
             ),
             ("{}", [], 400, "src-peerid is missing"),
             (body(#""fence":["n8","n9"]"#), [8, 9], 409, "may have the only current copy"),
-            // Nobody has the data.
+            // No remaining brick has the data.
             (
                 body(#""fence":["n7","n8"],"force":true"#), [7, 8], 409,
                 "no other data brick in the set"
@@ -159,7 +159,7 @@ import Transaction
         }
     }
 
-    @Test func aNodeThatAnswersWithoutTheStoreIsInTheWay() async throws {
+    @Test func nodeThatCannotReachTheStoreBlocksTheReplacement() async throws {
         try await SetOfThree.with { rest in
             let keys = try await rest.store.identity().keys
             try await rest.put([.delete(key: keys.alive(SetOfThree.peer(8)))])
@@ -169,7 +169,7 @@ import Transaction
         }
     }
 
-    @Test func aDryRunSaysWhatWouldBe() async throws {
+    @Test func dryRunReportsThePlannedChanges() async throws {
         try await SetOfThree.with(unreachable: [8, 9]) { rest in
             let before = await rest.store.revision
             let answer = try await rest.send(
@@ -207,7 +207,7 @@ import Transaction
         }
     }
 
-    @Test func theOldBrickIsCheckedBeforeItsSuccessorExists() async throws {
+    @Test func sourceBrickCanBeCheckedWithoutADestination() async throws {
         let source = #"{"src-peerid":"n9","src-brickpath":"/bricks/gv0","src-only":true,"fence":"#
         try await SetOfThree.with(unreachable: [9]) { rest in
             let body = source + #"["n9"]}"#
@@ -236,7 +236,7 @@ import Transaction
         }
     }
 
-    @Test func aStoppedBrickCanStartWhileOthersAreEmptied() async throws {
+    @Test func resetCanBeStoppedDuringABrickRemoval() async throws {
         try await SetOfThree.with { rest in
             var (head, stored) = try await SetOfThree.head(rest)
             let volume = try #require(ClusterState(rest.mirror.view).volumes[head.id])

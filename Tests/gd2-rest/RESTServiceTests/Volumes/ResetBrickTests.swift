@@ -10,7 +10,7 @@ import Testing
 
 @testable import RESTControl
 
-/// `POST /v1/volumes/{volume}/resetbrick`, and what comes before it.
+/// `POST /v1/volumes/{volume}/resetbrick`, and its `start` and `stop` routes.
 @Suite struct ResetBrickTests {
     private static let path = "/v1/volumes/gv0/resetbrick"
 
@@ -18,7 +18,7 @@ import Testing
         #"{"brick":{"peerid":"\#(host)","path":"/bricks/gv0"}\#(more)}"#
     }
 
-    /// As the node says when its brick was stopped.
+    /// Makes the node report its brick as offline.
     private static func stop(_ number: UInt64, _ rest: RESTFixture) async throws {
         let state = BrickState(
             report: BrickReport(index: Int(number) - 7, path: "/bricks/gv0", phase: .offline),
@@ -27,7 +27,7 @@ import Testing
         await rest.cluster.set(answer: try reply.serializedBytes(), of: SetOfThree.peer(number))
     }
 
-    @Test func aBrickIsKeptStoppedUntilItComesBack() async throws {
+    @Test func brickStaysStoppedUntilTheResetIsCommitted() async throws {
         let nodes = SetOfThree.Nodes()
         try await SetOfThree.with(steps: nodes) { rest in
             try await rest.write(schema: 3)
@@ -55,8 +55,8 @@ import Testing
         }
     }
 
-    /// Its disk turned out to be dead.
-    @Test func whatReplacesAStoppedBrickRuns() async throws {
+    /// For example, the brick's disk turns out to have failed during the reset.
+    @Test func replacingABrickClearsItsResetState() async throws {
         try await SetOfThree.with { rest in
             try await rest.write(schema: 3)
             async let stopped: Void = SetOfThree.report(rest, by: [7, 8, 9]) {

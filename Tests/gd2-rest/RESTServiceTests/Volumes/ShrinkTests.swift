@@ -18,7 +18,7 @@ import Testing
         return #"{"bricks":[\#(bricks.joined(separator: ","))]\#(more)}"#
     }
 
-    @Test func eachSetKeepsFewerCopiesAndNoIndexIsUsedTwice() async throws {
+    @Test func reducesTheReplicaCountWithoutReusingIndices() async throws {
         let nodes = SetOfThree.Nodes()
         try await SetOfThree.with(steps: nodes) { rest in
             async let reported: Void = SetOfThree.report(rest, by: [7, 8, 9])

@@ -13,7 +13,7 @@ import X509
 @Suite struct AuthorityFilesTests {
     private static let now = Date()
 
-    /// Certificates of a node that has founded its cluster.
+    /// Runs `body` with the certificates of a node that founded its cluster.
     private static func with(
         now: Date = now, _ body: (ClusterCertificates) throws -> Void
     ) throws {
@@ -37,8 +37,8 @@ import X509
                 phase: .trusting, began: 0, old: old, new: certificates.makeNext(now: now)))
     }
 
-    /// gd2-store starts anew with each certificate that it makes, and looks each minute.
-    @Test func anAuthorityThatEndsMakesNoCertificateAgainAndAgain() throws {
+    /// gd2-store checks every minute, and restarts whenever it issues a certificate.
+    @Test func expiringCADoesNotCauseRepeatedRenewals() throws {
         let founded = Date(timeIntervalSince1970: 2_000_000_000)
         let look = { (certificates: ClusterCertificates, days: TimeInterval) in
             try certificates.prepare(
@@ -52,7 +52,7 @@ import X509
         }
     }
 
-    @Test func keysChangeHandsAndLeaveNothingBehind() throws {
+    @Test func switchingToTheNewKeysLeavesNothingBehind() throws {
         try Self.with { certificates in
             let old = certificates.heldKeys.now
             let known = try Self.begun(certificates)
@@ -61,7 +61,7 @@ import X509
             #expect(try !certificates.trust("node-ca", known.bothNode))
             #expect(try !certificates.trust("peer-ca", known.bothMember))
             #expect(certificates.heldKeys.now == old)
-            // Cut short after the key was written, it is done again.
+            // The step is repeated if it was interrupted after the key was written.
             let next = try certificates.nextTexts
             try certificates.takeNext(known.rotation.new)
             #expect(certificates.heldKeys.now == new && certificates.heldKeys.next.isEmpty)
@@ -73,7 +73,7 @@ import X509
         }
     }
 
-    @Test func keysOfOthersAreNotTaken() throws {
+    @Test func doesNotAdoptKeysOfOtherCAs() throws {
         try Self.with { certificates in
             let old = certificates.heldKeys.now
             _ = try Self.begun(certificates)
@@ -86,8 +86,8 @@ import X509
         }
     }
 
-    /// A node that was a member, and is none when the authorities are exchanged.
-    @Test func noKeyIsLeftWhoseAuthorityIsTrustedNoMore() throws {
+    /// Simulates a node that is no longer a member when the CAs are rotated.
+    @Test func deletesKeysOfCAsThatAreNoLongerTrusted() throws {
         try Self.with { certificates in
             let known = try Self.begun(certificates)
             try certificates.dropNext()
@@ -99,7 +99,7 @@ import X509
         }
     }
 
-    @Test func etcdGetsACopyWhoseNameTellsWhatIsInIt() throws {
+    @Test func etcdTrustFileIsNamedAfterItsContents() throws {
         try Self.with { certificates in
             let one = try certificates.freezeMemberTrust()
             #expect(try certificates.freezeMemberTrust() == one)

@@ -6,7 +6,7 @@ import Testing
 
 @testable import StoreService
 
-/// A CA rotation, from the request to its end.
+/// A CA rotation, from request to completion.
 @Suite struct CARotationControllerTests {
     private struct Keepers {
         let node: TestNode
@@ -26,7 +26,7 @@ import Testing
                     leadership: node.leadership, holders: node.holders, now: { time.now }))
         }
 
-        /// True: gd2-store has to restart.
+        /// Returns true if gd2-store must restart.
         func look() async throws -> Bool {
             await node.liveness.look()
             await node.membership.look()
@@ -38,7 +38,7 @@ import Testing
 
         var phase: RotationPhase? { node.node.peers.rotation?.phase }
 
-        /// Looks until the rotation is in `phase`, or gd2-store has to restart.
+        /// Runs the controllers until the rotation reaches `phase` or gd2-store must restart.
         func reach(_ phase: RotationPhase) async throws -> Bool {
             for _ in 0..<20 {
                 if self.phase == phase { return true }
@@ -59,7 +59,7 @@ import Testing
         try await node.synced()
     }
 
-    @Test func rotationEndsWithTheNewAuthorityAlone() async throws {
+    @Test func rotationLeavesOnlyTheNewCA() async throws {
         try await TestNode.with { node in
             let keepers = Keepers(node)
             let old = keepers.trusted
@@ -89,7 +89,7 @@ import Testing
         try await TestNode.with { node in
             let keepers = Keepers(node)
             let peer = try await node.join("h2")
-            // It stays a client of the store.
+            // Keep h2 a client of the store.
             var record = try #require(try await node.read(node.keys.peer(peer), as: Peer.self))
             record.metadata["_voter"] = "never"
             try await node.write(node.keys.peer(peer), record)
@@ -106,8 +106,8 @@ import Testing
         }
     }
 
-    /// A removed peer may have kept a copy of the keys.
-    @Test func removalOfAKeyHolderStartsARotationAfterAWhile() async throws {
+    /// A removed node may have kept a copy of the keys.
+    @Test func removingAKeyHolderStartsARotationAfterADelay() async throws {
         try await TestNode.with { node in
             let keepers = Keepers(node)
             for _ in 0..<5 { _ = try await keepers.look() }
@@ -128,7 +128,7 @@ import Testing
         }
     }
 
-    @Test func nodeWithoutTheLeadFollowsAndDecidesNothing() async throws {
+    @Test func onlyTheLeaderStartsARotation() async throws {
         try await TestNode.with { node in
             let keepers = Keepers(node)
             node.etcd.update { $0.leader = 2 }

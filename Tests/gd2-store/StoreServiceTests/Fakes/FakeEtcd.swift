@@ -7,18 +7,18 @@ import Synchronization
 
 @testable import StoreService
 
-/// The Raft engine as the etcd of the node under test shows it: that node leads from the start.
+/// A fake Raft engine for the node under test, which starts as the leader.
 final class FakeEtcd: RaftEngine {
     struct State {
         var own: UInt64 = 1
         var leader: UInt64 = 1
         var members: [Etcdserverpb_Member] = []
         var applied: UInt64 = 1
-        /// Ids are never used again.
+        /// IDs are never reused.
         var nextMember: UInt64 = 2
-        /// Thrown by each change of the members.
+        /// Thrown by every membership change.
         var failure: RPCError?
-        /// Thrown by all calls.
+        /// If true, every call throws.
         var isAway = false
         var snapshot: [[UInt8]] = []
     }
@@ -26,7 +26,7 @@ final class FakeEtcd: RaftEngine {
 
     func update(_ change: (inout State) -> Void) { state.withLock { change(&$0) } }
 
-    /// The peers whose etcd votes.
+    /// The nodes that are voters.
     var voters: Set<PeerID> {
         Set(state.withLock { $0.members.filter { !$0.isLearner } }.compactMap { PeerID($0.name) })
     }
@@ -94,7 +94,7 @@ final class FakeEtcd: RaftEngine {
         try changing { state in
             for index in state.members.indices where state.members[index].id == member {
                 state.members[index].peerUrls = [url]
-                // As etcd before 3.5.31.
+                // Matches etcd before 3.5.31.
                 state.members[index].isLearner = false
             }
         }
@@ -106,7 +106,7 @@ final class FakeEtcd: RaftEngine {
         for part in try reading(\.snapshot) { try write(part) }
     }
 
-    /// The process of `member` runs on `peer`: from then on it is listed by name.
+    /// Simulates starting `member` on `peer`. etcd lists a member by name once it has started.
     func start(_ member: UInt64, on peer: PeerID) {
         update { state in
             for index in state.members.indices where state.members[index].id == member {
@@ -123,7 +123,7 @@ final class FakeEtcd: RaftEngine {
     }()
 }
 
-/// An etcd as a process, with the unit that starts it again with what the role file says then.
+/// A fake etcd process, including the unit that restarts it from the current role file.
 final class FakeProcess: EtcdControl {
     private let stateDirectory: String
     private let role = Mutex<RoleFile?>(nil)

@@ -11,7 +11,7 @@ import X509
 
 @testable import StoreService
 
-/// The other nodes of the cluster. Each does what it is told, as long as it answers.
+/// The other nodes of the cluster. Each node runs every request while it is reachable.
 final class FakeNodes: NodeCalls {
     enum Call: Hashable {
         case run(UInt64, on: PeerID)
@@ -21,20 +21,21 @@ final class FakeNodes: NodeCalls {
     }
 
     private struct State {
-        /// What each node answers to a probe; a node without an answer is down.
+        /// Each node's probe response. A node without one is down.
         var replies: [PeerID: Gd2_Node_V1_ProbeReply] = [:]
-        /// Nodes that say that this one was removed.
+        /// Nodes that report the node under test as removed.
         var refusing: Set<PeerID> = []
         var calls: [Call] = []
         var probes = 0
-        /// Member URLs that differ from the first address of the peer.
+        /// Member URLs that differ from the node's first address.
         var urls: [PeerID: String] = [:]
-        /// Nodes that answer only a probe that waits longer, and what happens meanwhile.
+        /// Nodes that respond only to probes with a longer timeout, each with a closure that runs
+        /// during the delay.
         var late: [PeerID: @Sendable () -> Void] = [:]
     }
     private let state = Mutex(State())
     private let etcd: FakeEtcd
-    /// The test sends those of one peer.
+    /// The test uses this stream to send one node's heartbeats.
     let heartbeat = AsyncStream.makeStream(of: Void.self)
 
     init(etcd: FakeEtcd) { self.etcd = etcd }

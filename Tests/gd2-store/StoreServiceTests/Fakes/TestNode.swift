@@ -14,8 +14,8 @@ import Testing
 
 @testable import StoreService
 
-/// gd2-store on a node that founded its cluster, without processes and sockets: its files are in a
-/// temporary folder, the store is in memory, and the test sets the time.
+/// gd2-store on a node that founded its cluster, without processes or sockets. Its files are in a
+/// temporary directory, the store is in memory, and the test controls the clock.
 struct TestNode: Sendable {
     let directory: String
     let time = TestTime()
@@ -37,8 +37,8 @@ struct TestNode: Sendable {
     var own: PeerID { node.own }
     var keys: StoreKeys { node.state.keys }
 
-    /// As after each start of gd2-store in `folder`; `store` and the rest stay from one to the
-    /// next.
+    /// Simulates a start of gd2-store in `directory`. The files and `store` persist across
+    /// restarts.
     private init(
         _ directory: String, _ store: InMemoryStore?, _ change: (inout StoreConfiguration) -> Void
     ) async throws {
@@ -100,7 +100,7 @@ struct TestNode: Sendable {
         }
     }
 
-    /// Runs `body` while the node's directory of peers follows the store.
+    /// Runs `body` while the node's peer directory follows the store.
     static func with(
         _ change: (inout StoreConfiguration) -> Void = { _ in },
         _ body: @Sendable (TestNode) async throws -> Void
@@ -112,7 +112,7 @@ struct TestNode: Sendable {
         }
     }
 
-    /// gd2-store starts again with what is on disk.
+    /// Restarts gd2-store from its state on disk.
     func restarted(_ body: @Sendable (TestNode) async throws -> Void) async throws {
         let next = try await TestNode(directory, store) { _ in }
         let members = etcd.state.withLock { $0.members }
@@ -135,7 +135,7 @@ struct TestNode: Sendable {
 
     // MARK: The cluster
 
-    /// A peer's record; what the node answers is up to `others`.
+    /// Writes a node's record. `others` controls the node's responses.
     func add(_ name: String, _ id: PeerID) async throws -> PeerID {
         let number = name.drop { !$0.isNumber }
         let peer = Peer(
@@ -144,7 +144,7 @@ struct TestNode: Sendable {
         return id
     }
 
-    /// A node that joined, and answers.
+    /// Adds a node that has joined and is reachable.
     func join(_ name: String) async throws -> PeerID {
         var generator = SystemRandomNumberGenerator()
         let id = PeerID(using: &generator)
@@ -161,7 +161,7 @@ struct TestNode: Sendable {
         try await store.get(key).map { try RecordCoding.decode(type, from: $0.value) }
     }
 
-    /// Returns when the members are as they should be, or the node waits for something.
+    /// Returns when the membership has converged or is blocked.
     func settle() async throws {
         try await synced()
         for _ in 0..<50 {
@@ -173,7 +173,7 @@ struct TestNode: Sendable {
         Issue.record("the members do not settle: \(leadership.plan)")
     }
 
-    /// Returns when the node has seen all that is in the store.
+    /// Returns when the node has caught up with the store.
     func synced() async throws {
         let revision = await store.revision
         try await until { node.peers.revision >= revision && node.peers.isCurrent }

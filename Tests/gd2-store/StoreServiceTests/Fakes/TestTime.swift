@@ -1,6 +1,6 @@
 import Synchronization
 
-/// A clock that a test sets.
+/// A clock that the test advances manually.
 final class TestTime: Sendable {
     private let instant = Mutex(ContinuousClock.now)
 

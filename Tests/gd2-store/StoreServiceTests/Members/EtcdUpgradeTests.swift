@@ -14,8 +14,7 @@ import Testing
         ("3.5.26", "3.6.4", false), ("3.6.1", "3.6.4", false), ("3.5.31", "3.7.0", false),
         ("3.5.25", "3.6.4", true), ("3.4.23", "3.6.0", true), (nil, "3.6.12", true),
     ])
-    func onlyDataThatEtcdUnderstandsIsGivenToIt(last: String?, next: String, isRefused: Bool) throws
-    {
+    func rejectsUnsupportedUpgradePaths(last: String?, next: String, isRefused: Bool) throws {
         let next = try #require(EtcdVersion(next))
         let found = EtcdUpgrade.refusal(
             from: last.map { Self.note($0) }, to: next, directory: "/etcd", hasData: true)
@@ -23,14 +22,14 @@ import Testing
         if let found { #expect(found.contains("install etcd 3.5.26")) }
     }
 
-    @Test func newAndRestoredDataAreTaken() {
+    @Test func acceptsNewAndRestoredData() {
         let next = EtcdVersion(3, 6, 4)
         let old = Self.note("3.5.16")
         #expect(EtcdUpgrade.refusal(from: old, to: next, directory: "/etcd", hasData: false) == nil)
         #expect(EtcdUpgrade.refusal(from: old, to: next, directory: "/new", hasData: true) == nil)
     }
 
-    @Test func versionsAreReadAsEtcdAndDebianWriteThem() {
+    @Test func parsesUpstreamAndDebianVersions() {
         #expect(
             EtcdVersion(output: "etcd Version: 3.4.23\nGit SHA: GitNotFound\n")
                 == EtcdVersion(3, 4, 23))
@@ -39,8 +38,9 @@ import Testing
         for text in ["", "3.6", "3..1", "x.5.1", "3.5."] { #expect(EtcdVersion(text) == nil) }
     }
 
-    /// The unit waits with the reason, and starts etcd as soon as the right one is installed.
-    @Test func whatRanLastIsRememberedAndAReplacedProgramIsAskedAgain() async throws {
+    /// The unit reports the reason and waits, then starts etcd once a compatible version is
+    /// installed.
+    @Test func remembersTheLastVersionAndRechecksAReplacedBinary() async throws {
         let files = FileManager.default
         let directory = files.temporaryDirectory.appending(path: "etcd-upgrade-\(UUID())").path
         defer { try? files.removeItem(atPath: directory) }

@@ -5,11 +5,12 @@ import Testing
 
 @testable import StoreService
 
-/// A member whose data is gone is not started, and given up only where others serve.
+/// A member that has lost its data is not started. It is abandoned only if other members still
+/// serve the store.
 @Suite struct MemberDataControllerTests {
-    /// A member that has run, and whose data is gone.
+    /// Runs the member, then deletes its data.
     private static func lose(_ node: TestNode, _ controller: MemberDataController) async throws {
-        // The leader tells a founder which member it is.
+        // A founder gets its member ID from the leader.
         try await node.settle()
         let log = node.directory + "/etcd/member/wal"
         try FileManager.default.createDirectory(atPath: log, withIntermediateDirectories: true)
@@ -22,7 +23,7 @@ import Testing
         try #require(!node.process.runs)
     }
 
-    @Test func dataIsGivenUpWhileOthersServe() async throws {
+    @Test func abandonsAMemberWithoutDataIfOthersServeTheStore() async throws {
         try await TestNode.with { node in
             let time = node.time
             let controller = MemberDataController(
@@ -39,7 +40,7 @@ import Testing
         }
     }
 
-    @Test func lastCopyIsWaitedFor() async throws {
+    @Test func waitsIndefinitelyForTheLastCopy() async throws {
         try await TestNode.with { node in
             let time = node.time
             let controller = MemberDataController(

@@ -7,7 +7,7 @@ import Testing
 @testable import StoreService
 
 @Suite struct MemberListTests {
-    /// An etcd with one member more at each answer; it may be away.
+    /// A fake etcd that returns one more member with each response, and can be made unreachable.
     private final class Etcd: Sendable {
         let requests = Mutex(0)
         let isAway = Mutex(false)
@@ -32,7 +32,7 @@ import Testing
         }
     }
 
-    @Test func etcdIsAskedAgainWhenItHasAppliedSomething() async throws {
+    @Test func refreshesWhenTheAppliedIndexChanges() async throws {
         let etcd = Etcd()
         let list = MemberList { try etcd.members() }
         #expect(try await list.members(at: Self.status(applied: 7)).count == 1)
@@ -41,7 +41,7 @@ import Testing
         #expect(try await list.members(at: Self.status(applied: 8)).count == 2)
     }
 
-    @Test func aStoreThatWasRestoredIsAskedAgain() async throws {
+    @Test func refreshesAfterARestore() async throws {
         let etcd = Etcd()
         let list = MemberList { try etcd.members() }
         #expect(try await list.members(at: Self.status(applied: 7)).count == 1)
@@ -49,7 +49,7 @@ import Testing
         #expect(try await list.members(at: Self.status(cluster: 9, term: 3, applied: 7)).count == 3)
     }
 
-    @Test func whatCouldNotBeAskedIsNotRemembered() async throws {
+    @Test func doesNotCacheAFailedRequest() async throws {
         let etcd = Etcd()
         let list = MemberList { try etcd.members() }
         #expect(try await list.members(at: Self.status(applied: 7)).count == 1)

@@ -8,7 +8,7 @@ import Testing
 @testable import StoreService
 
 @Suite struct MemberRoleTests {
-    /// gd2-store's start on a node that founds its cluster, as often as wanted.
+    /// Simulates any number of gd2-store starts on a node that founds its cluster.
     private struct Node {
         let directory: String
         let identity: NodeIdentity
@@ -47,8 +47,8 @@ import Testing
         try await TemporaryFolder.with { try await body(Node($0 + "/state")) }
     }
 
-    /// gd2-store may end, and be told of an external etcd, before a leader has said anything.
-    @Test func theFirstMemberIsRememberedFromItsStart() async throws {
+    /// gd2-store may exit and be reconfigured for an external etcd before any leader contacts it.
+    @Test func firstMemberIsRecordedAtStartup() async throws {
         try await Self.with { node in
             _ = try await node.start()
             let data = node.directory + "/etcd/member"
@@ -58,14 +58,14 @@ import Testing
             try Data("x".utf8).write(to: note)
             let role = try await node.start(external: true)
             #expect(await role.record?.member == 0)
-            // Who comes before the first word of a leader finds an etcd that goes on.
+            // etcd keeps running even though no leader has contacted the node yet.
             #expect(await role.record?.digest.split(separator: "/").last == "alone")
             #expect(try node.absence == nil)
             #expect(FileManager.default.fileExists(atPath: data))
             try await role.becomeExternal()
             #expect(try node.absence?.contains("https://10.0.0.5:2379") == true)
             #expect(FileManager.default.fileExists(atPath: node.directory + "/aside/member"))
-            // Only folders are data.
+            // Only directories count as data.
             #expect(try Data(contentsOf: note) == Data("x".utf8))
             let again = try await node.start(external: true)
             #expect(await again.record?.member == nil)
@@ -78,11 +78,11 @@ import Testing
         try Data().write(to: URL(filePath: directory + "/member/wal/0-0.wal"))
     }
 
-    /// An etcd without it would have an empty store, and all bricks would be ended.
+    /// Without its data, etcd would start with an empty store, and all bricks would be stopped.
     @Test func aMemberThatHasRunIsNotStartedWithoutItsData() async throws {
         try await Self.with { node in
             let role = try await node.start()
-            // Before the first answer there need be none.
+            // Data need not exist before etcd's first response.
             try await role.noteRun(of: 7)
             #expect(await role.dataLoss == nil)
             #expect(try node.role?.loss == nil)
@@ -102,8 +102,8 @@ import Testing
         }
     }
 
-    /// Its data is found where it is, and is not put aside.
-    @Test func aRecordThatIsGoneIsMadeOfTheDataThatIsThere() async throws {
+    /// The data is found in place and is not moved aside.
+    @Test func missingRecordIsRebuiltFromExistingData() async throws {
         try await Self.with { node in
             let data = node.directory + "/etcd-epoch-2"
             try Self.putLog(data)
@@ -119,7 +119,7 @@ import Testing
         }
     }
 
-    @Test func aDamagedRoleFileIsWrittenAnew() async throws {
+    @Test func rewritesACorruptRoleFile() async throws {
         try await Self.with { node in
             let role = try await node.start()
             let path = RoleFile.path(stateDirectory: node.directory)
@@ -147,8 +147,8 @@ import Testing
             digest: "", clusterToken: "", isAlone: false, isStarted: isStarted)
     }
 
-    /// Another machine may have been this peer when the leader looked.
-    @Test func aMemberThatRanElsewhereIsRefused() async throws {
+    /// Another machine may have had this peer ID when the leader checked.
+    @Test func rejectsAMemberThatRanElsewhere() async throws {
         try await Self.with { node in
             let role = try await node.start(external: true)
             await #expect(throws: StoreServiceError.otherData) {
@@ -157,7 +157,7 @@ import Testing
             await #expect(throws: StoreServiceError.notPrepared) {
                 try await role.run(Self.assignment(of: 7, isStarted: false))
             }
-            // Its own, whose number a founder learns only from the leader.
+            // This is the founder's own member, whose ID it gets only from the leader.
             let founder = try await node.start()
             await #expect(throws: StoreServiceError.notPrepared) {
                 try await founder.run(Self.assignment(of: 7, isStarted: true))
@@ -165,7 +165,7 @@ import Testing
         }
     }
 
-    @Test func aNodeThatNeverRanOneBeginsWithoutOne() async throws {
+    @Test func newNodeWithAnExternalEtcdHasNoMember() async throws {
         try await Self.with { node in
             let role = try await node.start(external: true)
             #expect(await role.record?.member == nil)

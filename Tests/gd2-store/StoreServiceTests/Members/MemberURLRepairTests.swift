@@ -58,7 +58,7 @@ import Testing
     }
 
     @Test(arguments: 1...10 as ClosedRange<UInt64>)
-    func onlyInvalidURLsChangeAndAllChecksumsHold(seed: UInt64) throws {
+    func changesOnlyInvalidURLsAndKeepsChecksumsValid(seed: UInt64) throws {
         var random = SplitMix(seed: seed)
         let member = random.next()
         let before = [

@@ -9,9 +9,9 @@ import Testing
 
 @testable import StoreService
 
-/// The members of the store follow the peers, whatever happens to these.
+/// The store's membership tracks the nodes as they join, fail and leave.
 @Suite struct MembershipControllerTests {
-    /// This node, three others, and who of these votes.
+    /// Runs `body` with this node and three others: two voters and a client.
     private static func withFour(
         _ body:
             @escaping @Sendable (TestNode, _ voters: [PeerID], _ client: PeerID) async throws ->
@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test func aLearnerWhoseAddressChangesIsNotTakenForAVoter() async throws {
+    @Test func learnerStaysALearnerWhenItsAddressChanges() async throws {
         try await TestNode.with { node in
             let other = try await node.join("h2")
             try await node.settle()
@@ -61,7 +61,7 @@ import Testing
         }
     }
 
-    @Test func deadVoterIsReplacedWhenItsTimeIsOver() async throws {
+    @Test func deadVoterIsReplacedAfterTheTimeout() async throws {
         try await Self.withFour { node, voters, client in
             node.others.crash(voters[0])
             try await node.settle()
@@ -75,7 +75,7 @@ import Testing
         }
     }
 
-    @Test func voterThatComesBackInTimeStays() async throws {
+    @Test func voterThatReturnsInTimeIsKept() async throws {
         try await Self.withFour { node, voters, _ in
             let member = node.liveness.of(voters[0]).member
             node.others.crash(voters[0])
@@ -86,7 +86,7 @@ import Testing
                 reply.memberRuns = true
             }
             try await node.settle()
-            // The time that it was away does not count any more.
+            // The earlier downtime no longer counts.
             node.others.crash(voters[0])
             try await node.settle()
             node.time.advance(by: .seconds(590))
@@ -107,7 +107,7 @@ import Testing
         }
     }
 
-    @Test func peerThatLeavesIsTakenOutThenForgotten() async throws {
+    @Test func leavingNodeLosesItsMemberThenItsRecords() async throws {
         try await Self.withFour { node, voters, client in
             try await node.write(node.keys.leavingPeer(voters[0]), StoredLeaving(force: false))
             for _ in 0..<10 { try await Self.look(node) }
@@ -122,7 +122,7 @@ import Testing
         }
     }
 
-    @Test func failedChangeIsReportedAndTriedAgain() async throws {
+    @Test func failedChangeIsReportedAndRetried() async throws {
         try await TestNode.with { node in
             try await node.settle()
             let other = try await node.join("h2")
@@ -137,7 +137,7 @@ import Testing
         }
     }
 
-    @Test func nodeThatCannotReadTheStoreGivesTheLeadAway() async throws {
+    @Test func leaderThatCannotReadTheSchemaTransfersLeadership() async throws {
         try await Self.withFour { node, voters, _ in
             let next = SuiteBuild.current.newest + 1
             node.others.answer(voters[1]) { $0.schema = UInt32(next) }
@@ -150,7 +150,7 @@ import Testing
         }
     }
 
-    @Test func aVoterWithAnUnreadableRecordStays() async throws {
+    @Test func keepsAVoterWithAnUnreadableRecord() async throws {
         try await Self.withFour { node, voters, _ in
             try await node.write(node.keys.peer(voters[0]), ["damaged": true])
             for _ in 0..<5 { try await Self.look(node) }

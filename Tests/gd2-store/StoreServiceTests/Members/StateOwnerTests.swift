@@ -14,24 +14,24 @@ struct EtcdGateTests {
         EtcdGate.now(place, isServed: isServed, isHere: isHere, waited: waited) == .open
     }
 
-    @Test func etcdStartsWhereStoreActsAsThePeer() {
+    @Test func etcdStartsOnceGd2StoreServesTheNode() {
         #expect(isOpen(place, isServed: true, isHere: true, waited: .zero))
         // The addresses may have changed since.
         #expect(isOpen(place, isServed: true, isHere: false, waited: .zero))
         #expect(isOpen(nil, isServed: true, isHere: false, waited: .zero))
     }
 
-    @Test func onItsOwnMachineItDoesNotWaitForStoreForEver() {
+    @Test func waitForGd2StoreTimesOutOnTheOriginalMachine() {
         #expect(!isOpen(place, isServed: false, isHere: true, waited: .zero))
         #expect(isOpen(place, isServed: false, isHere: true, waited: long))
     }
 
-    @Test func onAnotherMachineItWaitsForStore() {
+    @Test func waitsIndefinitelyForGd2StoreOnAnotherMachine() {
         #expect(!isOpen(place, isServed: false, isHere: false, waited: long * 100))
         #expect(!isOpen(nil, isServed: false, isHere: false, waited: long * 100))
     }
 
-    @Test func aRefusalHoldsWhateverElseIsSo() {
+    @Test func refusalOverridesAllOtherConditions() {
         let refused = StateOwner(addresses: [], refusal: "it runs elsewhere", duplicate: "h2:24008")
         #expect(
             EtcdGate.now(refused, isServed: true, isHere: true, waited: long)
@@ -40,21 +40,21 @@ struct EtcdGateTests {
 }
 
 struct StateOwnerTests {
-    @Test func addressesOfThisMachineAreKnown() {
+    @Test func recognizesLocalAddresses() {
         #expect(StateOwner.isOwn("127.0.0.1"))
         #expect(!StateOwner.isOwn("192.0.2.1"))
         #expect(!StateOwner.isOwn("2001:db8::1"))
         #expect(!StateOwner.isOwn("a name"))
     }
 
-    @Test func allAddressesHaveToBeThere() {
+    @Test func requiresAllRecordedAddresses() {
         let place = StateOwner(addresses: ["10.0.0.2", "172.17.0.1"])
         #expect(place.isHere(["10.0.0.2", "172.17.0.1", "10.0.0.3"]))
-        // Many machines have a bridge of that address.
+        // Many machines have a bridge with this address.
         #expect(!place.isHere(["10.0.0.4", "172.17.0.1"]))
     }
 
-    @Test func aDamagedFileIsNone() throws {
+    @Test func corruptFileLoadsAsNilAndIsReported() throws {
         try TemporaryFolder.with { directory in
             #expect(StateOwner.load(directory) == nil)
             #expect(StateOwner.damage(directory) == nil)

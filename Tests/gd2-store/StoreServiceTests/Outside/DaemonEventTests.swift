@@ -6,7 +6,7 @@ import Testing
 @Suite struct DaemonEventTests {
     private static func event(_ text: String) -> DaemonEvent? { DaemonEvent(Array(text.utf8)) }
 
-    @Test func fileNameCannotPassForAnotherField() {
+    @Test func fileNameCannotSpoofAnotherField() {
         let event = Self.event("17 95 Usage=1.0MB; volume=gv0;path=/a b;c;volume=x;volume.name=x")
         #expect(event?.name == "QUOTA_CROSSED_SOFT_LIMIT")
         #expect(

@@ -5,7 +5,7 @@ import Testing
 @testable import StoreService
 
 @Suite struct HeartbeatTests {
-    /// Runs `body` when a pulse has confirmed the probe of a peer.
+    /// Runs `body` once a heartbeat has confirmed a node's probe result.
     private func withPulse(_ body: @Sendable (TestNode, PeerID) async throws -> Void) async throws {
         try await TestNode.with { node in
             let peer = try await node.join("h2")
@@ -22,7 +22,7 @@ import Testing
         }
     }
 
-    @Test func pulseReplacesProbesUntilThereIsNews() async throws {
+    @Test func heartbeatsReplaceProbesUntilSomethingChanges() async throws {
         try await withPulse { node, peer in
             let probes = node.others.probes
             await node.liveness.look()
@@ -33,7 +33,7 @@ import Testing
         }
     }
 
-    @Test func missingPulseLeadsToAProbe() async throws {
+    @Test func missedHeartbeatTriggersAProbe() async throws {
         try await withPulse { node, peer in
             node.others.crash(peer)
             for _ in 0..<2 {
@@ -44,7 +44,8 @@ import Testing
         }
     }
 
-    @Test(arguments: [true, false]) func changedPulseLeadsToAProbe(isClock: Bool) async throws {
+    @Test(arguments: [true, false]) func changedHeartbeatTriggersAProbe(isClock: Bool) async throws
+    {
         try await withPulse { node, peer in
             node.others.answer(peer) { if isClock { $0.clockNs = 1 } else { $0.memberID = 7 } }
             node.others.heartbeat.continuation.yield()

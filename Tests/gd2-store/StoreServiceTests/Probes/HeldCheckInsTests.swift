@@ -35,7 +35,7 @@ import Testing
             try await checkIns.round()
         }
 
-        /// The leases of the nodes that are alive. The voter's view has them afterwards.
+        /// Returns the leases of the live nodes, and updates the voter's view with them.
         @discardableResult func look() async throws -> [PeerID: Int64] {
             let keys = Self.identity.keys
             let found = try await store.list(prefix: keys.alive)
@@ -74,7 +74,7 @@ import Testing
         #expect(voter.outside.renewed.withLock { $0 } == Array(repeating: leases[one], count: 30))
     }
 
-    @Test func aSilentNodeIsGoneAfterTenSecondsAndBackWhenItChecksIn() async throws {
+    @Test func nodeExpiresAfterTenSecondsAndReturnsOnCheckIn() async throws {
         let voter = try await Voter(store)
         try await voter.pass(seconds: 1, hearing: [one, two])
         try await voter.pass(seconds: 8, hearing: [two])
@@ -85,7 +85,7 @@ import Testing
         #expect(try await voter.look().count == 2)
     }
 
-    @Test func theVoterThatANodeHasLeftDoesNotDeleteIt() async throws {
+    @Test func previousVoterDoesNotExpireANodeThatMoved() async throws {
         let (old, new) = (try await Voter(store), try await Voter(store))
         try await old.pass(seconds: 1, hearing: [one])
         let before = try await old.look()[one]
@@ -95,7 +95,7 @@ import Testing
         #expect(after != nil && after != before)
     }
 
-    @Test func nodesAreWrittenAgainWhenTheLeaseHasEnded() async throws {
+    @Test func nodesAreRewrittenAfterTheLeaseExpires() async throws {
         let voter = try await Voter(store)
         try await voter.pass(seconds: 1, hearing: [one])
         await store.expireLease(try #require(await voter.look()[one]))

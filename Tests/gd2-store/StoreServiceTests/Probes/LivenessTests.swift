@@ -8,9 +8,9 @@ import Testing
 
 @testable import StoreService
 
-/// What a node finds out about others, and about itself from them.
+/// What probes reveal about other nodes and about the local node.
 @Suite struct LivenessTests {
-    @Test func silenceIsMeasuredFromTheFirstFailedProbe() async throws {
+    @Test func downtimeIsMeasuredFromTheFirstFailedProbe() async throws {
         try await TestNode.with { node in
             let peer = try await node.join("h2")
             try await node.synced()
@@ -32,7 +32,7 @@ import Testing
         }
     }
 
-    @Test func anotherPeerAtItsAddressIsNotThePeer() async throws {
+    @Test func nodeIsUnreachableIfAnotherNodeHasItsAddress() async throws {
         try await TestNode.with { node in
             let peer = try await node.join("h2")
             try await node.synced()
@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test func clockThatIsAheadIsFound() async throws {
+    @Test func detectsClockSkew() async throws {
         try await TestNode.with { node in
             let peer = try await node.join("h2")
             try await node.synced()
@@ -73,8 +73,8 @@ import Testing
         }
     }
 
-    /// Anybody may say so; only a member knows.
-    @Test func nodeStaysWhenAClientOfTheStoreRefusesIt() async throws {
+    /// Any node can claim that this node was removed, but only a store member is authoritative.
+    @Test func ignoresARemovalReportedByANonMember() async throws {
         try await TestNode.with { node in
             let peer = try await node.join("h2")
             try await node.write(
@@ -89,7 +89,7 @@ import Testing
         }
     }
 
-    @Test func storeThatWasRecoveredElsewhereIsFollowed() async throws {
+    @Test func followsAStoreRecoveredOnAnotherNode() async throws {
         try await TestNode.with { node in
             let peer = try await node.join("h2")
             try await node.synced()
@@ -108,7 +108,7 @@ import Testing
         }
     }
 
-    @Test func aNodeThatAnswersLateIsSlowNotOffline() async throws {
+    @Test func nodeThatRespondsLateIsSlowNotOffline() async throws {
         try await TestNode.with { node in
             let peer = try await node.join("h2")
             try await node.synced()
@@ -128,7 +128,7 @@ import Testing
         }
     }
 
-    @Test func inALargeClusterLeasesSayWhoIsUp() async throws {
+    @Test func largeClusterUsesLeasesForLiveness() async throws {
         try await TestNode.with { node in
             var peers: [PeerID] = []
             for number in 2...12 { peers.append(try await node.join("h\(number)")) }
@@ -145,7 +145,7 @@ import Testing
             #expect(node.liveness.of(peers[1]).message == "no recent heartbeat")
             #expect(node.liveness.found(peers[1]) == nil)
 
-            // A voter that answers late keeps its connection for a while.
+            // A voter that responds late keeps its connection for a while.
             node.others.delay(peers[0], by: {})
             for redials in [0, 1] {
                 await node.liveness.look()

@@ -6,7 +6,7 @@ import Testing
 @testable import StoreService
 
 @Suite struct SchemaFileTests {
-    @Test func itHoldsTheSchemaThatWasSeenLast() throws {
+    @Test func storesTheLastSeenSchema() throws {
         try TemporaryFolder.with { directory in
             let file = SchemaFile(stateDirectory: directory)
             for schema in [2, 2, 3] { file.note(schema) }
@@ -15,8 +15,8 @@ import Testing
         }
     }
 
-    /// The package compares the file with a number of its own.
-    @Test func thePackageReadsWhatTheProgramsRead() throws {
+    /// The package's preinst script compares the file with a hard-coded schema number.
+    @Test func preinstSchemaMatchesTheBuild() throws {
         let root = URL(filePath: #filePath).pathComponents.dropLast(5).dropFirst()
         let path = "/" + root.joined(separator: "/") + "/packaging/debian/gd2.preinst"
         let script = try String(contentsOfFile: path, encoding: .utf8)

@@ -24,9 +24,9 @@ import Testing
             build: build.map { CallerBuild(program: program, report: $0.report).description })
     }
 
-    @Test func aProgramIsRefusedByTheSchemaOfTheStore() {
+    @Test func rejectsAProgramTooOldForTheStoreSchema() {
         let schema = Self.schema(Self.new)
-        // Nothing is known yet: then nothing can be said against anybody.
+        // No caller is rejected while the store's schema is unknown.
         #expect(schema.refusal(of: Self.caller("gd2-rest", Self.old)) == nil)
         schema.take(present: 2)
         #expect(schema.refusal(of: Self.caller("gd2-rest", Self.old)) == nil)
@@ -37,12 +37,13 @@ import Testing
         #expect(
             refusal?.contains(
                 "gd2-rest 1.0 is too old for this cluster: it supports schemas 1 to 2") == true)
-        // One that says nothing is older still; root's etcdctl is no program of the suite.
+        // A caller that reports no build counts as even older. etcdctl run by root is exempt
+        // because it is not a gd2 program.
         #expect(schema.refusal(of: Self.caller("gd2-pmap", nil)) != nil)
         #expect(schema.refusal(of: Self.caller("gd2-brickd", nil, uid: 0)) == nil)
     }
 
-    @Test func aStoreThatIsTooNewIsClosedToAllProgramsOfTheNode() {
+    @Test func outdatedGd2StoreRejectsAllLocalPrograms() {
         let schema = Self.schema(Self.old)
         schema.take(present: 3)
         #expect(schema.refusal?.contains("gd2-store 1.0") == true)
@@ -51,12 +52,12 @@ import Testing
         }
     }
 
-    @Test func aNodeReadsWhatAllItsProgramsRead() {
+    @Test func nodeSchemaIsLimitedByItsOldestProgram() {
         let schema = Self.schema(Self.new)
         #expect(schema.newest == 3)
         _ = schema.refusal(of: Self.caller("gd2-rest", Self.old))
         #expect(schema.newest == 2)
-        // What was up before and is not now comes back as it was.
+        // A program that is not running keeps its last reported build.
         let before = ["gd2-pmap": Self.old.report, "gd2-store": Self.old.report]
         #expect(
             schema.programs(before: before) == [
@@ -67,7 +68,7 @@ import Testing
         #expect(schema.newest == 3)
     }
 
-    @Test func aWitnessSpeaksForNoOtherProgram() {
+    @Test func witnessReportsOnlyGd2Store() {
         let schema = Self.schema(Self.new, isWitness: true)
         #expect(
             schema.programs(before: ["gd2-rest": Self.old.report]) == [
@@ -75,7 +76,7 @@ import Testing
             ])
     }
 
-    @Test func nobodySpeaksForAProgramThatHeIsNot() {
+    @Test func callerCannotReportAnotherProgramsBuild() {
         let schema = Self.schema(Self.new)
         schema.take(present: 3)
         var caller = Self.caller("gd2-pmap", Self.old)

@@ -6,9 +6,9 @@ import Testing
 
 @testable import StoreService
 
-/// Making one survivor the only voter of a new epoch.
+/// Recovery makes one surviving node the only voter of a new epoch.
 @Suite struct RecoveryTests {
-    /// In the place of etcdctl: makes a data directory, and fails when `status` is not 0.
+    /// Installs a fake etcdctl that creates a data directory and exits with `status`.
     private static func putTool(_ path: String, status: Int = 0) throws {
         let text = """
             #!/bin/sh
@@ -34,7 +34,7 @@ import Testing
         try Data("x".utf8).write(to: URL(filePath: node.directory + "/etcd/member/snap/db"))
     }
 
-    /// A node whose two fellow voters are gone, or a single node.
+    /// Runs `body` on a node whose two other voters are down, or on a single-node cluster.
     private static func with(
         status: Int = 0, storeAnswers: Bool = false, isAlone: Bool = false,
         _ body: @escaping @Sendable (TestNode, Recovery) async throws -> Void
@@ -63,7 +63,7 @@ import Testing
         }
     }
 
-    /// etcdctl 3.6 cannot restore; etcdutl beside it can.
+    /// etcdctl 3.6 cannot restore a snapshot, but the etcdutl in the same directory can.
     @Test func etcdutlIsUsedWhereItIsInstalled() async throws {
         try await Self.with(status: 1) { node, recovery in
             try Self.putTool(node.directory + "/etcdutl")
@@ -100,7 +100,7 @@ import Testing
         }
     }
 
-    @Test func failedRestoreLeavesTheMemberAsItWas() async throws {
+    @Test func failedRestoreLeavesTheMemberUnchanged() async throws {
         try await Self.with(status: 1) { node, recovery in
             let path = RoleFile.path(stateDirectory: node.directory)
             let role = try RoleFile.load(from: path)
@@ -115,7 +115,7 @@ import Testing
         }
     }
 
-    @Test func storeThatAnswersIsNotRecovered() async throws {
+    @Test func rejectsRecoveryWhileTheStoreIsAvailable() async throws {
         try await Self.with(storeAnswers: true) { node, recovery in
             let error = await #expect(throws: GD2Error.self) {
                 try await recovery.recover(snapshot: nil, isDryRun: false)
@@ -125,8 +125,8 @@ import Testing
         }
     }
 
-    /// Two stores would go on, each by itself.
-    @Test func votersThatElectALeaderAreNotReplaced() async throws {
+    /// Recovery would leave two stores running independently.
+    @Test func rejectsRecoveryWhileAQuorumOfVotersIsRunning() async throws {
         try await Self.with { node, recovery in
             let peer = try #require(node.node.peers.otherVoters.first)
             node.others.answer(peer) { $0.memberRuns = true }

@@ -13,7 +13,7 @@ import Testing
             log: TestNode.log)
     }
 
-    /// A sound snapshot that was taken some hours ago.
+    /// Writes a valid snapshot that is `hours` hours old.
     private static func putOld(_ node: TestNode, hours: Int) throws -> String {
         let directory = node.directory + "/snapshots"
         try FileManager.default.createDirectory(
@@ -53,7 +53,7 @@ import Testing
         }
     }
 
-    @Test func storeThatDoesNotAnswerIsAskedAgainSoon() async throws {
+    @Test func retriesSoonIfTheStoreIsUnavailable() async throws {
         try await TestNode.with { node in
             node.node.state.status.available = false
             #expect(await !Self.controller(node).look())

@@ -14,11 +14,12 @@ import Testing
 
 /// The route to the store is replaced when it is lost, and never leads to another store.
 @Suite struct UpstreamTests {
-    /// Connections that lead nowhere, and what the store at their ends answers.
+    /// Dummy connections, and the simulated store response for each one.
     private final class Ends: Sendable {
         let own: RouteConnections.Client
         let others: [PeerID: RouteConnections.Client]
-        /// The epoch that a store has, 0 when it lost the cluster; nil: there is no answer.
+        /// Each store's epoch, or 0 if it has lost the cluster. A store without an entry is
+        /// unreachable.
         private let epochs = Mutex<[ObjectIdentifier: UInt64]>([:])
 
         init(_ peers: [PeerID]) throws {
@@ -55,7 +56,7 @@ import Testing
         let time = TestTime()
         let voters: [PeerID]
 
-        /// A node with an etcd of its own, and two more voters.
+        /// Runs `body` on a node that has a local etcd and two other voters.
         static func with(_ body: (Node) async throws -> Void) async throws {
             try await TemporaryFolder.with { directory in
                 var identity = try NodeIdentity.prepare(directory: directory)
@@ -81,7 +82,7 @@ import Testing
         }
     }
 
-    @Test func lostRouteIsReplacedUntilTheOwnEtcdIsBack() async throws {
+    @Test func failsOverUntilTheLocalEtcdIsBack() async throws {
         try await Node.with { node in
             node.ends.set(node.ends.own, 2)
             await node.upstream.look()
@@ -101,7 +102,7 @@ import Testing
         }
     }
 
-    @Test func callOnALostRouteEnds() async throws {
+    @Test func callOnALostRouteFails() async throws {
         try await Node.with { node in
             node.ends.set(node.ends.own, 2)
             await node.upstream.look()
@@ -124,7 +125,7 @@ import Testing
         }
     }
 
-    @Test func nothingIsCalledWhileNoStoreAnswers() async throws {
+    @Test func callsFailImmediatelyWhileNoStoreIsReachable() async throws {
         try await Node.with { node in
             await node.upstream.look()
             #expect(!node.upstream.answers)
@@ -135,7 +136,7 @@ import Testing
         }
     }
 
-    /// The voters of before a recovery may still run somewhere.
+    /// Voters from before a recovery may still be running.
     @Test func storeOfAnEarlierEpochIsNotUsed() async throws {
         try await Node.with { node in
             node.ends.set(node.ends.own, 1)
@@ -159,7 +160,7 @@ import Testing
         }
     }
 
-    @Test func ownEtcdIsLeftBeforeItRestarts() async throws {
+    @Test func switchesAwayFromTheLocalEtcdBeforeItRestarts() async throws {
         try await Node.with { node in
             node.ends.set(node.ends.own, 2)
             await node.upstream.look()

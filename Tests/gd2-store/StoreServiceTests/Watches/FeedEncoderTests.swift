@@ -13,7 +13,7 @@ import Testing
         return Change(revision: revision, puts: [put], deletes: ["b"])
     }
 
-    @Test func aNodeReadsWhatTheVoterHadInFewMessages() async throws {
+    @Test func batchesChangesIntoFewMessagesWithoutLoss() async throws {
         let changes = [
             change(5, bytes: 1), change(6, bytes: Limits.feedBytes), change(7, bytes: 1),
             change(8, bytes: 1), Change(revision: 11, puts: [], deletes: []),
@@ -29,7 +29,7 @@ import Testing
         #expect(messages.flatMap { StoreSource.changes(in: $0, after: 4) } == changes)
     }
 
-    @Test func whatNobodyFollowsIsLeftOutButForTheLastRevision() async throws {
+    @Test func omitsUnwatchedKeysExceptInTheLastRevision() async throws {
         let encoder = FeedEncoder(leavingOut: ["a"])
         var got: [Change] = []
         try await encoder.send([change(5, bytes: 1), change(6, bytes: 1)], in: 1) {

@@ -5,9 +5,9 @@ import Testing
 
 @testable import StoreService
 
-/// A watch that breaks off and goes on elsewhere (docs/internals/store.md).
+/// A watch that is interrupted and resumes on another connection (docs/internals/store.md).
 @Suite struct SharedWatchTests {
-    @Test func itGoesOnFromWhereItWasAndNobodyNotices() async throws {
+    @Test func resumesTransparentlyFromTheLastRevision() async throws {
         let store = ScriptedStore([
             .init(opens: true, gives: 6...7), .init(opens: true, gives: 8...9, stays: true),
         ])
@@ -18,7 +18,7 @@ import Testing
         }
     }
 
-    @Test func whereAnotherPastIsMetAllWhoFollowAreTold() async throws {
+    @Test func followersGetAnErrorIfTheHistoryDiverges() async throws {
         let store = ScriptedStore(
             [.init(opens: true, gives: 6...7), .init(opens: true, gives: 8...9, stays: true)],
             reached: 6)
@@ -31,7 +31,7 @@ import Testing
         }
     }
 
-    @Test func whatDoesNotOpenIsTold() async throws {
+    @Test func reportsAWatchThatFailsToOpen() async throws {
         let store = ScriptedStore([.init(opens: false), .init(opens: true, stays: true)])
         try await Self.follow(store) { watch, seat in
             let error = await #expect(throws: RPCError.self) {
@@ -41,9 +41,9 @@ import Testing
         }
     }
 
-    /// Revisions of keys that are not ours come with no event.
+    /// Revisions that change only keys outside the cluster's prefix produce no event.
     @Test(.timeLimit(.minutes(10)))
-    func whoWaitsForARevisionIsToldByAnEventOfOurOwn() async throws {
+    func triggersAnEventForAFollowerWaitingForARevision() async throws {
         let store = ScriptedStore([.init(opens: true, stays: true)])
         try await Self.follow(store, current: 9) { watch, seat in
             let seen = try await Self.reads(1, from: watch, seat)
@@ -64,7 +64,7 @@ import Testing
         }
     }
 
-    /// The next revisions, in order; throws what ends the watch before.
+    /// Returns the next revisions in order, or throws the error that ends the watch first.
     private static func reads(
         _ count: Int, from watch: SharedWatch, _ seat: SharedWatch.Seat
     ) async throws -> [Int64] {
@@ -78,7 +78,7 @@ import Testing
     }
 }
 
-/// A store whose watches end by themselves, as those of an etcd that is stopped.
+/// A store whose watches fail, as they do when etcd is stopped.
 private final class ScriptedStore: WatchSource {
     struct Run {
         var opens: Bool
@@ -92,7 +92,7 @@ private final class ScriptedStore: WatchSource {
     }
 
     private let state: Mutex<State>
-    /// Where the store is, for who comes anew.
+    /// The store's current revision, as reported to a new watch.
     private let reached: Int64
     private let (events, eventMaker) = AsyncStream.makeStream(of: Void.self)
 

@@ -24,7 +24,7 @@ struct WatchWindowTests {
 
     private static func revisions(_ changes: [Change]?) -> [Int64]? { changes?.map(\.revision) }
 
-    @Test func aLateComerGetsAllAfterHisRevisionInOrder() {
+    @Test func lateFollowerGetsAllLaterChangesInOrder() {
         let window = Self.window(11...20)
         #expect(
             Self.revisions(window.changes(after: 10, below: ["odd/"])) == [11, 13, 15, 17, 19, 20])
@@ -35,17 +35,17 @@ struct WatchWindowTests {
             ])
     }
 
-    @Test func whereNothingIsBelowHisPrefixesHeLearnsHowFarItIs() {
+    @Test func reportsProgressIfNoKeyMatchesThePrefixes() {
         let window = Self.window(11...20)
         #expect(
             window.changes(after: 12, below: ["none/"])
                 == [Change(revision: 20, puts: [], deletes: [])])
         #expect(window.changes(after: 20, below: ["odd/"]) == [])
-        // He has listed at a revision that the watch has not brought yet.
+        // The follower listed at a revision that the watch has not delivered yet.
         #expect(window.changes(after: 25, below: ["odd/"]) == [])
     }
 
-    @Test func whoIsBehindTheWindowIsToldSo() {
+    @Test func returnsNilForAFollowerBehindTheWindow() {
         let window = Self.window(11...20, max: 3)
         #expect(window.floor == 17)
         #expect(window.changes(after: 16, below: ["odd/"]) == nil)
@@ -61,7 +61,7 @@ struct WatchWindowTests {
         #expect(window.changes(after: 6, below: [""]) == [])
     }
 
-    @Test func aResumedWatchDoublesNothing() {
+    @Test func resumedWatchProducesNoDuplicates() {
         var window = Self.window(11...14)
         for revision in 13...15 as ClosedRange<Int64> {
             window.append(Self.change(revision, "odd/b"))
@@ -74,10 +74,10 @@ struct WatchWindowTests {
         #expect(Self.revisions(window.changes(after: 14, below: ["odd/"])) == [15, 19])
     }
 
-    /// Followers at their own pace, slow ones past the window, a watch that breaks and is resumed:
-    /// each is told all that is his, once and in order.
+    /// Followers read at different speeds, slow ones fall behind the window, and the watch breaks
+    /// and resumes. Each follower must get all its changes once and in order.
     @Test(arguments: 1...20 as ClosedRange<UInt64>)
-    func everybodyIsToldAllOfHisOnce(seed: UInt64) {
+    func everyFollowerGetsItsChangesExactlyOnce(seed: UInt64) {
         var random = SplitMix(seed: seed)
         let prefixes = ["a/", "b/", "c/"]
         let log = (1...400 as ClosedRange<Int64>).map { revision in
@@ -87,7 +87,7 @@ struct WatchWindowTests {
         var reached = [Int64](repeating: 0, count: prefixes.count)
         var reported = [[Change]](repeating: [], count: prefixes.count)
         while (reached.min() ?? 0) < 400 {
-            // It was resumed at where it was, or a little before.
+            // The watch resumes at its last revision or slightly earlier.
             let from = Swift.max(0, Int(window.reached) - Int.random(in: 0...2, using: &random))
             for change in log.dropFirst(from).prefix(Int.random(in: 0...9, using: &random)) {
                 window.append(change)
@@ -96,7 +96,7 @@ struct WatchWindowTests {
             let below = [prefixes[follower]]
             let found =
                 window.changes(after: reached[follower], below: below)
-                // A watch of his own, until he is back in the window.
+                // The follower uses its own watch until it is back in the window.
                 ?? log[Int(reached[follower])..<Int(window.floor)].compactMap { $0.below(below) }
                 + [Change(revision: window.floor, puts: [], deletes: [])]
             reported[follower] += found.filter { !$0.puts.isEmpty }

@@ -17,14 +17,14 @@ import Testing
         ("disperse 6", 6, .disperse(bricks: 6, redundancy: 2)),
         ("disperse 5 redundancy 2", 5, .disperse(bricks: 5, redundancy: 2)),
         ("disperse-data 4 redundancy 2", 12, .disperse(bricks: 6, redundancy: 2)),
-        // Missing numbers follow from the bricks.
+        // Omitted counts are derived from the number of bricks.
         ("disperse", 6, .disperse(bricks: 6, redundancy: 2)),
         ("redundancy 1", 3, .disperse(bricks: 3, redundancy: 1)),
         ("disperse-data 4", 6, .disperse(bricks: 6, redundancy: 2)),
         ("replica 16", 16, .replicate(copies: 16, arbiter: false)),
         ("disperse 31", 31, .disperse(bricks: 31, redundancy: 15)),
     ])
-    func layoutsAreReadInTheOrderOfGluster(layout: String, bricks: Int, expected: SubvolumeLayout)
+    func parsesLayoutsInGlusterSyntax(layout: String, bricks: Int, expected: SubvolumeLayout)
         throws
     {
         let argv = try CreateArguments(Self.arguments(layout, bricks: bricks) + ["force"])

@@ -9,7 +9,7 @@ import Testing
         "# vm\r\na=1\nuser.b=x y\n", "# vm\r\na=1\r\nuser.b=x y\r\n", "a=1\ruser.b=x y\r",
         "\u{feff}# vm\na=1\nuser.b=x y", "a = 1\t\n \nuser.b=x y  \n",
     ])
-    func lineEndsAndBlanksDoNotChangeOptions(text: String) throws {
+    func lineEndingsAndWhitespaceDoNotChangeOptions(text: String) throws {
         let options = try GroupFile.options(in: text, "f").map { "\($0.name)=\($0.onValue)" }
         #expect(options == ["a=1", "user.b=x y"])
     }

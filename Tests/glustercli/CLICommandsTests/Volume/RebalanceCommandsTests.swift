@@ -32,11 +32,11 @@ import Testing
     @Test(arguments: [
         ("0", "0Bytes"), ("1023", "1023Bytes"), ("1024", "1.0KB"), ("1572864", "1.5MB"),
         ("5368709120", "5.0GB"),
-    ]) func sizesAreWrittenAsByGluster(bytes: String, text: String) {
+    ]) func formatsSizesLikeGluster(bytes: String, text: String) {
         #expect(RebalanceStatus.size(bytes) == text)
     }
 
-    @Test func statusIsWrittenAsByGluster() {
+    @Test func formatsStatusLikeGluster() {
         var node = RebalanceNode(peerID: "1", name: "h1", status: "completed")
         (node.files, node.size, node.lookups, node.runSeconds) = ("7", "2048", "20", "3725")
         let text = RebalanceStatus(volume: "gv0", id: "a", command: "start", nodes: [node]).text()

@@ -5,7 +5,7 @@ import Testing
 @testable import CLICommands
 
 @Suite struct SelfHealCommandsTests {
-    @Test func namesStayOnOneLineAndGapsAreSaid() {
+    @Test func escapesNewlinesAndReportsTruncation() {
         var brick = BrickHealInfo(
             hostID: "1", name: "h1:/b", status: BrickHealInfo.connected, entries: 3)
         brick.entries = [HealEntry(path: "/a\nb ü", gfid: "x"), HealEntry(path: "", gfid: "y")]
@@ -69,7 +69,7 @@ import Testing
                 "Status: Transport endpoint is not connected\n"))
     }
 
-    @Test func eachReasonIsToldOnce() {
+    @Test func eachReasonIsReportedOnce() {
         let entries = ["/b", "/a", "/c"].map { path in
             var entry = HealEntry(path: path, gfid: path)
             entry.reason = path == "/c" ? nil : "changed apart"

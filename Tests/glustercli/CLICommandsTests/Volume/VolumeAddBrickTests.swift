@@ -10,7 +10,7 @@ import Testing
         try await VolumeAddBrick.asyncParse(["gv0"] + arguments).request()
     }
 
-    @Test func wordsOfGlusterAreAccepted() async throws {
+    @Test func acceptsGlusterSyntax() async throws {
         let bricks = [BrickReq(peerid: "h1", path: "/a"), BrickReq(peerid: "h2", path: "/a")]
         let plain = try await Self.request(["h1:/a", "h2:/a/"])
         #expect(plain.bricks == bricks && plain.replica == nil && plain.force == false)

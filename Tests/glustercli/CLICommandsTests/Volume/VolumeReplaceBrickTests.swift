@@ -10,7 +10,7 @@ import Testing
         arguments: [
             ([], false), (["force"], true), (["commit", "force"], true),
         ] as [([String], Bool)])
-    func wordsOfGlusterAreAccepted(arguments: [String], force: Bool) throws {
+    func acceptsGlusterSyntax(arguments: [String], force: Bool) throws {
         #expect(try BrickReplacement.force(arguments) == force)
     }
 
@@ -21,7 +21,7 @@ import Testing
         #expect(error?.message.contains(#"expected "force" or "commit force""#) == true)
     }
 
-    @Test func questionExplainsFences() throws {
+    @Test func promptExplainsFences() throws {
         let (old, new) = (
             try BrickSpec(validating: "h3:/b/old"), try BrickSpec(validating: "h4:/b/new")
         )

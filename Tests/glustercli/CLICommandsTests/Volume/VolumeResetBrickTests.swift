@@ -11,7 +11,7 @@ import Testing
             (["commit"], .commit, nil, false), (["commit", "force"], .commit, nil, true),
             (["h1:/b", "commit", "force"], .commit, "h1", true),
         ] as [([String], ResetArguments.Action, String?, Bool)])
-    func itTakesTheWordsOfGluster(
+    func acceptsGlusterSyntax(
         arguments: [String], action: ResetArguments.Action, host: String?, isForced: Bool
     ) throws {
         let spec = try ResetArguments(arguments)

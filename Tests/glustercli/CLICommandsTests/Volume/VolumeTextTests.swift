@@ -60,11 +60,11 @@ import Testing
                     subvols: subvolumes(3, .distribute, bricks: 1)), "3"
             ),
         ] as [(VolumeInfo, String)])
-    func layoutIsWrittenLikeGlusters(volume: VolumeInfo, layout: String) {
+    func formatsLayoutLikeGluster(volume: VolumeInfo, layout: String) {
         #expect(volume.layoutText == layout)
     }
 
-    @Test func infoHasTheLinesOfGluster() {
+    @Test func infoMatchesGlusterOutput() {
         var volume = Self.replicate(.replicate, sets: 1, copies: 2, arbiters: 0)
         volume.thinArbiter = ThinArbiterInfo(host: "h9", path: "/ta", peerID: "p9")
         volume.options = ["network.ping-timeout": "20", "a.b": "c"]
