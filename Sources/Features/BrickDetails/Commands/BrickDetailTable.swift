@@ -12,13 +12,15 @@ enum BrickDetailTable {
 
     /// Fetches and prints one kind of detail for the bricks of each volume.
     static func show(
-        _ word: String, of volumes: [String], _ common: CommonOptions
+        _ word: String, of volumes: [String], names: BrickNames, _ common: CommonOptions
     ) async throws {
         var all: [BrickDetail] = []
         for volume in volumes {
             all += try await details(parts[word] ?? word, of: volume, common)
         }
-        try render(all, as: common.output, names: all.map(\.name)) { table(word, all).text }
+        try render(all, as: common.output, names: all.map(\.name)) {
+            table(word, names.apply(to: all, at: \.name)).text
+        }
     }
 
     /// Total and free inodes, by `HOST:PATH`.

@@ -29,7 +29,7 @@ package enum StatusPart: String, ExpressibleByArgument, CaseIterable {
         case .clients: try await Self.showClients(volumes, common)
         case .tasks: try await Self.showTasks(volumes, common)
         case .openFiles, .connections, .clientList, .memory, .inode, .callpool:
-            try await BrickDetailTable.show(rawValue, of: started, common)
+            try await BrickDetailTable.show(rawValue, of: started, names: BrickNames(all), common)
         }
     }
 

@@ -27,7 +27,11 @@ struct VolumeProfile: AsyncParsableCommand {
     @Argument(help: "The action to run.") var action: [String]
 
     func run() async throws {
-        try await running { try await common.apply(.profile(of: name, arguments: action), change) }
+        try await running {
+            let isInfo = try Self.option(action).hasPrefix("info")
+            let names = isInfo ? try await common.brickNames(of: name) : BrickNames()
+            try await common.apply(.profile(of: name, arguments: action, names: names), change)
+        }
     }
 
     /// Converts arguments in `gluster` syntax to the last component of the route.
@@ -49,12 +53,16 @@ struct VolumeProfile: AsyncParsableCommand {
 }
 
 extension ReportOperation {
-    package static func profile(of name: String, arguments: [String]) throws -> ReportOperation {
+    package static func profile(
+        of name: String, arguments: [String], names: BrickNames = BrickNames()
+    ) throws -> ReportOperation {
         try checkVolumeName(name)
         let option = try VolumeProfile.option(arguments)
         guard ["start", "stop"].contains(option) else {
             return try ReportOperation(reading: API.profileVolume(name, option)) { bricks in
-                let text = bricks.map { $0.text(isCleared: option == "info-clear") }.joined()
+                let text = names.apply(to: bricks, at: \.name).map {
+                    $0.text(isCleared: option == "info-clear")
+                }.joined()
                 return Report(bricks, names: bricks.map(\.name), table: text)
             }
         }

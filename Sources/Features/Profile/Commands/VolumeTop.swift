@@ -28,7 +28,10 @@ struct VolumeTop: AsyncParsableCommand {
     var arguments: [String]
 
     func run() async throws {
-        try await running { try await common.show(TopArguments(arguments).operation(on: name)) }
+        try await running {
+            let top = try TopArguments(arguments)
+            try await common.show(top.operation(on: name, names: common.brickNames(of: name)))
+        }
     }
 }
 
@@ -62,11 +65,13 @@ package struct TopArguments {
         try parameters.reduce(API.volumeTop(volume, kind)) { $0.query($1.name, $1.value) }
     }
 
-    package func operation(on volume: String) throws -> ReportOperation {
+    package func operation(on volume: String, names: BrickNames = BrickNames()) throws
+        -> ReportOperation
+    {
         try ReportOperation(reading: request(volume)) { bricks in
             Report(
                 bricks, names: bricks.flatMap(\.files).map(\.path),
-                table: bricks.map { $0.text(kind) }.joined())
+                table: names.apply(to: bricks, at: \.name).map { $0.text(kind) }.joined())
         }
     }
 }

@@ -57,7 +57,9 @@ package enum QuotaAction {
 
     var removesAllLimits: Bool { if case .disable = self { true } else { false } }
 
-    package func operation(on name: String) throws -> ReportOperation {
+    package func operation(on name: String, names: BrickNames = BrickNames()) throws
+        -> ReportOperation
+    {
         func change<Answer>(_ request: APIRequest<Answer>, _ outcome: String) -> ReportOperation {
             let operation = ChangeOperation(request) { common in
                 // Prompt only on a terminal, so that existing scripts keep working.
@@ -69,7 +71,9 @@ package enum QuotaAction {
         return switch self {
         case .status:
             try ReportOperation(reading: API.quotaStatus(name)) { status in
-                Report(status, names: status.bricks.map(\.brick), table: status.text)
+                var shown = status
+                shown.bricks = names.apply(to: status.bricks, at: \.brick)
+                return Report(status, names: status.bricks.map(\.brick), table: shown.text)
             }
         case .list(let paths, let kind):
             ReportOperation { common in

@@ -37,7 +37,10 @@ struct VolumeQuota: AsyncParsableCommand {
     func run() async throws {
         try await running {
             try checkVolumeName(name)
-            try await common.apply(QuotaAction(action, values).operation(on: name), change)
+            let parsed = try QuotaAction(action, values)
+            var names = BrickNames()
+            if case .status = parsed { names = try await common.brickNames(of: name) }
+            try await common.apply(parsed.operation(on: name, names: names), change)
         }
     }
 }
