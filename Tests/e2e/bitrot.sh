@@ -47,7 +47,7 @@ finding() { cli_on 1 doctor -o json | jq -e '.findings | any(.code == "FILES_COR
 wait_for 20 finding finding || { cli_on 1 doctor; fail "doctor does not say it"; }
 cli_on 1 doctor
 [ "$(on 1 cat /run/mnt/d/f)" = precious ] || fail "the mount reads the corrupted copy"
-must_not "10.9.0.2:/run/bricks/a has 1 corrupted file" volume remove-brick gv0 replica 1 h{1,3}:/run/bricks/a commit
+must_not "h2:/run/bricks/a has 1 corrupted file" volume remove-brick gv0 replica 1 h{1,3}:/run/bricks/a commit
 
 say "recovered as docs/operators/bitrot.md says"
 gfid=$(status 1 -o json | jq -r '.nodes[].corrupted[].gfid')

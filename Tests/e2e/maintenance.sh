@@ -18,7 +18,7 @@ cli_on 1 volume start gv0 || fail start
 all_run() { cli_on 1 volume status gv0 -o json | jq -e 'map(.online) == [true, true, true]'; }
 wait_for 60 bricks all_run || fail "$(cli_on 1 volume status gv0)"
 say "bricks are shown as they were typed"
-for command in "info gv0" "status gv0" "heal gv0 info"; do
+for command in "info gv0" "status gv0" "status gv0 mem" "heal gv0 info" "top gv0 open"; do
     cli_on 2 volume $command | grep -F "h3:$B/a" || fail "volume $command: $(cli_on 2 volume $command)"
 done
 address=$(cli_on 2 volume info gv0 -o json | jq -r '.[0].subvols[0].bricks[2].host')

@@ -37,7 +37,7 @@ refused() { # PATTERN JQ: the generator must reject glustercli's help after JQ h
     grep -q "$1" <<<"$output" || fail "$2: does not say $1: $output"
 }
 refused "secret-file has no help\|file has no help" 'del(.command.subcommands[0].subcommands[0].arguments[].abstract)'
-refused "is no sentence" '.command.subcommands[0].abstract = ""'
+refused "is not a sentence" '.command.subcommands[0].abstract = ""'
 refused "has no example" '.command.subcommands[0].subcommands[1].discussion = ""'
 refused "there is no glustercli volume crate" '.command.subcommands[0].discussion = "Example: glustercli volume crate gv0"'
 refused "has no --fourse" '.command.subcommands[0].subcommands[1].discussion = "Example: glustercli volume delete gv0 --fourse"'

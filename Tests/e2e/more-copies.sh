@@ -45,7 +45,7 @@ cli_on 1 volume set gv1 cluster.heal-timeout 5 || fail "heal-timeout"
 cli_on 1 volume start gv1 || fail start
 mounted gv1
 add gv1 replica 3 arbiter 1 h3:$B/r h1:$B/s
-bricks=$(cli_on 1 volume info gv1 | sed -n 's/^Brick[0-9]*: [0-9.]*\.//p' | xargs)
+bricks=$(cli_on 1 volume info gv1 | sed -n 's/^Brick[0-9]*: h//p' | xargs)
 [ "$bricks" = "1:$B/r 2:$B/r 3:$B/r (arbiter) 2:$B/s 3:$B/s 1:$B/s (arbiter)" ] || fail "the sets are not as asked: $bricks"
 wait_for 60 online online gv1 || fail "not all bricks are online"
 

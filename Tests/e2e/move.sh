@@ -27,7 +27,7 @@ must_not "contains a different brick" volume move-brick photos h2:$B/c h3:$B/b f
 on 1 sh -c 'echo missed >/run/old/missed'
 must volume move-brick photos h2:$B/c h3:$B/c force
 wait_for 60 "the heal" on 3 grep missed $B/c/missed || fail "the moved brick is not healed"
-follows() { cli_on 1 volume status photos connections | grep "^10.9.0.3:$B/c .* fuse"; }
+follows() { cli_on 1 volume status photos connections | grep "^h3:$B/c .* fuse"; }
 wait_for 30 "the client" follows || fail "no client uses the moved brick"
 on 1 touch /run/enough
 wait $writer || fail "the client saw an error"

@@ -94,7 +94,7 @@ wait_for 20 members lacks 1 '.plan != "" and .missing == ["version and size of h
 warned() { cli_on 1 volume status gv0 2>&1 >/dev/null | grep -qE "^warning: h3 (is|has been) unreachable"; }
 wait_for 10 warning warned || fail "the missing node is not named"
 unknown() {
-    cli_on 1 volume status gv0 2>/dev/null | grep -qE '^gv0 +10.9.0.3:/run/bricks/a +\? +\? +\? .*last reported as online; h3 has been unreachable for [0-9]+ s'
+    cli_on 1 volume status gv0 2>/dev/null | grep -qE '^gv0 +h3:/run/bricks/a +\? +\? +\? .*last reported as online; h3 has been unreachable for [0-9]+ s'
 }
 wait_for 10 status unknown || { cli_on 1 volume status gv0; fail "the brick of h3 is taken for known"; }
 marked() { cli_on 1 volume status gv0 -o json 2>/dev/null | jq -e 'map(.stale) == [null, null, true]'; }
