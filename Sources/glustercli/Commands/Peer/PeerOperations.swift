@@ -16,8 +16,8 @@ package enum PeerOperations {
         ChangeOperation(
             try API.deletePeer(peer).query("force", force ? "true" : nil),
             confirming: force
-                ? "Remove node \(peer) without notifying it? Continue only if it is permanently "
-                    + "gone."
+                ? "Remove node \(peer) without notifying it? "
+                    + "Continue only if the node will never come back."
                 : "Remove node \(peer) from the cluster? Its copy of the store will be deleted.")
     }
 }

@@ -25,7 +25,9 @@ struct PeerPair: AsyncParsableCommand {
             let pair = try await common.client.send(request).value
             try render(pair, as: common.output, names: [pair.code]) { pair.command + "\n" }
             guard common.output == .table else { return }
-            writeError("run this on a node of the cluster before \(TimeText.utc(pair.expires))")
+            writeError(
+                "run this command on a node that is already in the cluster; "
+                    + "the code expires at \(TimeText.utc(pair.expires))")
         }
     }
 }

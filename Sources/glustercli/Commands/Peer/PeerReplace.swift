@@ -98,8 +98,8 @@ struct PeerReplace: AsyncParsableCommand {
             changes.append(
                 PendingChange(.create, "peer/\(new)", "the new node \(new) would join the cluster"))
             notes.append(
-                "the new node's pairing code and disks cannot be checked before it joins; mount "
-                    + "its disks at the old paths first")
+                "the new node's pairing code and disks cannot be checked until it joins; "
+                    + "first mount its disks at the same paths as on the old node")
         }
         changes += bricks.map { brick in
             PendingChange(

@@ -42,7 +42,8 @@ struct TaskCommand: AsyncParsableCommand {
         let more = list.missing.count - 1
         throw GD2Error(
             .unavailable,
-            "cannot \(action) on \(first.name)\(more > 0 ? " and \(more) more" : ""): "
-                + first.message)
+            "cannot \(action) on \(first.name)"
+                + (more > 0 ? " and \(more) other \(more == 1 ? "node" : "nodes")" : "")
+                + ": \(first.message)")
     }
 }

@@ -19,7 +19,7 @@ struct UserOptions: ParsableArguments {
     func save() async throws {
         guard let known = Role(rawValue: role.lowercased()) else {
             throw GD2Error(
-                .invalid, "unknown role \(role); valid roles: viewer, operator, admin")
+                .invalid, "unknown role \"\(role)\"; valid roles: viewer, operator, admin")
         }
         let volumes = volume.flatMap { $0.split { $0 == "," || $0.isWhitespace } }.map(
             String.init)

@@ -9,7 +9,8 @@ struct SizeOptions: ParsableArguments {
         help: "Create bricks on the cluster's devices for a volume of this size, such as 100G.",
         transform: { try SizeArgument($0) })
     var size: SizeArgument?
-    @Option(help: "With --size, the number of sets. Defaults to the fewest that fit.")
+    @Option(
+        help: "With --size, the number of sets. Defaults to the fewest that fit on the devices.")
     var distribute: Int?
     @Option(help: "With --size, the maximum size of a brick.", transform: { try SizeArgument($0) })
     var maxBrickSize: SizeArgument?
@@ -27,11 +28,9 @@ struct SizeOptions: ParsableArguments {
     var excludeZones: String?
     @Option(
         help: ArgumentHelp(
-            """
-            With --size, use only devices that support snapshots, and reserve this multiple of \
-            the 
-            """
-                + "size on them, such as 1.5.", valueName: "factor"))
+            "With --size, use only devices that support snapshots, "
+                + "and reserve the volume's size times this factor (such as 1.5) on them.",
+            valueName: "factor"))
     var snapshotReserveFactor: Double?
     @Option(
         help:

@@ -72,7 +72,7 @@ struct WaitCommand: AsyncParsableCommand {
         case (.cluster, nil): break
         case (.cluster, .some): throw GD2Error(.invalid, "wait cluster does not take a name")
         case (.volume, nil), (.peer, nil):
-            throw GD2Error(.invalid, "specify the \(kind) to wait for")
+            throw GD2Error(.invalid, "specify the name of the \(kind) to wait for")
         }
     }
 

@@ -25,8 +25,8 @@ struct TokenCreate: AsyncParsableCommand {
             let made = try await common.client.send(request).value
             try writing(
                 orElse:
-                    "token \(made.info.id) was created, so revoke it with glustercli peer token "
-                    + "revoke \(made.info.id)"
+                    "token \(made.info.id) was created but could not be shown; "
+                    + "revoke it with glustercli peer token revoke \(made.info.id)"
             ) {
                 try render(made, as: common.output, names: [made.token]) {
                     made.command + "\n"

@@ -5,7 +5,7 @@ import RESTAPI
 struct VolumeMoveBrick: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "move-brick",
-        abstract: "Update a brick's location after moving its files to another path or node.",
+        abstract: "Update a brick's location after you move it to another path or node.",
         discussion: """
             Example:
               glustercli volume reset-brick gv0 h3:/disk1/b start
@@ -25,7 +25,7 @@ struct VolumeMoveBrick: AsyncParsableCommand {
     var old: String
     @Argument(help: ArgumentHelp("The brick's new location.", valueName: "new HOST:/PATH"))
     var new: String
-    @Argument(help: ArgumentHelp("Same as force in replace-brick.", valueName: "force"))
+    @Argument(help: ArgumentHelp("Same as --force; see replace-brick --help.", valueName: "force"))
     var arguments: [String] = []
 
     func run() async throws {

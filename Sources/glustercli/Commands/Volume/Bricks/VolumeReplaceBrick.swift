@@ -68,7 +68,8 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
         let names = fence.joined(separator: ", ")
         let (they, have) = fence.count == 1 ? ("it", "has") : ("they", "have")
         return prompt
-            + " No client may connect to \(names) until \(they) \(have) received this change. "
+            + " Keep clients from connecting to \(names) "
+            + "until \(they) \(have) received this change. "
             + "Otherwise, clients could write to the old brick, and those writes would be lost."
     }
 }

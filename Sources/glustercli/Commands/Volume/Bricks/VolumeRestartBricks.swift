@@ -38,9 +38,9 @@ struct VolumeRestartBricks: AsyncParsableCommand {
                 try await restart(name, common, step: "restart \(name)")
             } else {
                 writeError(
-                    "note: volume \(name) cannot tolerate an offline brick, so the change takes "
-                        + "effect at its next start; to apply it now, run glustercli volume "
-                        + "restart-bricks \(name)"
+                    "note: restarting a brick of volume \(name) would interrupt its clients, "
+                        + "so the change takes effect the next time the volume starts; "
+                        + "to apply the change now, run glustercli volume restart-bricks \(name)"
                 )
             }
         }

@@ -61,13 +61,14 @@ extension [BrickHealInfo] {
         let reasons = Dictionary(grouping: entries.filter { $0.reason != nil }) { $0.reason ?? "" }
         return reasons.sorted { $0.key < $1.key }.map { reason, entries in
             let first = entries.map(\.text).min() ?? ""
-            let more = entries.count > 1 ? " and \(entries.count - 1) more" : ""
+            let others = entries.count == 2 ? "1 other path" : "\(entries.count - 1) other paths"
+            let subject = entries.count > 1 ? "path \"\(first)\" (and \(others))" : first
             let next =
                 entries.contains { $0.isInSplitBrain == true }
                 ? "; choose the replica to keep with glustercli volume heal \(volume) split-brain "
                     + "source-brick HOST:BRICK FILE"
                 : ""
-            return "\(first)\(more): \(reason.onOneLine)\(next)"
+            return "\(subject): \(reason.onOneLine)\(next)"
         }
     }
 

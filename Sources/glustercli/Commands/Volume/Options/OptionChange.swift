@@ -99,9 +99,9 @@ package struct OptionChange {
     private func note(_ answer: APIResponse<Void>) {
         guard let keys = answer.headers[brickRestartHeader.lowercased()] else { return }
         writeError(
-            "note: the change to \(keys) takes effect when the bricks restart; run "
-                + "glustercli volume stop \(name), then start the volume (with multiplexing, see "
-                + "glustercli cluster restarts)"
+            "note: the change to \(keys) takes effect when the bricks restart; "
+                + "run glustercli volume stop \(name), then start the volume "
+                + "(if cluster.brick-multiplex is on, see glustercli cluster restarts)"
         )
     }
 }

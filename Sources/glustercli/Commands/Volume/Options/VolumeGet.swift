@@ -14,7 +14,7 @@ struct VolumeGet: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @Argument(help: "The volume's name, or all.", completion: .volumes) var name: String
     @Argument(
-        help: "An option name, all, or modified (only options that are set).",
+        help: "An option name, \"all\", or \"modified\" (only options that are set).",
         completion: .names(in: API.optionCatalogue())) var option = "all"
     @Flag(help: "Explain each option and its values.") var describe = false
 

@@ -18,7 +18,8 @@ struct VolumeReset: AsyncParsableCommand {
     var name: String
     @Argument(
         help: ArgumentHelp(
-            "Options, or all. Add force to reset protected options too.", valueName: "options"),
+            "The options to reset, or \"all\". Add \"force\" to reset protected options too.",
+            valueName: "options"),
         completion: .names(in: API.optionCatalogue()))
     var arguments: [String] = []
 

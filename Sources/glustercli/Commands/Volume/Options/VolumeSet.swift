@@ -6,7 +6,7 @@ import RESTAPI
 struct VolumeSet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "set",
-        abstract: "Set volume options, or cluster options with the name \"all\".",
+        abstract: "Set options on a volume, or on the cluster if the name is \"all\".",
         discussion: """
             Example:
               glustercli volume set gv0 performance.cache-size 64MB
@@ -22,7 +22,9 @@ struct VolumeSet: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The volume's name, all, or help.", completion: .volumes) var name: String
+    @Argument(
+        help: "The volume's name, \"all\" for the cluster, or \"help\".", completion: .volumes)
+    var name: String
     @Argument(
         parsing: .allUnrecognized,
         help: ArgumentHelp("Pairs of KEY VALUE, or group NAME.", valueName: "key value"),

@@ -70,8 +70,8 @@ package enum RebalanceAction: Equatable {
         case .start(let option):
             try ReportOperation(
                 changing: API.rebalanceStart(name, body: RebalanceReq(option: option)),
-                outcome: "volume \(name): rebalance started; follow it with glustercli volume "
-                    + "rebalance \(name) status (or wait)")
+                outcome: "volume \(name): rebalance started; "
+                    + "to check its progress, run glustercli volume rebalance \(name) status")
         case .stop:
             try ReportOperation(
                 changing: API.rebalanceStop(name),
