@@ -50,9 +50,9 @@ public struct StoreConfiguration: DaemonConfiguration {
             "Receive events from GlusterFS processes on loopback UDP port 55555. Turn this off to "
             + "run glustereventsd, which needs the same port.",
         "open-join":
-            "Allow joins without a pairing code or token, as in GD1 and GD2. Any node can add "
-            + "this node until it is in a cluster, and this node can add other nodes the "
-            + "same way. Anyone who can reach the port can then join the cluster.",
+            "Allow joins without a pairing code or token, as in GD1 and GD2. While this node is "
+            + "not in a cluster, any node can add it. This node can also add other nodes "
+            + "without a code. Anyone who can reach the port can then join the cluster.",
         "voters-max":
             "Maximum number of voters in a cluster of five or more nodes: 3, 5 or 7. The value on "
             + "the store leader applies.",
@@ -69,7 +69,7 @@ public struct StoreConfiguration: DaemonConfiguration {
             "Run this node as a witness, which votes but has no bricks. A witness needs only "
             + "gd2-store and gd2-etcd.",
         "brickd-socket": "Path of gd2-brickd's socket, used to relay requests from other nodes.",
-        "sender-socket": "The socket of gd2-sender, which posts to webhooks and sends traces.",
+        "sender-socket": "Path of gd2-sender's socket, used to post to webhooks and send traces.",
         "etcdctl-binary":
             "Path of etcdctl, used to restore snapshots. If etcdutl is in the same directory, it "
             + "is used instead.",

@@ -153,14 +153,14 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
         case .noAuthority: "this node has no CA key to sign member certificates"
         case .otherTrust: "the CAs trusted on this node do not match the requested CAs"
         case .holderChanged(let peer):
-            "the record of CA keys held by node \(peer) was changed concurrently, or the node was "
-                + "removed; will retry"
+            "cannot record which CA keys node \(peer) holds: another request updated the node at "
+                + "the same time, or the node was removed; gd2 will retry"
         case .oldAuthority(let voter):
             "node \(voter) still signs with the old CA; see glustercli cluster ca show"
         case .otherData:
-            "the store member has already run, but this node does not have its data; the leader "
-                + "will retry or assign a new member"
-        case .discarded: "this node discarded the store member's data and needs a new member"
+            "cannot start etcd on this node: the data of its assigned etcd member is missing; the "
+                + "store leader will retry or add this node as a new member"
+        case .discarded: "this node discarded its etcd data and must rejoin as a new etcd member"
         case .notPrepared: "no store member has been prepared on this node"
         case .unreadableIdentity(let path):
             "cannot read \(path); restore its owner and mode (chown gd2-store, chmod 600)"

@@ -269,9 +269,8 @@ struct JoinAcceptance: Sendable {
             .conflict,
             own.map {
                 "etcd-endpoints on \(request.name) points to etcd \(requested), but this cluster "
-                    + "uses "
-                    + "etcd \($0); set the same endpoints on that node, or remove the setting to "
-                    + "reach the store through other nodes"
+                    + "uses etcd \($0); set etcd-endpoints on that node to this cluster's "
+                    + "endpoints, or remove the setting to connect through other nodes"
             }
                 ?? "\(request.name) is configured for an external etcd, but this cluster manages "
                 + "its own etcd; remove etcd-endpoints on that node and join again"

@@ -140,8 +140,8 @@ struct Joins: Sendable {
             throw GD2Error(
                 .conflict,
                 "this node is already in cluster \(node.state.identity.cluster) with "
-                    + "\(max(others, 0).counted("other node")); remove it from that cluster "
-                    + "first (glustercli peer remove)"
+                    + "\(max(others, 0).counted("other node")); remove this node from that "
+                    + "cluster first (glustercli peer remove)"
             )
         }
         let volumes = try await ownVolumes().values.count { $0.key.hasSuffix("/head") }

@@ -79,7 +79,8 @@ final class MembershipController: Service {
             guard let stored = try await store.get(node.state.keys.peer(peer)) else { continue }
             do { _ = try RecordCoding.decode(Peer.self, from: stored.value) } catch {
                 throw GD2Error(
-                    .unavailable, "cannot read the record of peer \(peer); see glustercli doctor")
+                    .unavailable,
+                    "cannot read the stored configuration of node \(peer); run glustercli doctor")
             }
         }
     }

@@ -13,7 +13,7 @@ struct Quorum: Sendable {
         guard !state.isExternal else {
             let names = peers.otherVoters.map(peers.name)
             return
-                "cannot reach the external etcd through any of the nodes that connect to it: "
+                "cannot connect to the external etcd through any directly connected node: "
                 + "\(names.sorted().joined(separator: ", "))"
         }
         let isMember = peers.isMember(peers.own)

@@ -230,8 +230,8 @@ struct PeerChanges: Sendable {
         guard !node.state.isExternal else {
             guard node.peers.isMember(peer) else { return "" }
             return
-                "; it held the CA key for TCP port 24008, which cannot be rotated with an "
-                + "external etcd, so keep its disk secure"
+                "; the node held the CA key that secures TCP port 24008. That CA cannot be "
+                + "rotated with an external etcd, so keep the node's disk secure"
         }
         guard try !holders.had(by: peer).isEmpty else { return "" }
         return "; it held the cluster's CA keys, so the CAs "

@@ -231,7 +231,7 @@ final class Liveness: Service {
         found.address = nodes.address(of: peer.id)
         if reply.peerID != peer.id.description {
             found.isReachable = false
-            found.message = "a different node (\(reply.peerID)) responds at its address"
+            found.message = "its address is in use by a different node (\(reply.peerID))"
         }
         let final = found
         let was = seen.withLock { seen in

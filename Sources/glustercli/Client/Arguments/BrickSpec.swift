@@ -10,7 +10,11 @@ package struct BrickSpec: Hashable, Sendable {
     /// Throws `invalid` with a message that shows the expected form.
     package init(validating text: String) throws(GD2Error) {
         guard let separator = text.firstRange(of: ":/") else {
-            throw GD2Error(.invalid, "brick \"\(text)\" must have the form HOST:/PATH")
+            throw GD2Error(
+                .invalid,
+                "unrecognized argument \"\(text)\"; check the spelling, or write a brick as "
+                    + "HOST:/PATH"
+            )
         }
         var host = text[..<separator.lowerBound]
         if host.hasPrefix("["), host.hasSuffix("]") {

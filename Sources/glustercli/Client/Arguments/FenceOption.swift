@@ -4,8 +4,8 @@ package import ArgumentParser
 package struct FenceOption: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Proceed without this unreachable node. No client may connect to the node until it has "
-                + "received the change. Can be repeated.", valueName: "host"))
+            "Proceed without this unreachable node. You must keep clients from connecting to "
+                + "the node until it has received the change. Can be repeated.", valueName: "host"))
     package var fence: [String] = []
 
     package init() {}

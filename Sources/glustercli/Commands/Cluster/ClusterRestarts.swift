@@ -5,7 +5,7 @@ import RESTAPI
 struct ClusterRestarts: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restarts",
-        abstract: "List bricks that must restart to move into or out of a shared process.",
+        abstract: "List bricks that must restart to apply a change to brick multiplexing.",
         discussion: """
             Example:
               glustercli cluster restarts

@@ -13,9 +13,9 @@ struct JobList: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var watch: WatchOption
-    @Option(help: "Only jobs in this state: running, undoing, done, failed or cancelled.")
+    @Option(help: "Show only jobs in this state: running, undoing, done, failed or cancelled.")
     var state: State?
-    @Option(help: ArgumentHelp("Only jobs for this volume.", valueName: "name"))
+    @Option(help: ArgumentHelp("Show only jobs for this volume.", valueName: "name"))
     var volume: String?
 
     enum State: String, ExpressibleByArgument, CaseIterable {
