@@ -25,6 +25,6 @@ extension LocalStore {
             try await mirror.see(result.revision)
             if result.succeeded { return (old, new) }
         }
-        throw GD2Error(.conflict, "another request is changing the same record; try again")
+        throw GD2Error(.conflict, "another request is changing the same settings; try again")
     }
 }

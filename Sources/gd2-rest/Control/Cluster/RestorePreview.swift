@@ -24,7 +24,8 @@ struct RestorePreview {
         let volumes = state.volumes.values.filter { $0.head.snapshot == nil }
         let notes = volumes.sorted { $0.name < $1.name }.compactMap { volume in
             change(of: volume, view, identity.keys).map {
-                "volume \(volume.name) \($0) since the snapshot, and may be stopped until you run "
+                "volume \(volume.name) \($0) since the snapshot; "
+                    + "after the restore, it may be stopped until you run "
                     + "glustercli volume attach \(volume.name)"
             }
         }

@@ -60,8 +60,9 @@ struct SchemaSummary {
         }
         guard !info.waitingFor.isEmpty else { return refused }
         return refused + [
-            "the store cannot move from schema \(info.version) to \(info.newest) until these "
-                + "programs are upgraded or their nodes are removed: "
+            "the store's data format cannot be upgraded "
+                + "from schema \(info.version) to \(info.newest) "
+                + "until you upgrade these programs or remove their nodes: "
                 + "\(info.waitingFor.joined(separator: "; "))"
         ]
     }

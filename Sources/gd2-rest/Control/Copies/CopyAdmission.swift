@@ -92,9 +92,10 @@ struct CopyAdmission: Admission {
         if removal.sets.contains(where: { volume.raisedQuorum(of: $0) != nil }) {
             throw GD2Error(
                 .conflict,
-                "clients of volume \(volume.name) need every brick of the set until its new "
-                    + "replicas have healed; wait for the heal to finish (glustercli wait volume "
-                    + "\(volume.name) --for healed)")
+                "volume \(volume.name) has new replicas that are still healing, "
+                    + "so stopping any brick in their set would block writes; "
+                    + "wait for the heal to finish "
+                    + "(glustercli wait volume \(volume.name) --for healed)")
         }
         try await WrittenFiles.check(removal, core)
     }

@@ -50,8 +50,7 @@ extension Diagnosis {
         let meaning =
             switch program {
             case "gd2-pmap":
-                "clients cannot mount or reconnect through this node unless it is still running "
-                    + "glusterd"
+                "gd2 cannot accept new mounts or client reconnections on this node"
             case "gd2-brickd":
                 "running bricks are unaffected, but bricks on this node cannot be started, "
                     + "stopped or monitored"
@@ -161,7 +160,7 @@ extension Diagnosis {
             why:
                 "the CA for \(authority.use) \(Self.expiry(inSeconds: authority.expires - now)), "
                 + "along with its certificates",
-            next: "rotate both CAs, which needs no downtime",
+            next: "to replace both CAs without downtime, run",
             command: "glustercli cluster ca rotate")
     }
 
@@ -170,8 +169,9 @@ extension Diagnosis {
         return Finding(
             code: .removedPeerHasKeys, severity: .warning, object: .node(removed.name),
             why:
-                "the node was removed but had the cluster's CA keys, so anyone with its disk or a "
-                + "copy of it can access etcd on TCP port 2380; \(removed.why)\(waiting)",
+                "the node was removed, but its disk may still contain the cluster's CA keys; "
+                + "anyone with those keys can access etcd on TCP port 2380; "
+                + "\(removed.why)\(waiting)",
             next: waiting.isEmpty
                 ? "wait for the CA rotation, or start it now with glustercli cluster ca rotate; "
                     + "to check progress, run"
@@ -253,7 +253,8 @@ extension Diagnosis {
             why:
                 "the node has no address in "
                 + "\(node.missingNetworks.count == 1 ? "network" : "networks") \(names); "
-                + "hosts there are given its first address, which they may be unable to reach",
+                + "clients in that network are directed to the node's first address, "
+                + "which may be unreachable for them",
             next:
                 "assign the node an address in that network, or correct the network's subnets; to "
                 + "see the subnets, run",
@@ -270,8 +271,9 @@ extension Diagnosis {
                 "the node has missed changes to these volumes and must not serve them to clients "
                 + "until it catches up: \(text)",
             next:
-                "start the node only when it can reach the other nodes, which lifts its fences "
-                + "automatically; remove it if it is permanently lost; for details, run",
+                "make sure that the node can reach the other nodes before you start it, "
+                + "so that it catches up automatically; "
+                + "remove the node if it is permanently lost; for details, run",
             command: "glustercli peer show \(node.name)")
     }
 }

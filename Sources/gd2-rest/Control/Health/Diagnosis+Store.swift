@@ -52,7 +52,8 @@ extension Diagnosis {
     private func invalid(_ values: [String], of node: String) -> Finding {
         Finding(
             code: .recordInvalid, severity: .warning, object: .node(node),
-            why: "invalid values in its peer record are ignored: " + values.joined(separator: ", "),
+            why: "some of the node's settings are invalid and are ignored: "
+                + values.joined(separator: ", "),
             next:
                 "correct gd2-store.toml on \(node) and restart gd2-store; to validate the file, "
                 + "run",
@@ -83,8 +84,8 @@ extension Diagnosis {
         return Finding(
             code: .noQuorum, severity: .error, object: .cluster,
             why:
-                "\(status(of: quorum)); the configuration cannot be changed, but bricks and "
-                + "mounts keep working"
+                "\(status(of: quorum)); running bricks are not stopped, "
+                + "but the configuration cannot be changed"
                 + (message.isEmpty ? "" : " (\(message))"),
             next: next,
             command: "glustercli cluster members")
@@ -141,8 +142,8 @@ extension Diagnosis {
                 "etcd is using \(bytes) bytes of its \(quota)-byte quota, and becomes read-only "
                 + "when it is full",
             next:
-                "raise etcd-quota-bytes in /etc/gd2/gd2-store.toml on each etcd member, then "
-                + "restart that member",
+                "raise etcd-quota-bytes in /etc/gd2/gd2-store.toml on each node that runs etcd; "
+                + "then, on one node at a time, run",
             command: "systemctl restart gd2-store gd2-etcd")
     }
 
@@ -179,7 +180,7 @@ extension Diagnosis {
             why: hours.map { "the newest store snapshot is \($0) h old" }
                 ?? "no reachable node has a store snapshot",
             next:
-                "check the gd2-store log for failed snapshots, and take one now on an etcd member",
+                "check the gd2-store log for failed snapshots; to take one now, on a voter, run",
             command: "glustercli cluster snapshot save")
     }
 

@@ -49,9 +49,9 @@ extension Diagnosis {
         return Finding(
             code: .volumeUnwritable, severity: .error, object: .volume(volume.name),
             why:
-                "files in one set cannot be written, and some cannot be read: \(away.count) of "
-                + "its \(bricks.count) bricks \(away.count == 1 ? "is" : "are") offline or "
-                + "unreachable from this node (\(names))",
+                "a set is read-only or unavailable, because "
+                + "\(away.count) of its \(bricks.count) bricks \(away.count == 1 ? "is" : "are") "
+                + "offline or unreachable from this node (\(names))",
             next:
                 "bring the nodes or bricks back online; writes need \(needed) of \(bricks.count) "
                 + "bricks; to check them, run",
@@ -93,7 +93,8 @@ extension Diagnosis {
             why:
                 "this brick of volume \(volume.name) is stopped, and is on the same node as "
                 + "another replica",
-            next: "to keep it there, use volume reset-brick; for full redundancy, run",
+            next: "to keep the brick on this node, use glustercli volume reset-brick; "
+                + "to move it to another node for full redundancy, run",
             command: "glustercli volume replace-brick \(volume.name) \(place) NODE:/PATH")
     }
 
@@ -144,7 +145,8 @@ extension Diagnosis {
         }
         guard !brick.isOnDevice else {
             return (
-                "reconnect the brick's device or, if it has failed, use device replace --failed",
+                "reconnect the brick's device, "
+                    + "or use glustercli device replace --failed if the device has failed",
                 "glustercli device list \(brick.node)"
             )
         }

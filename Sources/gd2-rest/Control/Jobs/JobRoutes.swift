@@ -71,7 +71,7 @@ struct JobRoutes: Sendable {
         guard let text = call.query["state"] else { return (nil, object) }
         guard let state = JobInfo.State(rawValue: text) else {
             let known = JobInfo.State.allCases.map(\.rawValue).joined(separator: ", ")
-            throw GD2Error(.invalid, "unknown state \(text); valid states: \(known)")
+            throw GD2Error(.invalid, "unknown job state \"\(text)\"; valid states: \(known)")
         }
         return (state, object)
     }
@@ -109,7 +109,7 @@ struct JobRoutes: Sendable {
             return try await presenter.stored(id) ?? job
         }
         throw GD2Error(
-            .unavailable, "cannot cancel job \(id): its record keeps changing; try again")
+            .unavailable, "cannot cancel job \(id): its status keeps changing; try again")
     }
 
     private func planCancel(_ id: JobID) async throws -> DryRunInfo {

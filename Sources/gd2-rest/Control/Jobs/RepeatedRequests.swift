@@ -169,8 +169,8 @@ struct RepeatedRequests: Sendable {
         guard let job = try await jobs.stored(id) else {
             throw GD2Error(
                 .conflict,
-                "the original request with this \(idempotencyHeader) ran as job \(id), whose "
-                    + "record no longer exists; check whether the change was applied"
+                "the original request with this \(idempotencyHeader) ran as job \(id), "
+                    + "which is no longer in the job history; check whether the change was applied"
             )
         }
         if changeRequest.isAsync { return try .accepted(jobs.info(job)) }

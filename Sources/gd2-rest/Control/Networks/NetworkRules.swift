@@ -11,8 +11,9 @@ extension NetworkMap {
         guard !volume.usesIPv6, volume.topology.thinArbiter == nil else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) uses IPv6 or a thin arbiter, so the back network can "
-                    + "require TLS only if client.ssl and server.ssl are on for the volume"
+                "volume \(volume.name) uses IPv6 or a thin arbiter, "
+                    + "so its client.ssl and server.ssl options must be on "
+                    + "when the back network requires TLS"
             )
         }
     }

@@ -50,7 +50,9 @@ struct NodeWait: Sendable {
                     brick.index < 0
                     ? brick.daemon ?? "self-heal daemon" : "brick \(brick.path)"
                 let why = brick.message.isEmpty ? "" : " (\(brick.message))"
-                return "\(what) is \(brick.phase.rawValue)\(why)"
+                let state =
+                    brick.phase == .failed ? "failed to start" : "is \(brick.phase.rawValue)"
+                return "\(what) on \(names.name(of: peer)) \(state)\(why)"
             }
         }
     }

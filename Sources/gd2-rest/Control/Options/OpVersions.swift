@@ -111,9 +111,9 @@ extension OptionTable {
         else { return }
         throw GD2Error(
             .conflict,
-            "option \(newer.key) requires op-version \(newer.opVersion), but the cluster is at "
-                + "\(current); raise it with glustercli volume set all cluster.op-version "
-                + "\(newer.opVersion)"
+            "option \(newer.key) requires op-version \(newer.opVersion), "
+                + "but the cluster's op-version is \(current); raise it with "
+                + "glustercli volume set all cluster.op-version \(newer.opVersion)"
         )
     }
 }

@@ -33,12 +33,14 @@ struct VolfileProblems: Sendable {
         guard ![.unavailable, .timedOut, .conflict].contains(error.code) else { return nil }
         return FindingInfo(
             code: "OPTIONS_NOT_APPLIED", severity: "warning", kind: "node", name: node,
-            why: "cannot check whether its processes use the current options: \(error.message)",
+            why: "cannot check whether the node's GlusterFS processes use the current options: "
+                + error.message,
             next: "check gd2-brickd on \(node)", command: "journalctl -u gd2-brickd")
     }
 
     private static func finding(_ problem: VolfileProblem, others: Int) -> FindingInfo {
-        let restart = "stop and start the volume, or put one node at a time through maintenance"
+        let restart =
+            "stop and start the volume, or put each node into maintenance and back, one at a time"
         let next =
             switch problem.kind {
             case .rejected: "fix the cause or undo the last option change; otherwise \(restart)"

@@ -106,7 +106,7 @@ struct Maintenance {
         let sets = volume.topology.subvolumes.filter { $0.contains { $0.peer == peer.id } }
         guard !sets.isEmpty else { return [] }
         guard let needed = WriteQuorum(of: volume)?.bricks else {
-            return ["it has the only copy of some files in volume \(volume.name)"]
+            return ["the node has the only copy of some files in volume \(volume.name)"]
         }
         let short = sets.compactMap { set -> String? in
             let left = set.count { brick in
