@@ -25,7 +25,7 @@ enum BitrotRoutes {
             let answers = await core.perform(
                 BitrotCalls.scrubNow, volume.id, on: Set(volume.topology.bricks.map(\.peer)))
             try core.requireAll(
-                answers, or: "cannot start a scrub of volume \(volume.name) on every node")
+                answers, or: "cannot start a scrub of volume \(volume.name) on some nodes")
         },
         API.bitrotScrubStatus.read { call, core in
             try await status(of: running(call, core), core)

@@ -29,9 +29,9 @@ struct BlockCreate: AsyncParsableCommand {
     @Option(help: "The size, such as 10G.", transform: { try SizeArgument($0) }) var size:
         SizeArgument
     @Option(help: "The file system: xfs (default), ext4, or raw for none.") var type: String?
-    @Option(help: "The volume that stores the image (default: one that gd2 creates on devices).")
+    @Option(help: "The volume that stores the image (default: a volume that gd2 creates).")
     var hostingVolume: String?
-    @Option(help: "The replica count of an automatic hosting volume (default: 3).") var replica:
+    @Option(help: "The replica count, if gd2 creates the hosting volume (default: 3).") var replica:
         Int?
 
     func run() async throws {

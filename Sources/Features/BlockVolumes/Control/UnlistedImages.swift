@@ -23,7 +23,7 @@ enum UnlistedImages {
                 code: "IMAGE_UNLISTED", isError: false, volume: volume.name,
                 why: "the volume contains images that are not listed as block volumes: "
                     + names.prefix(10).joined(separator: ", "),
-                next: "recreate each image with the same size and type; its contents are kept",
+                next: "run block create with each image's name, size and type; its data is kept",
                 command:
                     "glustercli block create \(first) --hosting-volume \(volume.name) --size SIZE")
         }

@@ -76,9 +76,9 @@ struct ImageFile: Sendable, Codable {
         guard status.st_size == image.bytes, [.raw, found].contains(image.format) else {
             throw GD2Error(
                 .conflict,
-                "cannot create block volume \(image.name): an unlisted image of that name exists "
-                    + "and may hold data; to list it again, create it with --size "
-                    + "\(status.st_size) --type \(found.rawValue)")
+                "cannot create block volume \(image.name): an image file with that name exists "
+                    + "and may contain data; to reuse the file, run the command again with "
+                    + "--size \(status.st_size) --type \(found.rawValue)")
         }
         return true
     }

@@ -16,10 +16,10 @@ struct TrashDirectoryAdmission: Admission {
             on: Set(volume.topology.bricks.map(\.peer)))
         // Every brick has every directory, so one response is enough.
         let found = answers.values.compactMap { try? $0.get() }
-        let failure = "cannot use /\(name) as the trash of volume \(volume.name)"
+        let failure = "cannot use /\(name) as the trash directory of volume \(volume.name)"
         if found.isEmpty { try core.requireAll(answers, or: failure) }
         guard found.contains(true) else { return [] }
-        throw GD2Error(.conflict, "\(failure): it already exists; choose another name")
+        throw GD2Error(.conflict, "\(failure): the path already exists; choose another name")
     }
 
     static func newName(from old: [String: String], to new: [String: String]) -> String? {

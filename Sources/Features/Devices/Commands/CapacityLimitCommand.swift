@@ -26,7 +26,7 @@ struct CapacityLimitSetCommand: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "A volume name, or a name prefix followed by *, as in roles.") var volumes:
+    @Argument(help: "A volume name, or a name prefix followed by *, such as web-*.") var volumes:
         String
     @Option(help: "The maximum total size of the volumes.", transform: { try SizeArgument($0) })
     var size: SizeArgument?

@@ -24,7 +24,8 @@ struct DeviceAdd: AsyncParsableCommand {
     @OptionGroup var settings: DeviceSettings
     @Option(help: "lvm, btrfs, zfs, xfs or loop (default: detected automatically).")
     var provisioner: String?
-    @Option(help: ArgumentHelp("Erase existing data; repeat the disk's path.", valueName: "disk"))
+    @Option(
+        help: ArgumentHelp("Erase the disk first. Repeat its path to confirm.", valueName: "disk"))
     var wipe: String?
 
     func run() async throws {

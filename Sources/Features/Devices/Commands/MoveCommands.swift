@@ -162,7 +162,8 @@ struct DeviceReplace: AsyncParsableCommand {
     @Argument(help: "The path of the new disk or directory.") var new: String
     @OptionGroup var disk: FailedOption
     @Option(
-        help: ArgumentHelp("Erase existing data; repeat the new disk's path.", valueName: "disk"))
+        help: ArgumentHelp(
+            "Erase the new disk first. Repeat its path to confirm.", valueName: "disk"))
     var wipe: String?
 
     func run() async throws {

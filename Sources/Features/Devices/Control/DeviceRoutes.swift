@@ -116,9 +116,9 @@ enum DeviceRoutes {
         guard let volume = entry.bricks.first?.volume else { return entry }
         throw GD2Error(
             .conflict,
-            "cannot remove device \(entry.name): it still has bricks, including one of volume "
-                + "\(volume); move them first with glustercli device evacuate \(entry.node) "
-                + "\(entry.device.path)"
+            "cannot remove device \(entry.name): it still has bricks (volume \(volume) uses one); "
+                + "move them first with "
+                + "glustercli device evacuate \(entry.node) \(entry.device.path)"
         )
     }
 
@@ -166,7 +166,7 @@ enum DeviceRoutes {
             throw GD2Error(.conflict, "device \(peer.name):\(path) already exists")
         }
         if let wipe = request.wipe, try valid(wipe) != path {
-            throw GD2Error(.invalid, "\(refusal): --wipe must specify the same disk")
+            throw GD2Error(.invalid, "\(refusal): --wipe must specify the same disk (\(path))")
         }
         var setup = DeviceSetup(
             path: path, mayWipe: request.wipe != nil, isPlan: isPlan, others: others)
@@ -255,9 +255,10 @@ extension FormerSurvey {
         {
             throw GD2Error(
                 .conflict,
-                "cannot evacuate or remove device \(entry.name): it has a brick of volume "
-                    + "\(volume.name) that is missing from the restored store; run glustercli "
-                    + "volume attach \(volume.name)"
+                "cannot evacuate or remove device \(entry.name): "
+                    + "it contains a brick of volume \(volume.name), "
+                    + "but the restored cluster configuration does not list that brick; "
+                    + "run glustercli volume attach \(volume.name)"
             )
         }
     }

@@ -22,7 +22,8 @@ struct GeoFailoverCommand: AsyncParsableCommand {
             try await common.apply(
                 API.georepPromote(name), change,
                 outcome:
-                    "volume \(name) is now writable; its primary site is blocked until failback")
+                    "volume \(name) is now writable; "
+                    + "replication from the primary site is blocked until failback")
         }
     }
 }

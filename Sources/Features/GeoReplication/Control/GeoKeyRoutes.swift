@@ -106,6 +106,6 @@ enum GeoKeyRoutes {
 extension AcceptedKeys {
     func apply(on core: any VolumeCore) async throws(GD2Error) {
         let answers = await core.perform(GeoCalls.keys, self, on: try await core.allPeers())
-        try core.requireAll(answers, or: "cannot update the SSH keys of user \(user) on all nodes")
+        try core.requireAll(answers, or: "cannot update the SSH keys of user \(user) on some nodes")
     }
 }

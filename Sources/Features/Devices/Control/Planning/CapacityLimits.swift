@@ -30,8 +30,10 @@ struct CapacityLimits: Sendable {
             {
                 throw GD2Error(
                     .conflict,
-                    "the limit of \(count.counted("volume")) matching \(limit.volumes) has been "
-                        + "reached; see glustercli device limit list"
+                    "cannot create volume \(name): "
+                        + "the capacity limit for \(limit.volumes) allows only "
+                        + "\(count.counted("volume")); "
+                        + "see glustercli device limit list"
                 )
             }
         }

@@ -66,7 +66,8 @@ struct SpacePlanning: Sendable {
         else {
             throw GD2Error(
                 .invalid,
-                "a volume created by size must be at most \(ByteSize.text(SizeRequest.sizeMax)) "
+                "a volume created with --size must be at most "
+                    + "\(ByteSize.text(SizeRequest.sizeMax)) "
                     + "and have 1 to \(SizeRequest.setsMax) sets"
             )
         }

@@ -50,7 +50,8 @@ enum TrashRoutes {
             let names = survey.failures.keys.map(core.peerName).sorted().joined(separator: ", ")
             throw GD2Error(
                 .unavailable,
-                "cannot empty the trash on \(names): no response; it was emptied on all other nodes"
+                "cannot empty the trash on \(names): no response; "
+                    + "the trash was emptied on all other nodes"
             )
         })
 

@@ -24,7 +24,7 @@ extension DeviceSetup {
         let listed = try await node.runOutside("/bin/lsblk", ["-dnbr", "-o", "SIZE", path])
         guard listed.status == 0, let bytes = UInt64(listed.output.filter { !$0.isWhitespace })
         else {
-            throw GD2Error(.invalid, "disk not found; check lsblk")
+            throw GD2Error(.invalid, "disk not found; run lsblk on the node to list its disks")
         }
         try checkSize(bytes)
         let pools = ThinPool(node: node)
@@ -78,7 +78,8 @@ extension DeviceSetup {
             else {
                 continue
             }
-            throw GD2Error(.conflict, "it is on the same file system as device \(other.path)")
+            throw GD2Error(
+                .conflict, "the directory is on the same file system as device \(other.path)")
         }
         if let brick = await node.brickPaths().first(where: { (path + "/").hasPrefix("\($0)/") }) {
             throw GD2Error(.conflict, "the directory is inside brick \(brick)")
@@ -104,7 +105,7 @@ extension DeviceSetup {
         for other in others where other.kind == .zfs {
             // This pool is available, so a device that cannot be queried is in another pool.
             guard (try? await datasets.device(other.path))?.pool.name == pool else { continue }
-            throw GD2Error(.conflict, "it is in the same ZFS pool as device \(other.path)")
+            throw GD2Error(.conflict, "the dataset is in the same ZFS pool as device \(other.path)")
         }
     }
 
@@ -121,7 +122,7 @@ extension DeviceSetup {
         case .xfs:
             throw GD2Error(
                 .invalid, "the xfs provisioner requires an XFS file system mounted with prjquota")
-        case .zfs: throw GD2Error(.invalid, "it is not the mount point of a ZFS dataset")
+        case .zfs: throw GD2Error(.invalid, "the directory is not the mount point of a ZFS dataset")
         }
     }
 

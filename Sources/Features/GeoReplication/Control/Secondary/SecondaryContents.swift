@@ -19,8 +19,9 @@ enum SecondaryContents {
             if isForced { return false }
             throw GD2Error(
                 .conflict,
-                "\(refusal): cannot check that it is empty (\(error.message)); allow this site to "
-                    + "mount it, or check it yourself and add --force")
+                "\(refusal): cannot check that the secondary volume is empty (\(error.message)); "
+                    + "allow this site to mount that volume, "
+                    + "or confirm that it is empty and add --force")
         }
         let examples = names.map(\.debugDescription).joined(separator: ", ")
         guard names.isEmpty || isForced else {

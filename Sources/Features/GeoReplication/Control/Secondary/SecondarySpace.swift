@@ -15,8 +15,9 @@ enum SecondarySpace {
         guard secondary.freeBytes < primary.usedBytes else { return }
         throw GD2Error(
             .conflict,
-            "cannot copy volume \(volume.name) to \(remote.host)::\(remote.volume): it needs "
-                + "\(primary.usedBytes >> 20) MiB, but only \(secondary.freeBytes >> 20) MiB are "
-                + "free; expand the secondary, or add --force")
+            "cannot copy volume \(volume.name) to \(remote.host)::\(remote.volume): "
+                + "the primary contains \(primary.usedBytes >> 20) MiB of data, "
+                + "but the secondary has only \(secondary.freeBytes >> 20) MiB free; "
+                + "expand the secondary, or add --force")
     }
 }

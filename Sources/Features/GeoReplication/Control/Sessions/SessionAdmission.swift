@@ -20,8 +20,8 @@ struct SessionAdmission: Admission {
             guard !sessions.all.isEmpty || sessions.users != nil else { return [] }
             throw GD2Error(
                 .conflict,
-                "cannot rename volume \(volume.name): its geo-replication sessions depend on the "
-                    + "name; delete them first"
+                "cannot rename volume \(volume.name): "
+                    + "its geo-replication sessions use the current name; delete the sessions first"
             )
         }
     }
@@ -46,7 +46,7 @@ struct SessionAdmission: Admission {
             guard let set = removal.sets.first(where: { !isCopied($0, own) }) else { continue }
             let places = set.map(core.name(of:)).joined(separator: ", ")
             guard removal.acceptedLoss == .nothing else {
-                losses.append("changes on \(places) may never reach \(session.remote)")
+                losses.append("changes on \(places) may never be copied to \(session.remote)")
                 continue
             }
             let next =
@@ -98,7 +98,9 @@ struct SessionAdmission: Admission {
         guard isBehind else { return [] }
         let places = removal.bricks.map(core.name(of:)).joined(separator: ", ")
         guard removal.acceptedLoss == .nothing else {
-            return ["deletions and renames on \(places) may never reach the secondary"]
+            return [
+                "deletions and renames on \(places) may never be applied to the secondary volume"
+            ]
         }
         throw GD2Error(
             .conflict,

@@ -11,8 +11,8 @@ enum SessionHealth {
             FeatureFinding(
                 code: "RECORD_UNREADABLE", isError: true, volume: $0.name,
                 why:
-                    "its geo-replication session records are corrupt or were written by a newer "
-                    + "version",
+                    "the volume's geo-replication settings are corrupt, "
+                    + "or were saved by a newer version of gd2",
                 next:
                     "upgrade this node if other nodes run a newer version, or restore a store "
                     + "snapshot",
