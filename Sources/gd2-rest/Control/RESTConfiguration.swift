@@ -22,7 +22,7 @@ public struct RESTConfiguration: DaemonConfiguration {
 
     public static let meanings = [
         "state-directory":
-            "Directory for the cached mirror of the store, the HTTPS certificate, the token "
+            "Directory for the local cache of the store, the HTTPS certificate, the token "
             + "secret and the option table cache.",
         "store-socket": "Path of gd2-store's socket.",
         "brickd-socket": "Path of gd2-brickd's socket.",
@@ -35,7 +35,7 @@ public struct RESTConfiguration: DaemonConfiguration {
             + "that runs gd2-rest always have full access.",
         "convergence-seconds":
             "Seconds to wait for the bricks when starting or stopping a volume, from 1 to 600. "
-            + "Above 60, the request times out first.",
+            + "The request itself still times out after 60 seconds.",
         "tls-certificate":
             "PEM file with the HTTPS certificate. Requires tls-key. If empty, gd2-rest generates "
             + "a certificate. The file is read again on reload.",

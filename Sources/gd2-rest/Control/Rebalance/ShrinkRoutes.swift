@@ -95,8 +95,8 @@ enum ShrinkRoutes {
         guard !reduction.hasFewerCopies else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): reducing the replica count needs no migration; use commit instead of "
-                    + "start"
+                "\(refusal): reducing the replica count does not migrate any files; "
+                    + "use commit instead of start"
             )
         }
         try RebalanceRoutes.requireStarted(volume)
@@ -179,8 +179,9 @@ enum ShrinkRoutes {
             throw GD2Error(
                 .conflict,
                 "cannot remove bricks from volume \(volume.name): some files were not migrated, "
-                    + "and the bricks are too large to search for them; migrate again "
-                    + "(\(start)), or use force to remove the bricks and lose the files"
+                    + "and the search for files left on the bricks timed out; "
+                    + "run the migration again (\(start)), "
+                    + "or use force to remove the bricks and lose the files"
             )
         }
     }

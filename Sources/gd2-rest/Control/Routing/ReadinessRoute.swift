@@ -29,7 +29,8 @@ struct ReadinessRoute: Sendable {
         guard !needsCurrent || view.freshness == .current else {
             throw GD2Error(
                 .unavailable,
-                "this node's view of the store is stale; see glustercli cluster status")
+                "this node's copy of the cluster configuration may be out of date; "
+                    + "see glustercli cluster status")
         }
     }
 }

@@ -86,8 +86,8 @@ final class Session: Service {
         } while (try? await clock.sleep(Limits.sessionPoll)) != nil
         throw GD2Error(
             .unavailable,
-            "the store is read-only: this node has lost its lease and is trying to get a new one; "
-                + "see glustercli cluster status"
+            "the store is read-only: this node's session with the store has expired, "
+                + "and the node is reconnecting; see glustercli cluster status"
         )
     }
 

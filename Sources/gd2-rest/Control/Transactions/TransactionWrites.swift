@@ -219,7 +219,8 @@ extension TransactionRunner {
         }
     }
 
-    static let lockLost = GD2Error(.conflict, "the change lost its lock before it finished")
+    static let lockLost = GD2Error(
+        .conflict, "the change was interrupted because its lock expired or was taken over")
 
     func retrying(
         _ write: @Sendable () async throws -> TxnResult

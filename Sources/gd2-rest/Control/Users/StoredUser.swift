@@ -36,7 +36,7 @@ struct StoredUser: Hashable, Sendable, Codable {
         if let count = request.volumes?.count, !(1...Limits.userVolumesMax).contains(count) {
             throw GD2Error(
                 .invalid,
-                "a user can be restricted to between 1 and \(Limits.userVolumesMax) volume names, "
+                "expected 1 to \(Limits.userVolumesMax) volume names or patterns for the user, "
                     + "got \(count)"
             )
         }

@@ -141,8 +141,8 @@ final class RevocationController: Sendable {
         if isRunning {
             return isEnough
                 ? "a CA rotation is in progress"
-                : "the node also received the keys of the rotation in progress, so another "
-                    + "rotation will follow automatically"
+                : "the removed node also has the keys of the CA rotation in progress, "
+                    + "so another rotation will follow automatically"
         }
         if node.peers.rotationRequest != nil {
             return "a CA rotation was requested and is about to start"

@@ -109,8 +109,8 @@ final class IdentityController: Sendable {
         "this machine has the same identity as node \(name) (\(peer)), which is running at "
             + "\(HostPort(duplicate.place)). If this machine is the clone, stop gd2 here, remove "
             + "/var/lib/gd2, start gd2 and join with a token (run glustercli peer token create "
-            + "on a cluster node). If the other machine is the clone, do the same there, then "
-            + "restart gd2-store here"
+            + "on a cluster node). If the other machine is the clone, "
+            + "follow these steps on that machine, then restart gd2-store on this one"
     }
 
     // MARK: While running

@@ -80,7 +80,8 @@ struct CheckIn: Sendable {
             guard isAnswered.load(ordering: .relaxed) else { throw error }
         }
         guard isAnswered.load(ordering: .relaxed) else {
-            throw RPCError(code: .notFound, message: "this node's lease has expired")
+            throw RPCError(
+                code: .notFound, message: "this node's session with the store has expired")
         }
     }
 
@@ -94,7 +95,9 @@ struct CheckIn: Sendable {
         try await pause()
         while !isAnswered() {
             guard .now < end else {
-                throw RPCError(code: .deadlineExceeded, message: "lease renewal timed out")
+                throw RPCError(
+                    code: .deadlineExceeded,
+                    message: "timed out renewing this node's session with the store")
             }
             try await Task.sleep(for: .milliseconds(Limits.retryMs))
         }

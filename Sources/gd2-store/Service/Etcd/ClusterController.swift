@@ -194,7 +194,8 @@ struct ClusterController: Service {
                 code: .failedPrecondition, message: "another machine is using this node's identity")
         }
         guard try await write(peer, over: old, at: key) else {
-            throw RPCError(code: .aborted, message: "this node's record was modified concurrently")
+            throw RPCError(
+                code: .aborted, message: "another request changed this node's entry in the store")
         }
     }
 

@@ -67,9 +67,12 @@ enum Admission: Hashable {
     private static func another(_ found: Found, _ node: Node) -> String {
         let from = node.etcd.map { "etcd \($0)" } ?? "the etcd managed by gd2"
         let next = Epoch(node.epoch.number + 1)
-        return "the cluster was stored in \(from), but this is etcd \(found.etcd); if you moved "
-            + "all of its data there (docs/operators/external-etcd.md), confirm the move by "
-            + "raising the epoch: etcdctl put /gluster/\(node.cluster)/cluster/epoch "
+        return
+            "the cluster was stored in \(from), but etcd-endpoints points to etcd \(found.etcd); "
+            + "if you moved all of the cluster's data to that etcd "
+            + "(docs/operators/external-etcd.md), "
+            + "confirm the move by raising the epoch: "
+            + "etcdctl put /gluster/\(node.cluster)/cluster/epoch "
             + "'{\"schema\":1,\"epoch\":\(next)}'"
     }
 }

@@ -82,8 +82,8 @@ extension ClusterState {
         else { return }
         throw GD2Error(
             .conflict,
-            "\(refusal): its bricks are newer than the restored store; run glustercli volume "
-                + "attach \(volume.name) first")
+            "\(refusal): its bricks were changed after the restored store snapshot was taken; "
+                + "run glustercli volume attach \(volume.name) first")
     }
 
     /// `name` is the volume as the request named it.

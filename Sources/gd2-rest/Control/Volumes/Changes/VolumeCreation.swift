@@ -148,7 +148,9 @@ struct VolumeCreation: Sendable {
         case .peer:
             throw GD2Error(
                 .invalid,
-                "a volume that is created by size needs a thin arbiter outside the cluster")
+                "cannot use a cluster node as the thin arbiter of a volume that is created by "
+                    + "size; "
+                    + "choose a host outside the cluster")
         case .elsewhere(let host, let path):
             guard plan.topology.layout == .replicate(copies: 2, arbiter: false) else {
                 throw GD2Error(.invalid, "\(PlacementError.badThinArbiter)")

@@ -84,7 +84,7 @@ struct BrickMove: Sendable {
                     .set, "brick/\(old)", "the brick's location would change from \(old) to \(new)",
                     from: old, to: new)
             ] + plan.change.fences,
-            notes: ["a dry run does not check that \(new) contains the brick"]
+            notes: ["a dry run does not check that the brick's files have been moved to \(new)"]
                 + plan.change.notes)
     }
 }

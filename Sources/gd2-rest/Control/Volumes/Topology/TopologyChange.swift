@@ -58,7 +58,8 @@ extension TopologyChange {
         fencing.fenced.map { holder in
             PendingChange(
                 .fence, "peer/\(holder.name)",
-                "\(holder.name) would be fenced until it has received the change")
+                "\(holder.name) would be fenced (prevented from serving the volume) "
+                    + "until it has received the change")
         }
     }
 
@@ -68,8 +69,9 @@ extension TopologyChange {
         guard fencing.fenced.count > 1 else { return [] }
         let names = fencing.fenced.map(\.name).joined(separator: ", ")
         return [
-            "\(names) would accept the old topology from each other; start them only when they "
-                + "can reach the rest of the cluster"
+            "\(names) would accept the old topology (the bricks before this change) from each "
+                + "other; "
+                + "start these nodes only when they can connect to the rest of the cluster"
         ]
     }
 }

@@ -104,8 +104,10 @@ extension TopologyChanges {
                 .map(\.name).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
-                "cannot fence \(names): unreachable from this node, but still connected to the "
-                    + "store; run glustercli peer status on other nodes"
+                "cannot fence \(names): a node that is still connected to the store cannot be "
+                    + "fenced, "
+                    + "even if it is unreachable from this node; "
+                    + "run glustercli peer status on other nodes"
             )
         }
     }

@@ -80,8 +80,8 @@ struct VolumeExpansion: Sendable {
         guard request.distribute ?? 0 == 0 else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): distribute requires a size; specify a size, or list the new bricks "
-                    + "instead"
+                "\(refusal): the distribute count applies only when you expand by size; "
+                    + "specify a size, or omit distribute and list the new bricks"
             )
         }
         let layout = try layout(wanted: request, volume, or: refusal)
@@ -132,8 +132,8 @@ struct VolumeExpansion: Sendable {
             } else if volume.topology.thinArbiter != nil {
                 "it has a thin arbiter, which requires exactly two replicas"
             } else if wantsArbiter, copies != 2 || ![0, 2, 3].contains(replica) {
-                "an arbiter can only be added to sets of two replicas (replica 3 arbiter 1); its "
-                    + "sets have "
+                "an arbiter can only be added to sets of two replicas (replica 3 arbiter 1); "
+                    + "this volume's sets have "
                     + (copies == 1 ? "one" : "\(copies)")
             } else if !wantsArbiter, replica < copies {
                 "it already has \(copies.counted("replica")); to reduce the replica count, use "

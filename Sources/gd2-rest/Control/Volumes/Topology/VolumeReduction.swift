@@ -83,7 +83,8 @@ struct VolumeReduction: Sendable {
             throw GD2Error(
                 .conflict,
                 "\(refusal): \(state.place(of: brick)) would remain in set \(number + 1) but is "
-                    + "offline; start it first (see glustercli volume status \(volume.name))"
+                    + "offline; start that brick first (see glustercli volume status "
+                    + "\(volume.name))"
             )
         }
     }
