@@ -22,7 +22,7 @@ public struct BrickConfiguration: DaemonConfiguration {
 
     public static let meanings = [
         "state-directory":
-            "Directory for the cached view of the store, fences and geo-replication state.",
+            "Directory for the local cache of the store, fences and geo-replication state.",
         "store-socket": "gd2-store's socket.",
         "brickd-socket": "The socket that gd2-rest and gd2-pmap connect to.",
         "local-socket": "gd2-pmap's root-only socket, from which bricks fetch their volfiles.",

@@ -63,7 +63,9 @@ struct GlusterdStandIn: Sendable {
             number, name,
             now: { call in
                 guard let own = messages(for: call.connection.peer) else {
-                    throw GD2Error(.notAllowed, "this node is not a peer of that glusterd")
+                    throw GD2Error(
+                        .notAllowed, "this node is not a peer of the glusterd that sent the request"
+                    )
                 }
                 return try answer(own, &call.arguments)
             })

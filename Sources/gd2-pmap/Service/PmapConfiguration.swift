@@ -43,8 +43,8 @@ public struct PmapConfiguration: DaemonConfiguration {
             "Whether to reject GlusterFS clients that connect over TCP without management "
             + "encryption (true or false).",
         "callers":
-            "Table that maps Unix users to programs, in addition to the built-in entries. Each "
-            + "user may make the same calls as its program.",
+            "Table that maps Unix users to gd2 programs. Each user gets that program's "
+            + "permissions. The entries extend the built-in table.",
     ]
 
     public init() {}

@@ -26,7 +26,7 @@ extension OptionSpecials {
             "Seconds that quick-read caches a file before revalidating it with the bricks.",
         "transport.listen-backlog": "Maximum number of pending connections to a brick.",
         "features.uss":
-            "Whether users see the volume's active snapshots in a directory.",
+            "Whether users can browse the volume's active snapshots in a hidden directory.",
         "features.snapshot-directory":
             "The name of the directory in which users see snapshots (features.uss).",
         "network.compression":

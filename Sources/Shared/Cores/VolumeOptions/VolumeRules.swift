@@ -119,7 +119,8 @@ struct VolumeRules {
         switch (key, volume.head.state) {
         case ("storage.linux-aio", .started): "the volume is started; stop it first"
         case ("cluster.granular-entry-heal", .started), ("cluster.granular-entry-heal", .stopped):
-            "after the volume's first start, use volume heal \(volume.name) granular-entry-heal"
+            "the volume has been started before; use glustercli volume heal \(volume.name) "
+                + "granular-entry-heal instead"
         default: nil
         }
     }
@@ -130,7 +131,7 @@ struct VolumeRules {
         case "features.trash-dir" where !isOn("features.trash"):
             "the trash is disabled; set features.trash to on first"
         case "performance.read-after-open" where isOn("server.root-squash"):
-            "server.root-squash is on and depends on this option; turn it off first"
+            "server.root-squash is on and depends on this option; turn off server.root-squash first"
         case "features.worm" where isOn(key) && isOn("features.read-only"):
             "features.read-only is on"
         case "features.read-only" where isOn(key) && isOn("features.worm"): "features.worm is on"

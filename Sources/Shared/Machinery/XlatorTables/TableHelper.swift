@@ -7,8 +7,8 @@ public enum TableHelperError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .ended(let end): "the helper did not produce a table: \(end)"
-        case .table(let why): "the helper produced an invalid table: \(why)"
+        case .ended(let end): "the helper process did not return the xlator options: \(end)"
+        case .table(let why): "the helper process returned an invalid xlator option table: \(why)"
         }
     }
 }

@@ -62,7 +62,7 @@ extension BrickDirectory {
             throw refusal(
                 .conflict,
                 "\(text) has no files but still has its old .glusterfs directory; remove that "
-                    + "directory, then commit again"
+                    + "directory, then run the command again"
             )
         }
         return true

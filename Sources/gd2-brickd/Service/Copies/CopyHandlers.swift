@@ -12,7 +12,9 @@ enum CopyHandlers {
         NodeHandler(CopyCalls.reports) { wanted, node throws(GD2Error) in
             let volume = try await node.knownVolume(wanted.volume)
             guard volume.head.generation >= wanted.generation ?? 0 else {
-                throw GD2Error(.unavailable, "its node has not received the latest change yet")
+                throw GD2Error(
+                    .unavailable,
+                    "the brick's node has not received the latest change to the volume yet")
             }
             let online = await node.onlineBricks(of: volume)
             let deadline = ContinuousClock.now + HealLimits.examination

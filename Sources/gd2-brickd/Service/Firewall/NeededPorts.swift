@@ -66,7 +66,7 @@ struct NeededPorts {
             guard let needed = NeededPorts(await supervisor.cluster) else {
                 throw GD2Error(
                     .unavailable,
-                    "cannot read this node's record or the network configuration from the store")
+                    "cannot read the node or network configuration from the store")
             }
             return needed.list(bricks: await supervisor.brickPorts)
         }

@@ -212,7 +212,8 @@ actor FormerVolumes {
             self.record(of: record.id)?.trash.contains(record.trash[place]) == true
         else { return nil }
         guard known.freshness == .current, known.unreadableVolumes.isEmpty else {
-            throw GD2Error(.unavailable, "this node cannot read all volumes in the store")
+            throw GD2Error(
+                .unavailable, "this node cannot read the current configuration of every volume")
         }
         if let claimed = claims[record.id], now() - claimed < Limits.claimSeconds,
             known.volumes[record.id] == nil
@@ -259,7 +260,7 @@ actor FormerVolumes {
         do { try DurableFile.replace(file, with: Array(JSONEncoder().encode(record))) } catch {
             throw GD2Error(
                 .unavailable,
-                "cannot save the record of volume \(record.name)'s former bricks: \(error)")
+                "cannot save the list of volume \(record.name)'s former bricks: \(error)")
         }
     }
 }

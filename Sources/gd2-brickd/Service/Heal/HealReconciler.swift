@@ -10,7 +10,7 @@ import VolumeData
 final class HealReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
-            "heal", summary: "Starts a heal when pending entries stop decreasing.",
+            "heal", summary: "Starts a heal when the number of pending entries stops decreasing.",
             where: { self.isNeeded(by: $0) },
             run: { await self.run(for: $0, on: $1) })
     }

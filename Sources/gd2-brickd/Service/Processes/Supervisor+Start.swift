@@ -104,7 +104,8 @@ extension Supervisor {
                 port: slot.name.isEmpty ? nil : try reservePort(role))
         case .brick(let brick, let volume):
             guard let name = cluster.peers[brick.peer]?.addresses.first else {
-                throw GD2Error(.unavailable, "this node's peer record has not been loaded yet")
+                throw GD2Error(
+                    .unavailable, "this node has not loaded its own address from the store yet")
             }
             try preparePlace(of: brick, volume, role)
             return startCommand.brick(

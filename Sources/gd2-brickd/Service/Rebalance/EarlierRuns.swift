@@ -59,8 +59,9 @@ struct EarlierRuns: Sendable {
             report.state = .failed
             report.numbers["failures"] = last?.numbers["failures"]
             report.message =
-                "\(failures) consecutive runs have failed, retrying; check that all bricks are "
-                + "online and that no files are in split-brain, and see \(log)"
+                "\(failures) consecutive runs have failed and gd2 is retrying; "
+                + "check that all bricks are online and that no files are in split-brain, "
+                + "and see \(log)"
         }
         return report
     }

@@ -108,7 +108,8 @@ enum RebalanceHandlers {
         guard let volume = await node.volume(wanted.volume),
             volume.head.tasks?[RebalanceDaemon.kind]?.id == wanted.task
         else {
-            throw GD2Error(.unavailable, "the rebalance has not reached this node yet; try again")
+            throw GD2Error(
+                .unavailable, "the rebalance has not started on this node yet; try again")
         }
         return volume
     }

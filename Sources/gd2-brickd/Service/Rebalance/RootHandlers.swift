@@ -55,7 +55,9 @@ enum RootHandlers {
     {
         let volume = try await node.knownVolume(id)
         guard volume.topology.subvolumes.count == 1 else {
-            throw GD2Error(.unavailable, "this node has a different topology of the volume")
+            throw GD2Error(
+                .unavailable,
+                "this node's configuration of the volume has more than one set, expected one")
         }
         return volume
     }

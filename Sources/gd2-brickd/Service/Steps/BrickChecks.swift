@@ -44,7 +44,8 @@ struct BrickChecks: Sendable {
     ) throws(GD2Error) -> (others: [BrickPath], own: [BrickPath]) {
         let state = cluster.current
         guard let peer = state.identity?.peer else {
-            throw GD2Error(.unavailable, "this node has not read the store yet; try again")
+            throw GD2Error(
+                .unavailable, "this node has not loaded the cluster's configuration yet; try again")
         }
         let isNear = directories.contains { $0.needsOthers { state.mayOverlapBrick($0, on: peer) } }
         let others = isNear ? state.volumes.values.filter { $0.id != volume } : []
@@ -60,8 +61,8 @@ struct BrickChecks: Sendable {
         else { return }
         throw directory.refusal(
             .conflict,
-            "\(directory.text) is a brick of volume \(volume), whose records in the store are "
-                + "unreadable; run glustercli doctor"
+            "\(directory.text) belongs to volume \(volume), "
+                + "whose records in the store are unreadable; run glustercli doctor"
         )
     }
 }

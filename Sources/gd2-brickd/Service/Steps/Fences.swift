@@ -34,8 +34,8 @@ struct Fences: Sendable {
             throw GD2Error(
                 .unavailable,
                 "cannot prepare or remove bricks on this node: \(path) is corrupt (\(problem)); "
-                    + "when no volume is being created or deleted, remove the file and restart "
-                    + "gd2-brickd"
+                    + "wait until no volume is being created or deleted, "
+                    + "then remove the file and restart gd2-brickd"
             )
         }
         switch table.admits(.init(token: token, isUndo: isUndo), for: object) {

@@ -29,6 +29,7 @@ extension ClusterState {
     private static func unreadableRecord(of object: String, _ action: String) -> GD2Error {
         GD2Error(
             .unavailable,
-            "cannot \(action): the record of \(object) cannot be read; see glustercli doctor")
+            "cannot \(action): the configuration of \(object) cannot be read; "
+                + "see glustercli doctor")
     }
 }
