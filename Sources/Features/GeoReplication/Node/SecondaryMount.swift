@@ -25,7 +25,8 @@ enum SecondaryMount {
     static let list = MountedWork(listing) { _, root throws(GD2Error) in
         guard let names = directoryEntries(root) else {
             throw GD2Error(
-                .unavailable, "cannot list its files: \(String(cString: strerror(errno)))")
+                .unavailable,
+                "cannot list the secondary volume's files: \(String(cString: strerror(errno)))")
         }
         return Array(userFiles(among: names).sorted().prefix(3))
     }
@@ -34,7 +35,8 @@ enum SecondaryMount {
         var system = statvfs()
         guard statvfs(root, &system) == 0 else {
             throw GD2Error(
-                .unavailable, "cannot read its size: \(String(cString: strerror(errno)))")
+                .unavailable,
+                "cannot read the secondary volume's size: \(String(cString: strerror(errno)))")
         }
         let unit = UInt64(system.f_frsize)
         let used = system.f_blocks - min(system.f_bfree, system.f_blocks)

@@ -68,9 +68,9 @@ enum SiteHandlers {
             guard test.status != 0, test.transcript.contains("readfp") else { return found }
             throw GD2Error(
                 .conflict,
-                "gsyncd on \(remote.host) fails with Python 3.12 and later; run glustercli "
-                    + "geo-replication accept there again, or see \"A site with glusterd\" in "
-                    + "docs/operators/geo-replication.md")
+                "gsyncd on \(remote.host) fails with Python 3.12 and later; "
+                    + "run glustercli geo-replication accept again on the secondary cluster, "
+                    + "or see \"A site with glusterd\" in docs/operators/geo-replication.md")
         }
         var why = run.transcript.nonEmptyLines.last.map(String.init)
         if why?.hasSuffix(".") == true { why?.removeLast() }

@@ -20,8 +20,8 @@ enum SyncTimeHandlers {
             guard !ChangelogIndex(of: brick).isEmpty else {
                 throw GD2Error(
                     .conflict,
-                    "brick \(brick.path) has not closed a changelog since the failover; try again "
-                        + "in 15 s"
+                    "the changelog of brick \(brick.path) has not rolled over since the failover; "
+                        + "try again in 15 s"
                 )
             }
             let value = withUnsafeBytes(of: time) { Array($0) }

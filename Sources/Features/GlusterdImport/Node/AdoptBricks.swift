@@ -32,7 +32,7 @@ struct AdoptBricks: StepAction {
             throw GD2Error(
                 .conflict,
                 "a brick on \(host) is in use by a process that is not in glusterd's PID files; "
-                    + "stop it with kill \(other)"
+                    + "stop that process (kill \(other))"
             )
         }
         // If glusterd stays for now, the takeover happens when this node is converted.

@@ -66,7 +66,7 @@ struct TopSpec {
     func brick(of volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> Brick? {
         guard let place else { return nil }
         guard let path = place.firstRange(of: ":/")?.lowerBound else {
-            throw GD2Error(.invalid, "brick \"\(place)\" must be HOST:/PATH")
+            throw GD2Error(.invalid, "invalid brick \"\(place)\": expected HOST:/PATH")
         }
         let wanted = BrickReq(
             peerid: String(place[..<path]), path: String(place[place.index(after: path)...]))

@@ -20,8 +20,8 @@ enum LimitText {
         else {
             throw GD2Error(
                 .invalid,
-                "invalid path \"\(text.prefix(200))\": it must not have . or .. components, or be "
-                    + "longer than \(pathBytesMax) bytes"
+                "invalid path \"\(text.prefix(200))\": "
+                    + "expected at most \(pathBytesMax) bytes, without \".\" or \"..\" components"
             )
         }
         return "/" + parts.joined(separator: "/")

@@ -32,7 +32,8 @@ struct VolumeAttach: AsyncParsableCommand {
 
 struct VolumeAbandon: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "abandon", abstract: "Abandon bricks that are missing from a restored store.",
+        commandName: "abandon",
+        abstract: "Abandon a volume's bricks that are newer than the restored store.",
         discussion: """
             Example: glustercli volume abandon gv0 --discard-data
             The volume keeps the topology in the restored store. If the store does not have the \
@@ -57,7 +58,7 @@ struct VolumeAbandon: AsyncParsableCommand {
             }
             try await common.confirmLoss(of: request, if: discard.discardData)
             try await common.change(request)
-            try common.say("newer bricks of \(name) abandoned")
+            try common.say("volume \(name): abandoned the changes made since the store snapshot")
         }
     }
 }

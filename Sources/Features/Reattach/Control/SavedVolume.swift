@@ -37,7 +37,10 @@ struct SavedVolume: Sendable {
             })?.volume
         else {
             throw GD2Error(
-                .notFound, "cannot find volume \(name): no reachable node has a saved definition")
+                .notFound,
+                "cannot find volume \(name): no reachable node has a saved copy of its "
+                    + "configuration"
+            )
         }
         let current = Dictionary(definitions.map { ($1.peer, $0) }) { first, _ in first }
         for place in volume.topology.bricks.indices {
@@ -115,7 +118,8 @@ struct SavedVolume: Sendable {
             changes: [
                 PendingChange(
                     stored == nil ? .create : .set, "volume/\(volume.name)",
-                    "volume \(volume.name) would have the bricks \(bricks.joined(separator: ", "))")
+                    "volume \(volume.name) would be attached with bricks "
+                        + bricks.joined(separator: ", "))
             ] + losses.map { .loss(in: "\(volume.name)", $0) },
             notes: missing.map { "brick \(core.name(of: $0)) is unavailable and stays offline" }
         )
@@ -141,7 +145,7 @@ struct SavedVolume: Sendable {
         let left = newest.topology.bricks.filter { !owned.contains($0.id) }.map(core.name(of:))
         let loss =
             left.isEmpty
-            ? "files written since the snapshot may be missing or outdated"
+            ? "files written since the store snapshot may be missing or outdated"
             : "the files on \(left.joined(separator: ", ")) would belong to no volume"
         return DryRunInfo(changes: [.loss(in: "\((stored ?? newest).name)", loss)])
     }
@@ -170,12 +174,13 @@ struct SavedVolume: Sendable {
         }
         let losses =
             running.map {
-                "\(core.name(of: $0)) may have been added or written to since the restore, and "
-                    + "attaching would remove it and its files from the volume"
+                "brick \(core.name(of: $0)) may contain files written since the store was "
+                    + "restored, "
+                    + "and attaching would remove this brick from the volume"
             }
             + newest.topology.bricks.filter { !peers.contains($0.peer) }.map {
-                "the node of brick \($0.path) is not in the cluster, and may have the only current "
-                    + "copy of some files"
+                "brick \($0.path) is on a node that is not in the cluster, "
+                    + "and may have the only current copy of some files"
             }
         guard let loss = losses.first, !isAccepted else { return losses }
         let next =
@@ -214,7 +219,7 @@ struct SavedVolume: Sendable {
                 "cannot attach volume \(newest.name): too many bricks of a set are unavailable "
                     + "(\(places)); "
                     + (isDeleted
-                        ? "start their nodes, unless the trash has been emptied"
+                        ? "start their nodes (if the trash was emptied, the bricks are gone)"
                         : "start their nodes, or add them to the cluster again"))
         }
     }

@@ -11,7 +11,7 @@ import GlusterModel
 struct NodeUpgrade: Sendable {
     var reconciler: ControlReconciler {
         .periodic(
-            "rollout", summary: "Upgrades this node when a rollout reaches it.",
+            "rollout", summary: "Upgrades GlusterFS on this node during a rollout.",
             deadline: .seconds(300)
         ) {
             try await self.run(on: $0, $1)

@@ -100,7 +100,7 @@ enum RolloutVerb: String {
         guard isAllowed else {
             let state =
                 isUnderWay
-                ? "the current one is in state \(record.state.rawValue)" : "none is in progress"
+                ? "the current rollout's state is \(record.state.rawValue)" : "none is in progress"
             throw GD2Error(
                 .conflict, "cannot \(rawValue) a rollout: \(state); see glustercli rollout status")
         }

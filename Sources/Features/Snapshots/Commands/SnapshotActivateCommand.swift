@@ -13,7 +13,7 @@ struct SnapshotActivateCommand: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The snapshot's name.", completion: .snapshots) var name: String
-    @Flag(help: "Start bricks that are offline.") var force = false
+    @Flag(help: "If the snapshot is already active, start its offline bricks.") var force = false
 
     func run() async throws {
         try await running {

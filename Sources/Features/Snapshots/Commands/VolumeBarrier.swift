@@ -32,7 +32,7 @@ extension ReportOperation {
     package static func barrier(on name: String, action: String) throws -> ReportOperation {
         let word = action.lowercased()
         guard ["enable", "disable"].contains(word) else {
-            throw GD2Error(.invalid, "unknown action \(action); use enable or disable")
+            throw GD2Error(.invalid, "unknown action \"\(action)\": expected enable or disable")
         }
         let route = word == "enable" ? API.barrierEnable : API.barrierDisable
         return try ReportOperation(

@@ -48,7 +48,10 @@ enum InheritedSnapshots {
             let device = (old.devices[copy.index] ?? "").split(separator: "/")
             guard device.count == 3, let mount = "\(copy.path)".firstRange(of: /\/brick\d+/) else {
                 throw GD2Error(
-                    .conflict, "brick \(copy.path) of snapshot \(old.name) has an unknown format")
+                    .conflict,
+                    "cannot parse the path or LVM device of brick \(copy.path) in snapshot "
+                        + "\(old.name)"
+                )
             }
             let below = "\(copy.path)"[mount.upperBound...]
             // If the brick has been replaced since, the snapshot can be cloned but not restored.

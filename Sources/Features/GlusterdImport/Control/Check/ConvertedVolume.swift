@@ -23,8 +23,8 @@ struct ConvertedVolume: Sendable {
             // The volume was restored from a snapshot, which glusterd mounts there at each start.
             guard isSnapshot || !brick.path.contains("/run/gluster/snaps/") else {
                 throw ImportBlocker(
-                    "its brick \(brick.host):\(brick.path) is a restored snapshot, which only "
-                        + "glusterd mounts")
+                    "its brick \(brick.host):\(brick.path) was restored from a snapshot, "
+                        + "and gd2 cannot mount such a brick")
             }
             let isLast = bricks.count % layout.bricksCount == layout.bricksCount - 1
             bricks.append(

@@ -93,8 +93,8 @@ struct NodeCheck: Sendable {
         }.keys.sorted().map { name in
             .node(
                 .glusterdStopped, name,
-                "glusterd is stopped on this node but running on others, so its files may be out "
-                    + "of date",
+                "glusterd is stopped on this node but running on others, "
+                    + "so this node's glusterd configuration may be out of date",
                 next: "start glusterd", "systemctl start glusterd", isError: false)
         }
     }

@@ -74,8 +74,9 @@ struct GlusterdPool: Sendable {
         let ids = others.compactMap(\.glusterdID)
         var since: ContinuousClock.Instant?
         try await wait(
-            "glusterd is not connected to all peers; check gluster pool list there, and gd2-pmap "
-                + "on the disconnected peer"
+            "glusterd is not connected to all peers; find the disconnected peer with gluster pool "
+                + "list, "
+                + "then check gd2-pmap on that peer"
         ) { () throws(GD2Error) in
             let seen = await connections(of: nodes)
             let late = nodes.map(\.name).filter { seen[$0]?.isSuperset(of: ids) != true }

@@ -82,8 +82,8 @@ extension TakeOver {
         let left = nodes.filter { $0.isUnderGlusterd || records[$0.name]?.isRunning == true }
         guard left.isEmpty else {
             throw refusal(
-                "glusterd still manages \(VolumeCheck.list(left.map(\.name))); run glustercli "
-                    + "import start there"
+                "glusterd still manages \(VolumeCheck.list(left.map(\.name))); "
+                    + "run glustercli import start on each remaining node"
             )
         }
         if nodes.allSatisfy({ !$0.isImporting }),
@@ -110,8 +110,8 @@ extension TakeOver {
         for name in remaining.map(\.name) {
             guard let connected = connections[name] else {
                 throw refusal(
-                    "cannot check the server quorum of glusterd on \(name); check gluster pool "
-                        + "list there, or add --all")
+                    "cannot check the server quorum of glusterd on \(name); "
+                        + "run gluster pool list on \(name), or add --all")
             }
             let ratio = records[name]?.options["cluster.server-quorum-ratio"].flatMap {
                 Double($0.prefix { $0 != "%" })

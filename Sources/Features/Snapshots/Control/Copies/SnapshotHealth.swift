@@ -40,7 +40,8 @@ enum SnapshotHealth {
     private static func finding(_ volume: Volume, _ why: String, isError: Bool) -> FeatureFinding {
         FeatureFinding(
             code: "SNAPSHOT_INCOMPLETE", isError: isError, volume: volume.name, why: why,
-            next: "bring the disk or node back, or take a new snapshot and delete the old ones",
+            next: "bring the missing disk or node back online, "
+                + "or take a new snapshot and delete the incomplete ones",
             command: "glustercli snapshot list \(volume.name)")
     }
 }
