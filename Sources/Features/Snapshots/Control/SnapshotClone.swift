@@ -27,7 +27,8 @@ struct SnapshotClone {
             let isComplete = snapshot.isComplete(
                 set, with: set.filter { !missing.contains($0.index) })
             return set.filter { missing.contains($0.index) }.map {
-                "the copy of \(core.name(of: $0)) is unavailable, so that brick would stay stopped"
+                "the snapshot's copy of \(core.name(of: $0)) is unavailable, "
+                    + "so that brick would stay stopped in the clone"
                     + (isComplete ? "" : "; the remaining copies may have missed changes")
             }
         }

@@ -73,13 +73,13 @@ struct SnapshotRestoration {
             if current[index]?.peer != old.peer || current[index]?.path != old.path {
                 causes[index] = "\(place) is no longer in the volume"
             } else if try answers[old.peer]?.get()[index]?.isThere != true {
-                causes[index] = "the copy of \(place) is missing"
+                causes[index] = "the snapshot's copy of \(place) is missing"
             } else if let problem = offers[index]?.problem {
                 causes[index] = "on \(core.peerName(old.peer)), \(problem)"
             } else if offers[index]?.disk?.group != snapshot.disks?[index]?.group
                 || offers[index]?.disk?.isZFS != snapshot.disks?[index]?.isZFS
             {
-                causes[index] = "\(place) is on a different disk from its copy"
+                causes[index] = "\(place) and its snapshot copy are on different disks"
             }
         }
         return causes

@@ -145,7 +145,8 @@ struct SnapshotAdmission: Admission {
         let places = removal.bricks.map(core.name(of:)).joined(separator: ", ")
         let effect =
             removal.kind == .wholeSets
-            ? "could no longer be restored, only cloned" : "may lose that copy"
+            ? "could no longer be restored, only cloned"
+            : "may lose their copy of the data stored there"
         return ["snapshots that include \(places) \(effect)"]
     }
 

@@ -72,7 +72,7 @@ enum SnapshotSettings {
         }
         let most = name == hard ? SnapshotCreation.perVolumeMax : 100
         guard let number = Int(word), 1...most ~= number else {
-            throw GD2Error(.invalid, "\(name) must be 1 to \(most), not \"\(text)\"")
+            throw GD2Error(.invalid, "\(name) must be a number from 1 to \(most), not \"\(text)\"")
         }
         return "\(number)"
     }

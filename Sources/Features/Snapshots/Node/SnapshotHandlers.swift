@@ -55,7 +55,7 @@ enum SnapshotHandlers {
             } catch {
                 let why =
                     error.code == .conflict && !spec.isUp
-                    ? "the barrier was not enabled, or has timed out" : error.message
+                    ? "the write barrier was not enabled, or has timed out" : error.message
                 failures.append("\(brick.path): \(why)")
             }
         }

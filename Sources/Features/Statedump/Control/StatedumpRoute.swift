@@ -65,7 +65,8 @@ enum StatedumpRoute {
         return StatedumpInfo(
             node: client.host, process: "\(client.pid)",
             message:
-                "dump requested in \(StatedumpCalls.directory); for a FUSE client, use kill -USR1")
+                "statedump requested; look in \(StatedumpCalls.directory) on the client "
+                + "(for a FUSE mount, run kill -USR1 \(client.pid) on the client instead)")
     }
 
     static func spec(

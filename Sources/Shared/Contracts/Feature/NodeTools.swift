@@ -84,7 +84,8 @@ extension NodeTools {
     public func knownVolume(_ id: VolumeID) async throws(GD2Error) -> Volume {
         guard let volume = await volume(id) else {
             throw GD2Error(
-                .unavailable, "the volume's configuration has not reached this node yet; try again")
+                .unavailable, "this node has not received the volume's configuration yet; try again"
+            )
         }
         return volume
     }

@@ -281,7 +281,7 @@ public struct APIClient: Sendable {
         guard isMissingSecret, code == .unauthenticated else { return GD2Error(code, message) }
         return GD2Error(
             code,
-            "\(message); to sign requests, use --secret-file with a copy of that node's "
+            "\(message); to sign requests, use --secret-file with a copy of the server's "
                 + TokenSigner.standardFile)
     }
 }

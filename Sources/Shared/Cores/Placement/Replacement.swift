@@ -90,9 +90,10 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .distribute:
-            "each brick of a distribute volume holds the only copy of its files, which would be "
-                + "lost; replace-brick needs a replicate or disperse volume, so use add-brick and "
-                + "remove-brick, or move-brick"
+            "each brick of a distribute volume holds the only copy of its files, "
+                + "so replacing a brick would lose them; "
+                + "replace-brick needs a replicate or disperse volume; "
+                + "use add-brick and then remove-brick, or use move-brick"
         case .noBrick(let path): "\(path) is not a brick of this volume"
         case .samePlace(let path):
             "the old and the new brick are both \(path); specify a different directory for the "

@@ -77,21 +77,32 @@ public struct OptionKind: Hashable, Sendable {
     public var expectation: String {
         if let form { return form }
         if value != .bool, !allowed.isEmpty { return "one of " + allowed.joined(separator: ", ") }
+        func limit(_ number: Double) -> String {
+            if value == .time { return Self.text(number) + "s" }
+            guard value == .sizet, number > 0 else { return Self.text(number) }
+            let units: [(String, Double)] = [
+                ("TB", 1_099_511_627_776), ("GB", 1_073_741_824), ("MB", 1_048_576), ("KB", 1024),
+            ]
+            for (unit, bytes) in units where number.truncatingRemainder(dividingBy: bytes) == 0 {
+                return Self.text(number / bytes) + unit
+            }
+            return Self.text(number) + " bytes"
+        }
         let bounds: String
         switch (minimum, maximum) {
-        case (let low?, let high?): bounds = " from \(Self.text(low)) to \(Self.text(high))"
-        case (let low?, nil): bounds = " of at least \(Self.text(low))"
-        case (nil, let high?): bounds = " of at most \(Self.text(high))"
+        case (let low?, let high?): bounds = " from \(limit(low)) to \(limit(high))"
+        case (let low?, nil): bounds = " of at least \(limit(low))"
+        case (nil, let high?): bounds = " of at most \(limit(high))"
         case (nil, nil): bounds = ""
         }
         switch value {
         case .bool: return "on or off"
         case .int: return "a whole number" + bounds
         case .double: return "a number" + bounds
-        case .sizet: return "a size such as 64MB" + bounds + " (bytes)"
+        case .sizet: return "a size" + bounds + (inRange(67_108_864) ? ", such as 64MB" : "")
         case .percent: return "a percentage from 0% to 100%"
         case .percentOrSize: return "a percentage or a size such as 10% or 64MB"
-        case .time: return "a time such as 30s, 5min or 2hr" + bounds + " (seconds)"
+        case .time: return "a duration" + bounds + " (written like 30s, 5min or 2hr)"
         case .path: return "an absolute path without .."
         case .address: return "a host name or address"
         case .addressList, .clientAuthAddress:

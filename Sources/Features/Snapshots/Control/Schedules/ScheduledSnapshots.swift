@@ -111,7 +111,7 @@ enum ScheduleHealth {
         let damaged = volumes.filter(SnapshotSchedules.areDamaged).map {
             FeatureFinding(
                 code: "SNAPSHOT_MISSED", isError: true, volume: $0.name,
-                why: "the record of its snapshot schedules is corrupt",
+                why: "its saved snapshot schedules are corrupt",
                 next: "create the schedules again",
                 command: "glustercli snapshot schedule set --help")
         }

@@ -27,9 +27,9 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
         guard offset < minutes else {
             throw GD2Error(
                 .invalid,
-                "invalid --at \(spec.at ?? ""): it must fall within the day's first interval; use "
-                    + "a time before "
-                    + "\(Self.clock(minutes))")
+                "invalid --at \(spec.at ?? ""): expected the time of the day's first snapshot; "
+                    + "with a snapshot every \(spec.every), "
+                    + "that time must be before \(Self.clock(minutes))")
         }
         guard (1...SnapshotCreation.perVolumeMax).contains(spec.keep) else {
             throw GD2Error(

@@ -49,7 +49,7 @@ struct SubvolumeCopy: BrickCopy {
                 throw failed("create \(directory)")
             }
             if brick.copy(to: copy) == 0 { return }
-            if isLast || errno != ENOENT { throw failed("copy it to \(copy.path)") }
+            if isLast || errno != ENOENT { throw failed("copy the brick to \(copy.path)") }
         }
     }
 
@@ -72,10 +72,14 @@ struct SubvolumeCopy: BrickCopy {
                 throw GD2Error(
                     .notFound, "brick \(brick.path): snapshot copy \(copy.path) is missing")
             }
-            guard rename(brick.path, old.path) == 0 else { throw failed("move it to \(old.path)") }
+            guard rename(brick.path, old.path) == 0 else {
+                throw failed("move the brick to \(old.path)")
+            }
         }
         if !brick.isThere {
-            guard copy.copy(to: brick) == 0 else { throw failed("restore it from \(copy.path)") }
+            guard copy.copy(to: brick) == 0 else {
+                throw failed("restore the brick from \(copy.path)")
+            }
         }
         try sync()
     }

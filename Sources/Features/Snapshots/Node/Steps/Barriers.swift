@@ -45,7 +45,7 @@ struct BarrierOn: StepAction {
         for brick in step.arguments.bricks {
             do { try await Barrier.raise(brick, of: volume, node) } catch {
                 throw GD2Error(
-                    error.code, "brick \(brick.path) failed to enable its barrier: \(error.message)"
+                    error.code, "cannot pause writes on brick \(brick.path): \(error.message)"
                 )
             }
         }
@@ -72,8 +72,8 @@ struct BarrierOff: StepAction {
         guard early.isEmpty else {
             throw GD2Error(
                 .unavailable,
-                "the barrier on \(early.joined(separator: ", ")) ended before the snapshot was "
-                    + "complete; try again"
+                "writes to \(early.joined(separator: ", ")) resumed "
+                    + "before the snapshot was complete; try again"
             )
         }
     }

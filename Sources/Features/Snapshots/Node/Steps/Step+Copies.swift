@@ -42,7 +42,9 @@ extension NodeTools {
         guard let volume = await volume(step.arguments.volume) else {
             throw GD2Error(
                 .unavailable,
-                "volume \(step.arguments.name) is not known on this node yet; try again")
+                "this node has not received the configuration of volume \(step.arguments.name) "
+                    + "yet; "
+                    + "try again")
         }
         return volume
     }

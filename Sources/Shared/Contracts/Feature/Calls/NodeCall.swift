@@ -68,7 +68,7 @@ public struct NodeCall<Kind: Sendable, Argument: Codable & Sendable, Answer: Cod
 
     func encode(_ value: some Encodable) throws(GD2Error) -> [UInt8] {
         do { return Array(try JSONEncoder().encode(value)) } catch {
-            throw GD2Error(.internal, "cannot encode a message of \(name): \(error)")
+            throw GD2Error(.internal, "cannot encode the \(name) request or response: \(error)")
         }
     }
 }

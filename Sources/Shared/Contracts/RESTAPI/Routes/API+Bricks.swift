@@ -33,7 +33,7 @@ extension API {
         traits: [.job])
     public static let restartBricks = APIRoute<String, Void, Void>(
         "RestartBricks", .post, "/v1/volumes/{volume}/restart-bricks",
-        "Restart the bricks that need it but cannot restart without interrupting clients.",
+        "Restart the bricks whose pending restart would interrupt clients.",
         access: RouteAccess(.operator))
     public static let rebalanceStart = APIRoute<String, RebalanceReq, String>(
         "RebalanceStart", .post, "/v1/volumes/{volume}/rebalance/start",

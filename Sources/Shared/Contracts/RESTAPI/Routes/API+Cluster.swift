@@ -21,10 +21,10 @@ extension API {
         "Start rotating the cluster's CAs.", status: [202])
     public static let clusterRoles = APIRoute<Void, Void, RolesInfo>(
         "ClusterRoles", .get, "/v1/cluster/roles",
-        "List the roles of all volumes and the nodes that hold them.")
+        "List the node roles of all volumes, and the node assigned to each role.")
     public static let clusterRolesExclude = APIRoute<Void, RoleExclusionReq, Void>(
         "ClusterRolesExclude", .post, "/v1/cluster/roles",
-        "Exclude a node from roles, or include it again.", status: [204])
+        "Stop or resume assigning node roles to a node.", status: [204])
     public static let opVersion = APIRoute<Void, Void, OpVersionInfo>(
         "OpVersion", .get, "/v1/cluster/op-version",
         "Get the current and the highest possible op-version.")

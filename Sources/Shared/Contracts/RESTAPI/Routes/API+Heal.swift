@@ -2,7 +2,7 @@ extension API {
     public static let selfHealInfoSummary = APIRoute<String, Void, [BrickHealInfo]>(
         "SelfHealInfoSummary", .get, "/v1/volumes/{volume}/info-summary/heal-info",
         "Count the entries that need healing on each brick.",
-        query: [.text("set-of", "List only the subvolume of this brick (`HOST:/PATH`).")])
+        query: [.text("set-of", "List only the set that contains this brick (`HOST:/PATH`).")])
     public static let selfHealInfo = APIRoute<String, Void, [BrickHealInfo]>(
         "SelfHealInfo", .get, "/v1/volumes/{volume}/heal-info",
         "List the entries that need healing on each brick.")

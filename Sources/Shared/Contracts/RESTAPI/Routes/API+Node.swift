@@ -5,8 +5,8 @@ extension API {
         "GetVersion", .get, "/version", "Get the version of gd2 and of its API.",
         access: RouteAccess(.viewer))
     public static let ready = APIRoute<Void, Void, Void>(
-        "Ready", .get, "/ready", "Check that this node has a mirror of the store.",
-        query: [.flag("current", "Also require that the mirror is up to date.")],
+        "Ready", .get, "/ready", "Check that this node has a copy of the cluster's configuration.",
+        query: [.flag("current", "Also require that the copy is up to date.")],
         access: RouteAccess(.viewer))
     public static let metrics = APIRoute<Void, Void, Void>(
         "Metrics", .get, "/metrics", "Get the metrics of this node in the Prometheus text format.")
