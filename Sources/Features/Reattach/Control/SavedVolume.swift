@@ -38,9 +38,8 @@ struct SavedVolume: Sendable {
         else {
             throw GD2Error(
                 .notFound,
-                "cannot find volume \(name): no reachable node has a saved copy of its "
-                    + "configuration"
-            )
+                "cannot find volume \(name): "
+                    + "no reachable node has a saved copy of its configuration")
         }
         let current = Dictionary(definitions.map { ($1.peer, $0) }) { first, _ in first }
         for place in volume.topology.bricks.indices {
@@ -174,8 +173,7 @@ struct SavedVolume: Sendable {
         }
         let losses =
             running.map {
-                "brick \(core.name(of: $0)) may contain files written since the store was "
-                    + "restored, "
+                "brick \(core.name(of: $0)) may contain files written since the store restore, "
                     + "and attaching would remove this brick from the volume"
             }
             + newest.topology.bricks.filter { !peers.contains($0.peer) }.map {

@@ -74,8 +74,8 @@ struct GlusterdPool: Sendable {
         let ids = others.compactMap(\.glusterdID)
         var since: ContinuousClock.Instant?
         try await wait(
-            "glusterd is not connected to all peers; find the disconnected peer with gluster pool "
-                + "list, "
+            "glusterd is not connected to all peers; "
+                + "find the disconnected peer with gluster pool list, "
                 + "then check gd2-pmap on that peer"
         ) { () throws(GD2Error) in
             let seen = await connections(of: nodes)
