@@ -148,8 +148,7 @@ struct VolumeCreation: Sendable {
         case .peer:
             throw GD2Error(
                 .invalid,
-                "cannot use a cluster node as the thin arbiter of a volume that is created by "
-                    + "size; "
+                "the thin arbiter cannot be a cluster node when you create a volume by size; "
                     + "choose a host outside the cluster")
         case .elsewhere(let host, let path):
             guard plan.topology.layout == .replicate(copies: 2, arbiter: false) else {

@@ -69,8 +69,7 @@ extension TopologyChange {
         guard fencing.fenced.count > 1 else { return [] }
         let names = fencing.fenced.map(\.name).joined(separator: ", ")
         return [
-            "\(names) would accept the old topology (the bricks before this change) from each "
-                + "other; "
+            "\(names) would accept the old topology (brick list) from each other; "
                 + "start these nodes only when they can connect to the rest of the cluster"
         ]
     }

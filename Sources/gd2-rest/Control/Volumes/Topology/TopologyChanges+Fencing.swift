@@ -104,9 +104,8 @@ extension TopologyChanges {
                 .map(\.name).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
-                "cannot fence \(names): a node that is still connected to the store cannot be "
-                    + "fenced, "
-                    + "even if it is unreachable from this node; "
+                "cannot fence \(names): a node must be disconnected from the store, "
+                    + "not just unreachable from this node; "
                     + "run glustercli peer status on other nodes"
             )
         }

@@ -82,9 +82,9 @@ struct VolumeReduction: Sendable {
             guard let brick = missing.first else { continue }
             throw GD2Error(
                 .conflict,
-                "\(refusal): \(state.place(of: brick)) would remain in set \(number + 1) but is "
-                    + "offline; start that brick first (see glustercli volume status "
-                    + "\(volume.name))"
+                "\(refusal): \(state.place(of: brick)) would remain in set \(number + 1) "
+                    + "but is offline; start that brick first "
+                    + "(see glustercli volume status \(volume.name))"
             )
         }
     }
