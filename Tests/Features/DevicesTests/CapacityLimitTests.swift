@@ -34,6 +34,6 @@ import Testing
         let output = await site.refusal {
             try await DevicePlanner.admit(clone, as: clone.name, site)
         }
-        #expect(output.contains("limit of 1 volume matching"))
+        #expect(output.contains("the capacity limit for web-* allows only 1 volume"))
     }
 }

@@ -120,7 +120,9 @@ import Testing
             await site.refusal { try await site.create("web-2", 5 * gib) }.contains(
                 "of 10.0 GiB used"))
         try await site.create("web-2", gib)
-        #expect(await site.refusal { try await site.create("web-3", gib) }.contains("limit of 2"))
+        #expect(
+            await site.refusal { try await site.create("web-3", gib) }.contains(
+                "allows only 2 volumes"))
     }
 
     @Test func rejectsImpossibleRequests() async throws {

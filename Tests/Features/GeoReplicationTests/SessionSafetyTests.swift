@@ -91,7 +91,9 @@ import Testing
         let core = try GeoVolumes()
         core.state.withLock { $0.freeBytes = 1 << 29 }
         let error = await #expect(throws: GD2Error.self) { try await create(core) }
-        #expect(error?.message.contains("needs 1024 MiB, but only 512 MiB") == true)
+        #expect(
+            error?.message.contains("1024 MiB of data, but the secondary has only 512 MiB free")
+                == true)
         #expect(core.current.options.isEmpty)
         try await create(core, force: true)
     }
@@ -107,7 +109,7 @@ import Testing
         let core = try GeoVolumes()
         core.state.withLock { $0.mountError = "connection refused" }
         let error = await #expect(throws: GD2Error.self) { try await create(core) }
-        #expect(error?.message.contains("cannot check that it is empty") == true)
+        #expect(error?.message.contains("cannot check that the secondary volume is empty") == true)
         try await create(core, force: true)
         #expect(!core.current.queries.contains(Self.reset))
     }

@@ -57,7 +57,8 @@ enum RootHandlers {
         guard volume.topology.subvolumes.count == 1 else {
             throw GD2Error(
                 .unavailable,
-                "this node's configuration of the volume has more than one set, expected one")
+                "this node's configuration of the volume has more than one set, but only one is expected"
+            )
         }
         return volume
     }

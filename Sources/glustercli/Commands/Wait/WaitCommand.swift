@@ -60,7 +60,7 @@ struct WaitCommand: AsyncParsableCommand {
         }
         guard let found = known.first(where: { $0.name == state.lowercased() }) else {
             let valid = known.map(\.name).joined(separator: ", ")
-            throw GD2Error(.invalid, "unknown \(kind) state \(state); valid states: \(valid)")
+            throw GD2Error(.invalid, "unknown \(kind) state \"\(state)\"; valid states: \(valid)")
         }
         return found
     }

@@ -65,7 +65,7 @@ import Testing
             #expect(schema.nodes.flatMap(\.programs).allSatisfy { !$0.refused })
             #expect(
                 cluster.warnings.contains {
-                    $0.contains("cannot move from schema 1 to \(Self.new.newest)")
+                    $0.contains("cannot be upgraded from schema 1 to \(Self.new.newest)")
                 }
             )
         }

@@ -155,7 +155,7 @@ import Testing
             try await node.write(node.keys.peer(voters[0]), ["damaged": true])
             for _ in 0..<5 { try await Self.look(node) }
             #expect(node.etcd.voters == Set(voters + [node.own]))
-            #expect(node.leadership.plan.contains("cannot read the record"))
+            #expect(node.leadership.plan.contains("cannot read the stored configuration"))
         }
     }
 }

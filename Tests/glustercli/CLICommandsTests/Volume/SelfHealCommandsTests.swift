@@ -80,7 +80,7 @@ import Testing
         brick.entries = entries
         #expect(
             [brick, brick].notes(on: "gv0") == [
-                "/a and 1 more: changed apart; choose the replica to keep with "
+                "path \"/a\" (and 1 other path): changed apart; choose the replica to keep with "
                     + "glustercli volume heal gv0 split-brain source-brick HOST:BRICK FILE"
             ])
         #expect([brick].listing.contains("/a - Is in split-brain\n/c\n"))

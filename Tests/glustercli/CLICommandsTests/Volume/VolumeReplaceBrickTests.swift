@@ -29,10 +29,13 @@ import Testing
             VolumeReplaceBrick.prompt("gv0", old, new, [])
                 == "Replace h3:/b/old with h4:/b/new in volume gv0?")
         let fenced = VolumeReplaceBrick.prompt("gv0", old, new, ["h3"])
-        #expect(fenced.contains("No client may connect to h3 until it has received this change."))
+        #expect(
+            fenced.contains("Keep clients from connecting to h3 until it has received this change.")
+        )
         let two = VolumeReplaceBrick.prompt("gv0", old, new, ["h3", "h5"])
         #expect(
-            two.contains("No client may connect to h3, h5 until they have received this change."))
+            two.contains(
+                "Keep clients from connecting to h3, h5 until they have received this change."))
     }
 
     @Test func fenceCanBeRepeated() async throws {

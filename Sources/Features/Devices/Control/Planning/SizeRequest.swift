@@ -26,7 +26,7 @@ struct SizeRequest: Sendable {
         guard bytes <= Self.sizeMax, (1...Self.setsMax).contains(sets ?? 1) else {
             throw GD2Error(
                 .invalid,
-                "a volume created with --size must be at most \(ByteSize.text(Self.sizeMax)) "
+                "a volume created by size must be at most \(ByteSize.text(Self.sizeMax)) "
                     + "and have 1 to \(Self.setsMax) sets"
             )
         }

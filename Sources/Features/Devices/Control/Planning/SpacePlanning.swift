@@ -66,7 +66,7 @@ struct SpacePlanning: Sendable {
         else {
             throw GD2Error(
                 .invalid,
-                "a volume created with --size must be at most "
+                "a volume created by size must be at most "
                     + "\(ByteSize.text(SizeRequest.sizeMax)) "
                     + "and have 1 to \(SizeRequest.setsMax) sets"
             )
