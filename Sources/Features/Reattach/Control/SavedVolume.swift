@@ -129,7 +129,8 @@ struct SavedVolume: Sendable {
         guard !isDeleted else {
             throw GD2Error(
                 .conflict,
-                "volume \(newest.name) is in the trash; use glustercli trash empty \(newest.name)")
+                "volume \(newest.name) is in the trash; to delete it permanently, "
+                    + "run glustercli trash empty \(newest.name)")
         }
         if var volume = stored {
             // A higher generation also releases the nodes that are currently down.

@@ -80,7 +80,8 @@ enum StatedumpRoute {
         guard !isQuotad || volume.options["features.quota"] == "on" else {
             throw GD2Error(
                 .invalid,
-                "cannot dump the quota daemon: quota is not enabled on volume \(volume.name)")
+                "cannot take a statedump of the quota daemon: "
+                    + "quota is not enabled on volume \(volume.name)")
         }
         guard body.bricks == true || isQuotad || body.options != nil || body.namedClient != nil
         else {

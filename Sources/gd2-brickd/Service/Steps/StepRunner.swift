@@ -67,7 +67,8 @@ actor StepRunner {
             try fences.admits(command.fence, isUndo: command.isUndo, for: record.lock)
         else {
             throw GD2Error(
-                .preconditionFailed, "another coordinator has taken over transaction \(record.id)")
+                .preconditionFailed,
+                "another gd2-rest process has taken over this change (transaction \(record.id))")
         }
         log.notice(
             command.isUndo ? "undoing step" : "running step",

@@ -107,7 +107,9 @@ struct StoreSource: WatchSource {
     private static func canceled(_ answer: Etcdserverpb_WatchResponse) -> RPCError {
         if answer.compactRevision > 0 {
             return RPCError(
-                code: .outOfRange, message: "compacted up to revision \(answer.compactRevision)")
+                code: .outOfRange,
+                message: "cannot resume the watch: "
+                    + "etcd has compacted its history up to revision \(answer.compactRevision)")
         }
         return RPCError(
             code: .unavailable, message: "etcd closed the watch: \(answer.cancelReason)")

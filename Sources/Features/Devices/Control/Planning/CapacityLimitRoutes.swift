@@ -49,7 +49,7 @@ enum CapacityLimitRoutes {
         }
         guard limit.size != nil || limit.count != nil, limit.count ?? 0 >= 0 else {
             throw GD2Error(
-                .invalid, "specify a size or a count for the limit; the count must not be negative")
+                .invalid, "specify a maximum size, or a maximum number of volumes (0 or more)")
         }
         return CapacityLimit(volumes: limit.volumes, size: limit.size, count: limit.count)
     }

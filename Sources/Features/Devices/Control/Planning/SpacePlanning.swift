@@ -56,8 +56,8 @@ struct SpacePlanning: Sendable {
         guard let first = spaces.first, spaces.count == old.bricks.count else {
             throw GD2Error(
                 .invalid,
-                "cannot grow volume \(volume.name) by size: it has bricks that gd2 did not "
-                    + "create; use glustercli volume add-brick"
+                "cannot add space to volume \(volume.name) automatically: "
+                    + "it has bricks that gd2 did not create; use glustercli volume add-brick"
             )
         }
         let bytes = request.size ?? 0
