@@ -57,7 +57,7 @@ enum RootHandlers {
         guard volume.topology.subvolumes.count == 1 else {
             throw GD2Error(
                 .unavailable,
-                "this node's configuration of the volume has more than one set, but only one is expected"
+                "expected the volume to have one set, but this node's configuration has several"
             )
         }
         return volume

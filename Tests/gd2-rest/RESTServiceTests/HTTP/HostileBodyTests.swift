@@ -97,7 +97,7 @@ import Testing
     /// Options in a create request are validated like options that are set later.
     @Test(arguments: [
         (#"{"cluster.self-heal-daemon":"off"}"#, "only applies to replicate volumes"),
-        (#"{"performance.io-cache":"on","performance.cache-size":"1"}"#, "at least 4194304"),
+        (#"{"performance.io-cache":"on","performance.cache-size":"1"}"#, "at least 4MB"),
         (#"{"cache-size":"4MB","performance.cache-size":"8MB"}"#, "specified more than once"),
     ])
     func validatesOptionsAtCreation(options: String, hint: String) async throws {
