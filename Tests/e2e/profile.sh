@@ -47,8 +47,8 @@ lines() { cli_on 1 volume status gv0 "$1" >/run/part || { cat /run/part; fail "s
 [ "$(lines connections " fuse ")" = 2 ] || { cat /run/part; fail "the mount is not connected to both bricks"; }
 [ "$(lines client-list "^fuse *1$")" = 1 ] || { cat /run/part; fail "not one mount"; }
 [ "$(lines mem "iB  *[0-9.]* [KM]iB$")" = 2 ] || { cat /run/part; fail "status mem"; }
-[ "$(lines inode "^1.* [1-9][0-9]* .* 16384 ")" = 2 ] || { cat /run/part; fail "status inode"; }
-[ "$(lines callpool "^1")" -ge 2 ] || { cat /run/part; fail "status callpool"; }
+[ "$(lines inode "^h.* [1-9][0-9]* .* 16384 ")" = 2 ] || { cat /run/part; fail "status inode"; }
+[ "$(lines callpool "^h")" -ge 2 ] || { cat /run/part; fail "status callpool"; }
 [ "$(lines tasks "^no tasks")" = 1 ] || { cat /run/part; fail "status tasks"; }
 cli_on 1 volume stop gv0 -y >/dev/null || fail stop
 refused 2 "is not started" status gv0 mem
