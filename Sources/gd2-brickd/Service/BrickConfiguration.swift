@@ -18,6 +18,7 @@ public struct BrickConfiguration: DaemonConfiguration {
     public var processManager = "auto"
     public var portRange = "49152-60999"
     public var startsAtOnce = 16
+    public var restartBricks = true
     public var callers: [String: String] = [:]
 
     public static let meanings = [
@@ -46,6 +47,9 @@ public struct BrickConfiguration: DaemonConfiguration {
         "starts-at-once":
             "Maximum number of processes that can be starting at the same time, from 1 to 1000. "
             + "Further processes are queued.",
+        "restart-bricks":
+            "Whether to restart a brick that exits unexpectedly. If false, the brick stays down, "
+            + "as with glusterd, until volume start --force or the next start of gd2-brickd.",
         "callers":
             "Table that maps Unix users to gd2 programs. Each user gets that program's "
             + "permissions. The entries extend the built-in table.",

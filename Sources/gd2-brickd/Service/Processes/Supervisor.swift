@@ -234,6 +234,8 @@ actor Supervisor {
         }
         if slots[role] == nil {
             var slot = ProcessSlot(process, socket: command.socket(key: process.key))
+            slot.machine = SupervisedProcess(
+                restarts: process.brick == nil || command.configuration.restartBricks)
             slot.attempts = attempts
             slot.device = process.brick.map { host.place(of: $0).device } ?? ""
             slots[role] = slot

@@ -44,8 +44,12 @@ struct SupervisedProcess: Hashable, Sendable {
     /// The reason for the last exit.
     private(set) var message = ""
     private var request = 0
+    /// Whether the process is started again after it was online and exited unexpectedly.
+    private let restarts: Bool
+    /// Whether the process stays down until the next start request.
+    private var isHeld = false
 
-    init() {}
+    init(restarts: Bool = true) { self.restarts = restarts }
 
     mutating func next(on event: Event, now: Duration) -> [Effect] {
         switch event {
@@ -53,7 +57,7 @@ struct SupervisedProcess: Hashable, Sendable {
             // A new start request resets the failures. An unwanted process has not failed either.
             let isFromScratch = up && !isWanted || request > self.request
             if isFromScratch { failures = 0 }
-            if isDown, isFromScratch || !up { (failures, message) = (0, "") }
+            if isDown, isFromScratch || !up { (failures, message, isHeld) = (0, "", false) }
             isWanted = up
             self.request = max(request, self.request)
             return settle(now, atOnce: isFromScratch)
@@ -64,7 +68,7 @@ struct SupervisedProcess: Hashable, Sendable {
             ended(why, now)
             return settle(now, atOnce: false)
         case .adopted(let pid, let isListening):
-            isWanted = true
+            (isWanted, isHeld) = (true, false)
             phase =
                 isListening
                 ? .online(pid: pid, since: now) : .starting(pid: pid, deadline: nil)
@@ -83,6 +87,7 @@ struct SupervisedProcess: Hashable, Sendable {
     private mutating func settle(_ now: Duration, atOnce: Bool) -> [Effect] {
         switch (phase, isWanted) {
         case (.down(let retryAt), true):
+            if isHeld { return [] }
             if let retryAt, now < retryAt, !atOnce { return [] }
             phase = .spawning
             return [.spawn]
@@ -114,6 +119,7 @@ struct SupervisedProcess: Hashable, Sendable {
             return
         }
         message = why
+        if case .online = phase { isHeld = !restarts }
         let pause = Limits.backOff[min(failures, Limits.backOff.count - 1)]
         failures += 1
         phase = .down(retryAt: now + pause)
@@ -155,14 +161,14 @@ struct SupervisedProcess: Hashable, Sendable {
         case .spawning: false
         case .starting, .stopping: true
         case .online: !isWanted || failures > 0
-        case .down: isWanted
+        case .down: isWanted && !isHeld
         }
     }
 
     /// The phase to report.
     var reported: BrickReport.Phase {
         switch phase {
-        case .down: isWanted && failures >= Limits.failuresReported ? .failed : .offline
+        case .down: isHeld || isWanted && failures >= Limits.failuresReported ? .failed : .offline
         case .spawning, .starting: failures >= Limits.failuresReported ? .failed : .starting
         case .online: .online
         case .stopping: .stopping

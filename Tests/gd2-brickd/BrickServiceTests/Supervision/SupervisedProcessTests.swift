@@ -24,6 +24,19 @@ typealias Effect = SupervisedProcess.Effect
         return (process, effects)
     }
 
+    @Test func withoutRestartsAKilledProcessWaitsForAStartRequest() {
+        var process = SupervisedProcess(restarts: false)
+        for event in [Self.up, .spawned(pid: 7), .signedIn, .exited("killed")] {
+            _ = process.next(on: event, now: .zero)
+        }
+        #expect(process.next(on: Self.up, now: .seconds(600)) == [])
+        #expect(process.reported == .failed && !process.needsTicks)
+        #expect(process.next(on: .want(up: true, request: 1), now: .seconds(601)) == [.spawn])
+        // A failed start is still retried.
+        _ = process.next(on: .spawnFailed("no port"), now: .seconds(601))
+        #expect(process.next(on: .tick, now: .seconds(700)) == [.spawn])
+    }
+
     @Test(
         arguments: [
             ([up], [Effect.spawn], Phase.spawning, BrickReport.Phase.starting),
