@@ -18,6 +18,8 @@ package enum HealCalls {
     /// the node's bricks record no pending heals.
     package static let written = NodeQuery<VolumeID, [Int]>("self-heal.written")
     package static let statistics = NodeQuery<VolumeID, [String: String]>("self-heal.statistics")
+    /// Returns glfsheal's output.
+    package static let report = NodeQuery<HealReportRequest, String>("self-heal.report")
     /// Returns false if the heal is still running.
     package static let file = NodeAction<FileHealRequest, Bool>("self-heal.file")
 }
@@ -48,6 +50,18 @@ package struct HealRequest: Hashable, Sendable, Codable {
     package init(volume: VolumeID, isFull: Bool) {
         self.volume = volume
         self.isFull = isFull
+    }
+}
+
+package struct HealReportRequest: Hashable, Sendable, Codable {
+    package var volume: VolumeID
+    package var view: HealReport.View
+    package var isXML: Bool
+
+    package init(volume: VolumeID, view: HealReport.View, isXML: Bool) {
+        self.volume = volume
+        self.view = view
+        self.isXML = isXML
     }
 }
 

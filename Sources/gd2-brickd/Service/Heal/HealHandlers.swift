@@ -46,6 +46,7 @@ enum HealHandlers {
             try await call(.statistics, node.knownVolume(id), node)
         },
         SplitBrainHandler.handler, WrittenFilesHandler.handler, FileHealHandler.handler,
+        HealReportHandler.handler,
     ]
 
     static func measure(_ volume: Volume, _ node: any NodeTools) async -> [MetricSample] {

@@ -12,6 +12,11 @@ enum HealLimits {
     static let versionBuckets = 64
     /// The maximum number of directories per set whose timestamps are compared in one run.
     static let directoriesAtOnce = 16
+    /// glfsheal is killed if its report takes longer. gd2-rest's timeout is longer.
+    static let reportTime = Duration.seconds(8)
+    /// A response is limited to 4 MiB, and escaping can lengthen names.
+    static let reportBytes = 1 << 20
+    static let reportsAtOnce = 4
     static let readingPolls = 20
     static let readingPoll = Duration.milliseconds(25)
     /// After this time without a write, an index entry for a dispersed file means a pending heal.

@@ -28,7 +28,8 @@ enum SplitBrainHandler {
                 .conflict,
                 lines.isEmpty ? "glfsheal failed with status \(run.status)" : lines + next)
         }
-        return SplitBrainInfo(isHealed: true)
+        let output = run.output.utf8.prefix(HealLimits.reportBytes)
+        return SplitBrainInfo(isHealed: true, output: String(decoding: output, as: UTF8.self))
     }
 }
 

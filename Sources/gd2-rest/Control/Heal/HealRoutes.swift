@@ -49,6 +49,7 @@ enum HealRoutes {
                 return brick
             }
         },
+        API.healReport.read { call, core in try await report(call, core) },
         API.healSummary.read { _, core in try await summary(core) },
         HealStatistics.route, FileHeal.route,
         API.selfHeal.change(plan: Healing.plan, answer: Healing.change),
@@ -60,6 +61,20 @@ enum HealRoutes {
         let bricks = volume.topology.bricks
         let answers = await core.query(HealCalls.pending, volume.id, on: Set(bricks.map(\.peer)))
         return info(of: volume, answers, core)
+    }
+
+    private static func report(_ call: RouteCall, _ core: any VolumeCore) async throws -> HealReport
+    {
+        guard let view = HealReport.View(rawValue: call.query["view"] ?? "entries") else {
+            throw GD2Error(.invalid, "invalid view: expected entries, summary or split-brain")
+        }
+        let format = call.query["format"] ?? "text"
+        guard format == "text" || format == "xml" else {
+            throw GD2Error(.invalid, "invalid format: expected text or xml")
+        }
+        let volume = try await healed(call, core)
+        let request = HealReportRequest(volume: volume.id, view: view, isXML: format == "xml")
+        return HealReport(output: try await core.sendToAny(HealCalls.report, request, of: volume))
     }
 
     /// Returns the heal status of all started volumes with redundancy. Queries are batched per

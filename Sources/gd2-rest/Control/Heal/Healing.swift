@@ -21,20 +21,38 @@ enum Healing: String, CaseIterable {
         let (volume, healing) = try await spec(call, core)
         switch healing {
         case .index, .full:
-            var request = HealRequest(volume: volume.id, isFull: healing == .full)
-            if request.isFull { request.spared = try await FullHeal.spared(of: volume, core) }
-            let answers = await core.perform(
-                HealCalls.start, request, on: Set(volume.topology.bricks.map(\.peer)))
-            try core.requireAll(
-                answers, or: "cannot start healing volume \(volume.name) on all nodes")
+            try await start(volume, isFull: healing == .full, core)
         case .granularOn, .granularOff:
-            try await core.setOptions(
-                ["cluster.granular-entry-heal": healing == .granularOn ? "on" : "off"], of: volume,
-                for: call)
+            let value = healing == .granularOn ? "enable" : "disable"
+            try await core.setOptions(["cluster.granular-entry-heal": value], of: volume, for: call)
         case .enable, .disable:
+            // The option is stored as on or off. `gluster` shows this spelling, as glusterd does.
             try await core.setOptions(
-                [SelfHealDaemon.option(of: volume): healing == .enable ? "on" : "off"],
-                of: volume, for: call)
+                [SelfHealDaemon.option(of: volume): healing.rawValue], of: volume, for: call)
+        }
+    }
+
+    /// How long a self-heal daemon may take to start and to connect to bricks that are online.
+    private static let connectTime = Duration.seconds(10)
+    private static let retryDelay = Duration.milliseconds(500)
+
+    /// Retries while all bricks are online, because a daemon or a brick may have just started.
+    private static func start(_ volume: Volume, isFull: Bool, _ core: any VolumeCore) async throws {
+        var request = HealRequest(volume: volume.id, isFull: isFull)
+        if isFull { request.spared = try await FullHeal.spared(of: volume, core) }
+        let spared = Set(request.spared ?? [])
+        var peers = Set(volume.topology.bricks.filter { !spared.contains($0.index) }.map(\.peer))
+        let deadline = ContinuousClock.now + connectTime
+        while true {
+            let answers = await core.perform(HealCalls.start, request, on: peers)
+            peers = Set(answers.filter { (try? $0.value.get()) == nil }.keys)
+            guard !peers.isEmpty, ContinuousClock.now < deadline,
+                await HealRoutes.info(of: volume, core).allSatisfy(\.isConnected)
+            else {
+                return try core.requireAll(
+                    answers, or: "cannot start healing volume \(volume.name) on all nodes")
+            }
+            try await Task.sleep(for: retryDelay)
         }
     }
 

@@ -29,10 +29,18 @@ public enum SplitBrainChoice: String, Hashable, Sendable, Codable, CaseIterable 
 public struct SplitBrainInfo: Hashable, Sendable, Codable {
     /// True if the heal has finished, false if it continues in the background.
     public var isHealed: Bool
+    /// The start of glfsheal's output. Absent if glfsheal did not run to completion.
+    public var output: String?
 
-    public init(isHealed: Bool) { self.isHealed = isHealed }
+    public init(isHealed: Bool, output: String? = nil) {
+        self.isHealed = isHealed
+        self.output = output
+    }
 
-    enum CodingKeys: String, CodingKey { case isHealed = "healed" }
+    enum CodingKeys: String, CodingKey {
+        case output
+        case isHealed = "healed"
+    }
 }
 
 /// A request to heal one file or directory.

@@ -9,6 +9,13 @@ extension API {
     public static let splitBrainInfo = APIRoute<String, Void, [BrickHealInfo]>(
         "SplitBrainInfo", .get, "/v1/volumes/{volume}/split-brain-info/heal-info",
         "List the entries that are in split-brain on each brick.")
+    public static let healReport = APIRoute<String, Void, HealReport>(
+        "HealReport", .get, "/v1/volumes/{volume}/heal-report",
+        "Examine the entries that need healing with GlusterFS's glfsheal, and get its output.",
+        query: [
+            .text("view", "`entries` (default), `summary` or `split-brain`."),
+            .text("format", "`text` (default) or `xml`."),
+        ])
     public static let healSummary = APIRoute<Void, Void, [VolumeHealInfo]>(
         "HealSummary", .get, "/v1/heal-summary",
         "Count the entries that need healing in all started volumes with redundancy.",
