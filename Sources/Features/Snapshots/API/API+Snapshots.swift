@@ -52,7 +52,10 @@ extension API {
         "Delete a snapshot schedule.", status: [204], access: RouteAccess(.operator))
     public static let barrierEnable = APIRoute<String, Void, Void>(
         "BarrierEnable", .post, "/v1/volumes/{volume}/barrier/enable",
-        "Enable the write barrier on a volume's bricks.", access: RouteAccess(.operator))
+        "Enable the write barrier on a volume's bricks.",
+        query: [
+            .text("exclusive", "If `true`, fail if it is enabled instead of restarting its timer.")
+        ], access: RouteAccess(.operator))
     public static let barrierDisable = APIRoute<String, Void, Void>(
         "BarrierDisable", .post, "/v1/volumes/{volume}/barrier/disable",
         "Disable the write barrier on a volume's bricks.", access: RouteAccess(.operator))

@@ -29,13 +29,18 @@ struct VolumeBarrier: AsyncParsableCommand {
 }
 
 extension ReportOperation {
-    package static func barrier(on name: String, action: String) throws -> ReportOperation {
+    /// With `isExclusive`, enabling fails if the barrier is already enabled.
+    package static func barrier(on name: String, action: String, isExclusive: Bool = false) throws
+        -> ReportOperation
+    {
         let word = action.lowercased()
         guard ["enable", "disable"].contains(word) else {
             throw GD2Error(.invalid, "unknown action \"\(action)\": expected enable or disable")
         }
-        let route = word == "enable" ? API.barrierEnable : API.barrierDisable
-        return try ReportOperation(
-            changing: route(name), outcome: "volume barrier: command successful")
+        let request =
+            try word == "enable"
+            ? API.barrierEnable(name).query("exclusive", isExclusive ? "true" : nil)
+            : API.barrierDisable(name)
+        return ReportOperation(changing: request, outcome: "volume barrier: command successful")
     }
 }

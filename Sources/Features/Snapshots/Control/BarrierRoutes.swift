@@ -19,14 +19,23 @@ enum BarrierRoutes {
                         "the barrier on volume \(name) would be \(isUp ? "enabled" : "disabled")")
                 ])
             },
-            answer: { call, core in try await set(isUp, of: core.startedVolume(call.volume), core) }
-        )
+            answer: { call, core in
+                try await set(
+                    isUp, isExclusive: isUp && call.query["exclusive"] == "true",
+                    of: core.startedVolume(call.volume), core)
+            })
     }
 
-    private static func set(_ isUp: Bool, of volume: Volume, _ core: any VolumeCore) async throws {
+    private static func set(
+        _ isUp: Bool, isExclusive: Bool, of volume: Volume, _ core: any VolumeCore
+    ) async throws {
         let peers = Set(volume.topology.bricks.map(\.peer))
-        let answers = await core.perform(
-            SnapshotCalls.barrier, .init(volume: volume.id, isUp: isUp), on: peers)
+        var request = SnapshotCalls.BarrierRequest(volume: volume.id, isUp: isUp)
+        request.isExclusive = isExclusive
+        let answers = await core.perform(SnapshotCalls.barrier, request, on: peers)
+        guard !answers.values.contains(where: { (try? $0.get()) == false }) else {
+            throw GD2Error(.conflict, "the barrier on volume \(volume.name) is already enabled")
+        }
         do {
             try core.requireAll(
                 answers,

@@ -18,6 +18,8 @@ package enum SnapshotCalls {
     package struct BarrierRequest: Sendable, Codable {
         package var volume: VolumeID
         package var isUp: Bool
+        /// Leaves a barrier that is already enabled unchanged. The response is then false.
+        package var isExclusive: Bool?
 
         package init(volume: VolumeID, isUp: Bool) { (self.volume, self.isUp) = (volume, isUp) }
     }

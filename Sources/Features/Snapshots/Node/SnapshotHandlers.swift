@@ -47,12 +47,13 @@ enum SnapshotHandlers {
         var failures: [String] = []
         for brick in volume.bricks(of: node.peer) where online.contains(brick.index) {
             do throws(GD2Error) {
-                if spec.isUp {
+                if spec.isUp, spec.isExclusive != true {
                     try await Barrier.raise(brick, of: volume, node)
                 } else {
-                    try await Barrier.set(false, brick, of: volume, node)
+                    try await Barrier.set(spec.isUp, brick, of: volume, node)
                 }
             } catch {
+                if error.code == .conflict, spec.isExclusive == true { return false }
                 let why =
                     error.code == .conflict && !spec.isUp
                     ? "the write barrier was not enabled, or has timed out" : error.message
