@@ -1,4 +1,4 @@
-import FeatureAPI
+package import FeatureAPI
 
 extension ScrubStatus {
     /// `HOST:/BRICK/PATH` of each corrupted file.
@@ -14,17 +14,18 @@ extension ScrubStatus {
 
     /// With gluster's wording (cli-rpc-ops.c, gf_cli_print_bitrot_scrub_status), because scripts
     /// parse it.
-    var text: String {
+    package var text: String {
         let line = String(repeating: "=", count: 57)
         var lines = [
-            "", "Volume name : \(volume)", "State of scrub: \(state)", "Scrub impact: \(throttle)",
+            "\nVolume name : \(volume)", "State of scrub: \(state)", "Scrub impact: \(throttle)",
             "Scrub frequency: \(frequency)", "Bitrot error log location: \(signerLog)",
             "Scrubber error log location: \(scrubberLog)",
         ]
         for node in nodes {
             let time = node.lastTime.isEmpty ? "Scrubber pending to complete." : node.lastTime
             lines += [
-                "", line, "Node: \(node.name)", "Number of Scrubbed files: \(node.scrubbedFiles)",
+                "\n\(line)", "Node: \(node.name)",
+                "Number of Scrubbed files: \(node.scrubbedFiles)",
                 "Number of Skipped files: \(node.skippedFiles)",
                 "Last completed scrub time: \(time)",
                 "Duration of last scrub (D:M:H:M:S): \(Self.duration(node.lastSeconds))",
@@ -33,9 +34,9 @@ extension ScrubStatus {
             if !node.objects.isEmpty { lines += ["Corrupted object's [GFID]:"] + node.objects }
         }
         for node in missing {
-            lines += ["", line, "Node: \(node.name)", "Status unavailable: \(node.message)"]
+            lines += ["\n\(line)", "Node: \(node.name)", "Status unavailable: \(node.message)"]
         }
-        return (lines + [line]).map { $0 + "\n" }.joined()
+        return (lines + [line]).map { $0 + "\n\n" }.joined()
     }
 
     private static func duration(_ seconds: String) -> String {

@@ -33,6 +33,10 @@ package enum LimitKind: Sendable {
             let what = self == .size ? "" : "inode "
             return "quota: No \(what)quota configured on volume \(volume)\n"
         }
+        return table(of: usages)
+    }
+
+    package func table(of usages: [DirectoryUsage]) -> String {
         let width = self == .size ? 127 : 143
         let lines = [header, String(repeating: "-", count: width)] + usages.map(line)
         return lines.map { $0 + "\n" }.joined()

@@ -119,6 +119,8 @@ extension HealAction {
         }
     }
 
+    package static func text(of crawls: [BrickCrawls]) -> String { crawls.text }
+
     private static func outcome(of type: String, on name: String) -> String {
         switch type {
         case "granular-enable": "granular entry heal enabled"
