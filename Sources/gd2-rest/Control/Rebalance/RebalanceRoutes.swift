@@ -22,10 +22,22 @@ enum RebalanceRoutes {
             try await stop(task, of: volume, call, core)
         },
         API.rebalanceStatus.read { call, core in
-            let (volume, task) = try await rebalanced(call, core)
-            return await status(of: volume, task, core)
+            try await report(call, core)
         },
     ]
+
+    static func report(_ call: RouteCall, _ core: any VolumeCore)
+        async throws(GD2Error) -> RebalanceStatus
+    {
+        let includesReset = ["", "true"].contains(call.query["include-reset"]?.lowercased())
+        let (volume, task) = try await rebalanced(call, core, includingReset: includesReset)
+        var report = await status(of: volume, task, core)
+        if includesReset, report.isOver, task.leaving == nil {
+            // An older node resets a rebalance without recording the command.
+            report.resetBy = task.resetBy ?? (task.indexEnd == 0 ? "replace-brick" : nil)
+        }
+        return report
+    }
 
     static func stop(
         _ task: VolumeTask, of volume: Volume, _ call: RouteCall, _ core: any VolumeCore
@@ -80,12 +92,12 @@ enum RebalanceRoutes {
     // MARK: Preconditions
 
     private static func rebalanced(
-        _ call: RouteCall, _ core: any VolumeCore
+        _ call: RouteCall, _ core: any VolumeCore, includingReset: Bool = false
     ) async throws(GD2Error) -> (Volume, VolumeTask) {
         let volume = try await core.volume(call.volume)
         // A stopped brick removal has no status to report, nor has a rebalance that was reset.
         guard let task = volume.head.tasks?[RebalanceDaemon.kind],
-            task.leaving == nil || !task.isStopped, task.indexEnd > 0
+            task.leaving == nil || !task.isStopped, task.indexEnd > 0 || includingReset
         else {
             throw GD2Error(
                 .notFound,

@@ -120,6 +120,18 @@ private struct Core: QuietCore {
         #expect(message.contains("h1:/b1 is not being removed") == (leaving == 0), "\(message)")
     }
 
+    /// Status 1 is running, and 3 is completed.
+    @Test(arguments: ["1", "3"], [false, true])
+    func onlyAFinishedRebalanceIsReportedAsReset(status: String, includesReset: Bool) async throws {
+        var core = try Core(hasTask: true)
+        core.report = RebalanceReport(["status": status])
+        core.known.head.tasks?[RebalanceDaemon.kind]?.resetBy = "reset-brick"
+        let query = includesReset ? ["include-reset": "true"] : [:]
+        let call = RouteCall(caller: "test", parameters: [:], query: query)
+        let report = try await RebalanceRoutes.report(call, core)
+        #expect(report.resetBy == (includesReset && status == "3" ? "reset-brick" : nil))
+    }
+
     @Test func aStoppedRemovalIsNotReportedAsATask() async throws {
         var core = try Core(hasTask: true, leaving: [1])
         core.known.head.tasks?[RebalanceDaemon.kind]?.isStopped = true

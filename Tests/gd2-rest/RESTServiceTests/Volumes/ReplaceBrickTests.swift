@@ -233,6 +233,7 @@ import Transaction
             let volume = try #require(ClusterState(rest.mirror.view).volumes[head.id])
             #expect(volume.head.generation == 2)
             #expect(volume.head.tasks?["rebalance"]?.peers(of: volume.topology) == [])
+            #expect(volume.head.tasks?["rebalance"]?.resetBy == "replace-brick")
         }
     }
 

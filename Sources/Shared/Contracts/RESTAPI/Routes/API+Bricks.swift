@@ -44,5 +44,6 @@ extension API {
         access: RouteAccess(.operator))
     public static let rebalanceStatus = APIRoute<String, Void, RebalanceStatus>(
         "RebalanceStatus", .get, "/v1/volumes/{volume}/rebalance",
-        "Get the progress of a rebalance.")
+        "Get the progress of a rebalance.",
+        query: [.flag("include-reset", "Also report a rebalance that a brick change has reset.")])
 }

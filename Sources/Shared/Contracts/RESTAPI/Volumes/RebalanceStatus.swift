@@ -11,7 +11,7 @@ public struct RebalanceReq: Hashable, Sendable, Codable {
 
 /// The progress of a rebalance, or of migrating files off bricks that are being removed.
 ///
-/// Follows GlusterD2, which has no `command`, `state` or `bricks`.
+/// Follows GlusterD2, which has no `command`, `state`, `bricks` or `reset-by`.
 public struct RebalanceStatus: Hashable, Sendable, Codable {
     /// Name of the volume.
     public var volume: String
@@ -25,6 +25,9 @@ public struct RebalanceStatus: Hashable, Sendable, Codable {
     public var nodes: [RebalanceNode]
     /// The bricks that are being emptied, as `HOST:/PATH`. Absent for a rebalance.
     public var bricks: [String]?
+    /// `replace-brick` or `reset-brick` if that command has changed a brick since the rebalance
+    /// ended. Present only if the request has `include-reset`.
+    public var resetBy: String?
 
     public static let running = "in progress"
     public static let stopped = "stopped"
@@ -54,6 +57,7 @@ public struct RebalanceStatus: Hashable, Sendable, Codable {
     enum CodingKeys: String, CodingKey {
         case volume, command, state, bricks
         case id = "rebalance-id"
+        case resetBy = "reset-by"
         case nodes = "nodes-status"
     }
 }

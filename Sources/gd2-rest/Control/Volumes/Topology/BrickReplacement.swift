@@ -130,6 +130,7 @@ struct BrickReplacement: Sendable {
     /// already finished. Like glusterd, this resets such a rebalance.
     func next(_ volume: Volume, after replacement: Replacement) throws -> Volume {
         var changed = try volume.next(with: replacement.topology)
+        changed.head.tasks?[MigrationCalls.task]?.resetBy = "replace-brick"
         if let task = volume.head.tasks?[MigrationCalls.task],
             !changes.transactions.jobs.reader.records(cluster.mirror.view).contains(where: {
                 "\($0.id)" == task.id && !$0.state.hasEnded

@@ -179,6 +179,8 @@ struct BrickReset: Sendable {
     // MARK: Commit
 
     /// Starts the brick. If its directory is empty, it is healed from the other bricks of its set.
+    /// glusterd requires `force` if the directory still has a volume ID. That is unnecessary here,
+    /// because a brick with this volume's files is only restarted.
     func commit(
         _ name: String, _ request: ResetBrickReq,
         _ changeRequest: ChangeRequest
@@ -187,6 +189,7 @@ struct BrickReset: Sendable {
         let (volume, brick) = (reset.volume, reset.brick)
         var changed = volume
         changed.head = reset.head(stopped: false)
+        changed.head.tasks?[MigrationCalls.task]?.resetBy = "reset-brick"
         changed.setUnhealed(adding: [brick.index])
         changed = await OutdatedReplicas.raisingQuorum(
             of: changed, new: [brick.index], from: volume, changes.core)
