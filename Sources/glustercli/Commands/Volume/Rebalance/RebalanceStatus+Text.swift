@@ -52,7 +52,7 @@ extension RebalanceStatus {
         }.joined(separator: " ")
     }
 
-    static func time(_ seconds: String) -> String {
+    package static func time(_ seconds: String) -> String {
         let seconds = Int(seconds) ?? 0
         let parts = [seconds / 60 % 60, seconds % 60].map { $0 < 10 ? "0\($0)" : "\($0)" }
         return "\(seconds / 3_600):" + parts.joined(separator: ":")
