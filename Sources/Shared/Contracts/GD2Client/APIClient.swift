@@ -278,7 +278,9 @@ public struct APIClient: Sendable {
         let message =
             response?.errors.map(\.message).joined(separator: "; ")
             ?? "HTTP status \(status): \(String(decoding: body.prefix(200), as: UTF8.self))"
-        guard isMissingSecret, code == .unauthenticated else { return GD2Error(code, message) }
+        guard isMissingSecret, code == .unauthenticated else {
+            return GD2Error(code, message, fields: response?.errors.first?.fields ?? [:])
+        }
         return GD2Error(
             code,
             "\(message); to sign requests, use --secret-file with a copy of the server's "

@@ -78,7 +78,20 @@ public struct Peer: Hashable, Sendable, Codable {
     /// `gluster`.
     public var shownHost: String? { metadata[Self.shownHostKey] ?? addresses.first }
 
+    /// Returns the names under which the node with `metadata` has been probed.
+    public static func probedHosts(in metadata: [String: String]) -> [String] {
+        metadata.keys.filter { $0.hasPrefix(probedHostPrefix) }
+            .map { String($0.dropFirst(probedHostPrefix.count)) }.sorted()
+    }
+
+    /// Returns the metadata of a node that is first probed as `host`.
+    public static func metadata(probedAs host: String) -> [String: String] {
+        [shownHostKey: host, probedHostPrefix + host: "probed"]
+    }
+
     public static let shownHostKey = "gluster-host"
+    /// Each name has its own key, so that concurrent probes do not overwrite each other.
+    private static let probedHostPrefix = "gluster-host."
     public static let interfacesKey = "_interfaces"
     private static let interfacesMax = 64
 

@@ -57,7 +57,8 @@ struct PeerChanges: Sendable {
         for address in addresses {
             guard let owner = state.peer(named: PeerAddress.host(of: address)) else { continue }
             throw GD2Error(
-                .conflict, "address \(address) already belongs to node \(owner.name) (\(owner.id))")
+                .conflict, "address \(address) already belongs to node \(owner.name) (\(owner.id))",
+                because: .member, fields: ["peer-id": "\(owner.id)"])
         }
         return (addresses, metadata)
     }
@@ -191,10 +192,17 @@ struct PeerChanges: Sendable {
                 .notAllowed,
                 "cannot remove node \(peer.name): it has bricks of "
                     + "\(used.count == 1 ? "volume" : "volumes") \(names); move the bricks to "
-                    + "other nodes or delete the volumes first"
+                    + "other nodes or delete the volumes first",
+                because: .bricks
             )
         }
-        if !force { try await admissions.review(.peerRemoval(peer.id)) }
+        do throws(GD2Error) {
+            if !force { try await admissions.review(.peerRemoval(peer.id)) }
+        } catch {
+            // Only snapshots can block a removal here.
+            guard error.code == .conflict else { throw error }
+            throw GD2Error(error.code, error.message, because: .snapshots)
+        }
         _ = try await local.require()
         return peer
     }

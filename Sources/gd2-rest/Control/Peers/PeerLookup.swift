@@ -14,6 +14,7 @@ extension ClusterState {
         let sorted = peers.values.sorted { $0.id < $1.id }
         let names: [(Peer) -> [String]] = [
             { [$0.name] }, \.addresses, \.clientAddresses, { [$0.shownHost].compactMap(\.self) },
+            { Peer.probedHosts(in: $0.metadata) },
         ]
         for names in names {
             let found = sorted.first { names($0).contains { Self.comparable($0) == host } }
