@@ -130,6 +130,13 @@ enum Limits {
     static let tokenSecondsMax: UInt32 = 30 * 86_400
     static let pairSecondsMax: UInt32 = 86_400
     static let tokenUsesMax: UInt32 = 1_000
+    /// A probe token has at least 128 bits if it is random and hexadecimal.
+    static let probeTokenLengthMin = 32
+    static let probeTokenDistinctMin = 8
+    static let probeTokenBytesMax = 4_096
+    /// How long adding a node is retried while that node is busy, and the delay between attempts.
+    static let addWhileBusy = Duration.seconds(20)
+    static let addRetryMs = 100...700
     /// For this long after a node was last seen, it or its etcd may only be slow, so a change that
     /// needs it is not rejected yet.
     static let doubt = Duration.seconds(5)

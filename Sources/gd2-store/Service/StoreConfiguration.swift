@@ -11,6 +11,7 @@ public struct StoreConfiguration: DaemonConfiguration {
     public var clientPort = 24_007
     public var nodeListen = "[::]:24008"
     public var openJoin = false
+    public var probeTokenFile = "/etc/gd2/probe-token"
     public var votersMax = 5
     public var replaceVoterAfterSeconds = 600
     public var exchangeAfterRemovalSeconds = 60
@@ -53,6 +54,11 @@ public struct StoreConfiguration: DaemonConfiguration {
             "Allow joins without a pairing code or token, as in GD1 and GD2. While this node is "
             + "not in a cluster, any node can add it. This node can also add other nodes "
             + "without a code. Anyone who can reach the port can then join the cluster.",
+        "probe-token-file":
+            "Path of a shared secret of at least 32 random characters. A node with the same "
+            + "secret can add this node without a pairing code, while this node has no volumes or "
+            + "peers. Use owner root:gd2-store and mode 640. The file is optional, and is read at "
+            + "each use.",
         "voters-max":
             "Maximum number of voters in a cluster of five or more nodes: 3, 5 or 7. The value on "
             + "the store leader applies.",
@@ -89,8 +95,11 @@ public struct StoreConfiguration: DaemonConfiguration {
 
     public func problems() -> [String] {
         var problems: [String] = []
-        for (key, path) in [("state-directory", stateDirectory), ("store-socket", storeSocket)]
-        where !path.hasPrefix("/") {
+        let paths = [
+            ("state-directory", stateDirectory), ("store-socket", storeSocket),
+            ("probe-token-file", probeTokenFile),
+        ]
+        for (key, path) in paths where !path.hasPrefix("/") {
             problems.append("\(key) \"\(path)\" is not an absolute path")
         }
         if storeSocket.utf8.count > 107 {

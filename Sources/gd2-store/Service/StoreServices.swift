@@ -73,7 +73,7 @@ struct StoreServices {
             log: log)
         callers = NodeCallers(
             certificates: own, peers: peers, pairing: pairing, invitations: invitations,
-            isOpen: configuration.openJoin)
+            isOpen: configuration.openJoin, probeToken: node.probeToken)
 
         etcd = try EtcdConnection(
             address: configuration.etcdClient, certificates: local, gate: role.dialing)

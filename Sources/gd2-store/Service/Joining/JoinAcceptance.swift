@@ -21,6 +21,12 @@ struct JoinAcceptance: Sendable {
     func accept(
         _ request: Gd2_Node_V1_JoinRequest, from caller: NodeCaller?
     ) async throws -> Gd2_Node_V1_JoinReply {
+        try await node.joinLock.admitting { try await admit(request, from: caller) }
+    }
+
+    private func admit(
+        _ request: Gd2_Node_V1_JoinRequest, from caller: NodeCaller?
+    ) async throws -> Gd2_Node_V1_JoinReply {
         guard case .invited(let key) = caller else { return try await add(request, from: caller) }
         let reply = try await invitations.use(key, now: Date()) {
             try await add(request, from: caller)

@@ -27,6 +27,12 @@ struct Joins: Sendable {
     func join(
         _ secret: JoinSecret, metadata: [String: String]
     ) async throws -> (ClusterID, PeerID) {
+        try await node.joinLock.joining { try await joinWhileLocked(secret, metadata: metadata) }
+    }
+
+    private func joinWhileLocked(
+        _ secret: JoinSecret, metadata: [String: String]
+    ) async throws -> (ClusterID, PeerID) {
         var request = try await request()
         let key = KeyPair.newKey()
         request.publicKey = try key.publicKey.serializeAsPEM().pemString
@@ -135,35 +141,46 @@ struct Joins: Sendable {
 
     /// A node may join only if it has no configuration that the join would discard.
     func checkEmpty() async throws {
-        let others = node.peers.peers.count - 1
-        if others > 0 || node.state.identity.hasJoined {
-            throw GD2Error(
-                .conflict,
-                "this node is already in cluster \(node.state.identity.cluster) with "
-                    + "\(max(others, 0).counted("other node")); remove this node from that "
-                    + "cluster first (glustercli peer remove)"
-            )
+        if node.joinLock.hasJoined { throw JoinLock.busy }
+        try checkAlone(others: node.peers.peers.count - 1)
+        // The view may not have a node that was admitted a moment ago.
+        let prefix = keys.peers
+        let stored = try await ownRecords(below: prefix).values.compactMap {
+            PeerID(String($0.key.dropFirst(prefix.count)))
         }
-        let volumes = try await ownVolumes().values.count { $0.key.hasSuffix("/head") }
+        try checkAlone(others: stored.count(where: { $0 != node.own }))
+        let records = try await ownRecords(below: keys.volumes)
+        let volumes = records.values.count { $0.key.hasSuffix("/head") }
         if volumes > 0 {
             throw GD2Error(
                 .conflict,
                 "this node has \(volumes.counted("volume")) (glustercli volume list); delete its "
-                    + "volumes first, or add the other nodes to this node's cluster instead"
-            )
+                    + "volumes first, or add the other nodes to this node's cluster instead",
+                because: .inUse)
         }
     }
 
+    private func checkAlone(others: Int) throws {
+        guard others > 0 else { return }
+        let cluster = node.state.identity.cluster
+        throw GD2Error(
+            .conflict,
+            "this node is already in cluster \(cluster) with \(others.counted("other node")); "
+                + "remove this node from that cluster first (glustercli peer remove)",
+            because: .inUse, fields: ["cluster": "\(cluster)"])
+    }
+
     /// Retries briefly, because etcd may still be starting on a node that just booted.
-    private func ownVolumes() async throws -> RangeResult {
+    private func ownRecords(below prefix: String) async throws -> RangeResult {
         let end = ContinuousClock.now + Limits.ownStoreStart
         while true {
-            do { return try await store.list(prefix: keys.volumes) } catch let error as StoreError {
+            do { return try await store.list(prefix: prefix) } catch let error as StoreError {
                 guard case .unavailable(let why) = error, .now < end else {
                     throw GD2Error(
                         .unavailable,
                         "cannot check this node for existing volumes (see systemctl status "
-                            + "gd2-etcd): \(error)"
+                            + "gd2-etcd): \(error)",
+                        because: .busy
                     )
                 }
                 node.log.debug("waiting for the local store", metadata: ["error": "\(why)"])

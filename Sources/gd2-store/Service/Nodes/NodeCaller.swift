@@ -17,6 +17,8 @@ enum NodeCaller: Hashable, Sendable {
     case invited(String)
     /// The holder of this node's pairing code.
     case pairing
+    /// A holder of this node's probe token.
+    case prober
     /// An unauthenticated caller. Only possible when `open-join` is enabled.
     case anybody
 }
@@ -29,6 +31,7 @@ final class NodeCallers: Sendable {
     private let pairing: Pairing
     private let invitations: Invitations
     private let isOpen: Bool
+    private let probeToken: ProbeTokenFile?
     /// Names of keys whose chain was verified, by the key's fingerprint.
     private let verified = Mutex<[String: (peer: PeerID, until: Date)]>([:])
     /// Running calls, which are aborted when a CA is no longer trusted.
@@ -39,13 +42,14 @@ final class NodeCallers: Sendable {
 
     init(
         certificates: ClusterCertificates, peers: PeerDirectory, pairing: Pairing,
-        invitations: Invitations, isOpen: Bool
+        invitations: Invitations, isOpen: Bool, probeToken: ProbeTokenFile? = nil
     ) {
         self.certificates = certificates
         self.peers = peers
         self.pairing = pairing
         self.invitations = invitations
         self.isOpen = isOpen
+        self.probeToken = probeToken
     }
 
     /// Returns nil if the caller must be rejected.
@@ -64,7 +68,11 @@ final class NodeCallers: Sendable {
         guard let roots = try? certificates.nodeRoots(),
             let name = try? await CertificateChain.verifiedName(of: leaf, roots: roots),
             let peer = PeerID(name)
-        else { return isOpen ? .anybody : nil }
+        else {
+            // Checked last, so that calls from peers do not read the file.
+            if probeToken?.matches(key) == true { return .prober }
+            return isOpen ? .anybody : nil
+        }
         verified.withLock { known in
             guard trust.load(ordering: .acquiring) == before else { return }
             if known.count >= Limits.verifiedKeysMax { known = [:] }
@@ -105,7 +113,7 @@ final class NodeCallers: Sendable {
         switch caller {
         case .token, .invited:
             return ["Join", "CheckJoin"].contains(name) ? nil : Self.joinsOnly
-        case .pairing:
+        case .pairing, .prober:
             return ["Invite", "CheckInvite"].contains(name) ? nil : Self.joinsOnly
         case .anybody:
             let all = ["Join", "CheckJoin", "Invite", "CheckInvite"]

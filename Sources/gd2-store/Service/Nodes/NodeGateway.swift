@@ -50,7 +50,14 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
     func checkInvite(
         request: Gd2_Node_V1_CheckInviteRequest, context: ServerContext
     ) async throws -> Gd2_Node_V1_JoinRequest {
-        try await joins.request()
+        var reply = try await joins.request()
+        // Any other caller could use the proof to guess the token offline.
+        if context.nodeCaller == .prober, let token = try node.probeToken.read(),
+            let root = try node.certificates.ownRoot()
+        {
+            reply.metadata = token.proof(authority: try CertificateChain.fingerprint(of: root))
+        }
+        return reply
     }
 
     func probe(

@@ -18,6 +18,8 @@ final class NodeParts: Sendable {
     let claim: IdentityController
     let nodes: any NodeCalls
     let restart: Restarter
+    let probeToken: ProbeTokenFile
+    let joinLock = JoinLock()
     let log: Logger
 
     var own: PeerID { peers.own }
@@ -37,6 +39,7 @@ final class NodeParts: Sendable {
         self.claim = claim
         self.nodes = nodes
         self.restart = restart
+        probeToken = ProbeTokenFile(path: configuration.probeTokenFile, log: log)
         self.log = log
     }
 

@@ -41,6 +41,14 @@ enum NodeTLS {
     static func client(
         _ certificates: ClusterCertificates, to peer: PeerID
     ) -> HTTP2ClientTransport.Posix.TransportSecurity {
+        client(certificates, accepting: { $0 == peer.description })
+    }
+
+    /// For a connection to any node of this cluster whose certificate has an accepted name.
+    static func client(
+        _ certificates: ClusterCertificates,
+        accepting isAccepted: @escaping @Sendable (String) -> Bool
+    ) -> HTTP2ClientTransport.Posix.TransportSecurity {
         .mTLS(
             certificateChain: [.file(path: certificates.path("node.pem"), format: .pem)],
             privateKey: .file(path: certificates.path("node.key"), format: .pem)
@@ -53,7 +61,7 @@ enum NodeTLS {
                 guard let roots = try? certificates.nodeRoots(),
                     let name = try? await CertificateChain.verifiedName(of: leaf, roots: roots)
                 else { return false }
-                return name == peer.description
+                return isAccepted(name)
             }
         }
     }
@@ -73,7 +81,10 @@ enum NodeTLS {
             tls.trustRoots = .certificates([.bytes(Array(pem.utf8), format: .pem)])
             tls.serverCertificateVerification = .noHostnameVerification
             tls.customVerificationCallback = verify { leaf, others in
-                guard let fingerprint else { return true }
+                guard let fingerprint else {
+                    seen?.note(isWanted: true)
+                    return true
+                }
                 let roots = others.filter {
                     (try? CertificateChain.fingerprint(of: $0)) == fingerprint
                 }

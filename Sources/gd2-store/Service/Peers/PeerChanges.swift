@@ -1,14 +1,8 @@
-import Certificates
 import FoundationEssentials
 import GD2Error
-import GRPCCore
-import GRPCNIOTransportHTTP2Posix
 import GlusterModel
-import LocalGRPC
 import Membership
 import StoreAPI
-import SwiftProtobuf
-import X509
 
 /// Adds, edits and removes nodes.
 struct PeerChanges: Sendable {
@@ -21,122 +15,6 @@ struct PeerChanges: Sendable {
     let holders: KeyHolders
 
     private var keys: StoreKeys { node.state.keys }
-
-    // MARK: Add
-
-    private static let invitationSeconds = UInt32(Limits.nodeCall.seconds * 6)
-
-    /// Sends a node that has a pairing code an invitation key to join through this node. If this
-    /// node cannot sign certificates, it sends a join token instead.
-    func add(
-        _ text: String, code: String, metadata: [String: String]
-    ) async throws -> PeerID {
-        let (address, pairing) = try addable(text, code: code)
-        guard node.certificates.nodeAuthority != nil, let own = node.peers.peer(node.own) else {
-            return try await addByToken(address, pairing, metadata)
-        }
-        let key = KeyPair.newKey()
-        let fingerprint = CertificateChain.fingerprint(of: key.publicKey)
-        let secret = try JoinSecret(
-            authorityFingerprint: CertificateChain.fingerprint(of: tokens.authority()), key: key,
-            addresses: own.nodeAddresses.prefix(2).map(\.description))
-        let seconds = TimeInterval(Self.invitationSeconds)
-        acceptance.invitations.add(fingerprint, until: Date().addingTimeInterval(seconds))
-        defer { acceptance.invitations.end(fingerprint) }
-        return try await invite(address, pairing, secret.text, metadata)
-    }
-
-    private func addByToken(
-        _ address: HostPort, _ pairing: JoinSecret?, _ metadata: [String: String]
-    ) async throws -> PeerID {
-        let (token, secret) = try await tokens.create(
-            seconds: Self.invitationSeconds, uses: 1)
-        do {
-            return try await invite(address, pairing, secret, metadata)
-        } catch {
-            try? await tokens.revoke(token.id)
-            throw error
-        }
-    }
-
-    /// Throws as ``add(_:code:metadata:)`` would. Returns the name of the node that would be added.
-    func checkAdd(_ text: String, code: String) async throws -> String {
-        let (address, pairing) = try addable(text, code: code)
-        _ = try tokens.authority()
-        let response = try await asking(address, pairing) { node in
-            try await node.checkInvite(
-                .init(), options: NodeConnections.options(Limits.nodeCall))
-        }
-        try await acceptance.check(response)
-        return response.name
-    }
-
-    private func addable(
-        _ text: String, code: String
-    ) throws -> (address: HostPort, pairing: JoinSecret?) {
-        guard let address = HostPort(text, defaultPort: 24_008) else {
-            throw GD2Error(.invalid, "invalid address \"\(text)\": expected HOST or HOST:PORT")
-        }
-        let known = node.peers.peers.values.first {
-            $0.name == address.host || $0.addresses.contains(address.host)
-        }
-        if let known {
-            throw GD2Error(.conflict, "\(text) is already in this cluster as node \(known.name)")
-        }
-        guard !code.isEmpty || node.configuration.openJoin else {
-            throw GD2Error(
-                .notAllowed,
-                "cannot add \(text) without a pairing code; run `glustercli peer pair` on that "
-                    + "node to get one, or create a token here (`glustercli peer token create`) "
-                    + "and run `glustercli peer join` on that node"
-            )
-        }
-        return (address, code.isEmpty ? nil : try JoinSecret(code))
-    }
-
-    private func invite(
-        _ address: HostPort, _ pairing: JoinSecret?, _ token: String, _ metadata: [String: String]
-    ) async throws -> PeerID {
-        let reply = try await asking(address, pairing) { node in
-            try await node.invite(
-                .with {
-                    $0.token = token
-                    $0.metadata = metadata
-                }, options: NodeConnections.options(Limits.nodeCall * 2))
-        }
-        guard let peer = PeerID(reply.peerID) else {
-            throw GD2Error(.internal, "\(address) did not return a valid peer ID")
-        }
-        return peer
-    }
-
-    /// Calls a node that has not joined a cluster, using its pairing code or `open-join`.
-    private func asking<Reply: Sendable>(
-        _ address: HostPort, _ pairing: JoinSecret?,
-        _ call:
-            @Sendable @escaping (
-                Gd2_Node_V1_Node.Client<HTTP2ClientTransport.Posix>
-            ) async throws -> Reply
-    ) async throws -> Reply {
-        let key = pairing?.key ?? KeyPair.newKey()
-        let pair = try KeyPair.selfSigned(key, named: "pairing", now: Date())
-        let security = try NodeTLS.client(
-            showing: pair, trusting: pairing?.authorityFingerprint)
-        do {
-            return try await NodeConnections.call(address, security) { client in
-                try await call(Gd2_Node_V1_Node.Client(wrapping: client))
-            }
-        } catch let error as RPCError {
-            let known = GD2Error(error, from: "\(address)")
-            guard [.unavailable, .timedOut, .internal].contains(known.code) else { throw known }
-            throw GD2Error(
-                .unavailable,
-                "could not connect to host. Make sure host address is valid, gd2-store is running "
-                    + "on \(address), TCP port \(address.port) is open, and the pairing code is "
-                    + "current (\(error.message))"
-            )
-        }
-    }
 
     // MARK: Edit
 
@@ -244,7 +122,8 @@ struct PeerChanges: Sendable {
             return GD2Error(
                 .unavailable,
                 "cannot remove \(peer.name): it is unreachable (\(seen.message)); start the node, "
-                    + "or use --force if it is permanently gone"
+                    + "or use --force if it is permanently gone",
+                because: .unreachable
             )
         }
         return quorumRefusal(removing: peer, force: force).map { GD2Error(.conflict, $0) }

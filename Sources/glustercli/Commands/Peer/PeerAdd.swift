@@ -10,7 +10,8 @@ struct PeerAdd: AsyncParsableCommand {
               glustercli peer add h2 --code CODE
               glustercli peer add h2 10.0.1.2 --code CODE --zone rack1 --metadata owner=ann
             To get the code, run glustercli peer pair on the new node. It must not be in a cluster \
-            or have volumes. Clients connect to its first address.
+            or have volumes. Clients connect to its first address. No code is needed if both nodes \
+            have the same secret in /etc/gd2/probe-token.
             """, aliases: ["probe"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
