@@ -1,11 +1,10 @@
 import CLIClient
-import CLICommands
 import GlusterModel
 import RESTAPI
 
 extension GlusterVerb {
     static let peerVerbs = [
-        GlusterVerb(name: "peer status", usage: "", summary: "list status of peers") {
+        GlusterVerb(name: "peer status", usage: "", summary: "list status of peers", most: 0) {
             _, cluster in
             let peers = try await cluster.peers().filter { $0.isSelf != true }
             return Reply(
@@ -14,7 +13,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "pool list", usage: "",
-            summary: "list all the nodes in the pool (including localhost)"
+            summary: "list all the nodes in the pool (including localhost)", most: 0
         ) { _, cluster in
             let peers = try await cluster.peers()
             let others = peers.filter { $0.isSelf != true } + peers.filter { $0.isSelf == true }
@@ -28,47 +27,30 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "peer probe", usage: "{ <HOSTNAME> | <IP-address> }",
-            summary: "probe peer specified by <HOSTNAME>", least: 1, title: "peer probe",
+            summary: "probe peer specified by <HOSTNAME>", least: 1, most: 1, title: "peer probe",
             namesVolume: false
         ) { arguments, cluster in
-            if let known = await cluster.peer(arguments[0]) {
-                try await cluster.give(cluster.newNames(among: [arguments[0]]))
-                let text =
-                    known.isSelf == true
-                    ? "Probe on localhost not needed"
-                    : "Host \(arguments[0]) port 24007 already in peer list"
-                // GF_PROBE_LOCALHOST and GF_PROBE_FRIEND of rpc/rpc-lib/src/protocol-common.h.
-                return Reply(
-                    text: "peer probe: \(text)\n", xml: [XML("output", text)],
-                    number: known.isSelf == true ? 1 : 2)
+            let host = arguments[0]
+            guard HostAddress(host) != nil || PeerPort(host) != nil else {
+                try write("\(host) is an invalid address\n")
+                throw SyntaxRefusal()
             }
-            let given = try GlusterArguments(arguments, cluster.call, required: ["<host> ..."])
-            try await given.common.changeCluster(PeerOperations.add(given.arguments))
-            try await cluster.give(cluster.newNames(among: [arguments[0]]))
-            return Reply(text: "peer probe: success\n", xml: [XML("output", "success")])
+            return try await GlusterPeers(cluster: cluster).probe(host)
         },
         GlusterVerb(
             name: "peer detach", usage: "{ <HOSTNAME> | <IP-address> } [force]",
             summary: "detach peer specified by <HOSTNAME>", least: 1, most: 1, title: "peer detach",
             namesVolume: false
         ) { arguments, cluster in
-            // Fails with the real cause if the cluster is unreachable.
-            _ = try await cluster.peers()
-            guard let peer = await cluster.peer(arguments[0])
-            else {
-                throw Refusal("\(arguments[0]) is not part of cluster")
-            }
-            if peer.isSelf == true { throw Refusal("\(arguments[0]) is localhost") }
-            let removal = try PeerOperations.remove(peer.name, force: arguments.last == "force")
-            try await removal.confirm(cluster.common)
-            try await cluster.common.changeCluster(removal.request)
-            return Reply(text: "peer detach: success\n", xml: [XML("output", "success")])
+            try await GlusterPeers(cluster: cluster).detach(
+                arguments[0], force: arguments.count == 2)
         },
     ]
 }
 
 extension PeerInfo {
-    fileprivate var connection: String { online || isSelf == true ? "Connected" : "Disconnected" }
+    var isConnected: Bool { online || isSelf == true }
+    fileprivate var connection: String { isConnected ? "Connected" : "Disconnected" }
 
     /// The host name as glusterd would show it on the responding node.
     var glusterHost: String { isSelf == true ? "localhost" : hosts.first ?? name }
@@ -83,7 +65,20 @@ extension PeerInfo {
         return [given].compactMap(\.self) + hosts.filter { $0 != given }
     }
 
+    /// The names in `peer status`. As in glusterd, a probed node has only its probed names.
+    var listedHosts: [String] {
+        let probed = Peer.probedHosts(in: metadata)
+        guard let first = hosts.first, !probed.isEmpty else { return hosts }
+        return [first] + probed.filter { $0 != first }
+    }
+
+    func isNamed(_ host: String) -> Bool {
+        let names: [String] = [id, name] + hosts + listedHosts
+        return names.contains { $0.lowercased() == host.lowercased() }
+    }
+
     fileprivate var glusterText: String {
+        let hosts = listedHosts
         let others = hosts.count > 1 ? ["Other names:"] + hosts.dropFirst() : []
         let lines =
             [
@@ -95,12 +90,13 @@ extension PeerInfo {
 
     fileprivate var glusterXML: XML {
         let start = [XML("uuid", id), XML("hostname", glusterHost)]
-        let connected = XML("connected", connection == "Connected" ? 1 : 0)
+        let connected = XML("connected", isConnected ? 1 : 0)
         if isSelf == true { return XML("peer", start + [connected]) }
         return XML(
             "peer",
             start + [
-                XML("hostnames", hosts.map { XML("hostname", $0) }), connected, XML("state", 3),
+                XML("hostnames", listedHosts.map { XML("hostname", $0) }), connected,
+                XML("state", 3),
                 XML("stateStr", "Peer in Cluster"),
             ])
     }

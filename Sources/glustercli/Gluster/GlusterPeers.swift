@@ -1,0 +1,168 @@
+import CLIClient
+import CLICommands
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// `peer probe` and `peer detach`, with the outcomes and error phrases of GlusterFS's
+/// xlators/mgmt/glusterd/src/glusterd-handler.c. The error numbers are the `GF_PROBE` and
+/// `GF_DEPROBE` values of rpc/rpc-lib/src/protocol-common.h.
+struct GlusterPeers {
+    let cluster: GlusterCluster
+
+    /// How long a probe waits for this node to finish a join, and for the new node to connect.
+    private static let timeout = Duration.seconds(20)
+    private static let pause = Duration.milliseconds(200)
+    private static let loopback: Set<String> = ["localhost", "127.0.0.1", "::1"]
+
+    // MARK: Probe
+
+    /// Retries while this node is switching clusters, because another node may probe it meanwhile.
+    func probe(_ host: String) async throws -> Reply {
+        let end = ContinuousClock.now + Self.timeout
+        while true {
+            do { return try await probeOnce(host) } catch let error as GD2Error {
+                let reason = error.peerRefusal
+                // A restart of gd2-store causes either code.
+                let isRestart = error.code == .unavailable || error.code == .internal
+                let isTransient = reason == .busy || (reason == nil && isRestart)
+                guard isTransient, ContinuousClock.now < end else {
+                    throw Self.probeRefusal(error, host: host)
+                }
+            }
+            try await Task.sleep(for: Self.pause)
+        }
+    }
+
+    private func probeOnce(_ host: String) async throws -> Reply {
+        if let peer = try await member(named: host) { return await known(peer, as: host) }
+        let metadata: [String: String] =
+            HostAddress(host) == nil ? [:] : Peer.metadata(probedAs: host)
+        let added: PeerInfo
+        do {
+            let request = PeerOperations.add([host], metadata: metadata)
+            added = try await cluster.common.changeCluster(request).value
+        } catch let error as GD2Error {
+            if error.peerRefusal == .member {
+                let id = error.fields["peer-id"]
+                // This node's view may be older than the response.
+                guard let peer = try await cluster.peers().first(where: { $0.id == id }) else {
+                    throw GD2Error(error.code, error.message, because: .busy)
+                }
+                return await known(peer, as: host)
+            }
+            // A node that is down cannot be identified by its certificate.
+            guard let peer = await cluster.peer(host), !peer.isConnected else { throw error }
+            return Self.alreadyListed(host)
+        }
+        try await waitUntilConnected(added.id, host: host)
+        return Self.outcome("success")
+    }
+
+    /// Matches only recorded names. A guess from a similar name would skip a new node.
+    private func member(named host: String) async throws -> PeerInfo? {
+        let isLocal = Self.loopback.contains(host)
+        return try await cluster.peers().first { isLocal ? $0.isSelf == true : $0.isNamed(host) }
+    }
+
+    private func known(_ peer: PeerInfo, as host: String) async -> Reply {
+        await record(host, of: peer)
+        if peer.isSelf == true { return Self.outcome("Probe on localhost not needed", number: 1) }
+        let isNewName = host != peer.name && !peer.listedHosts.contains(host)
+        return isNewName && peer.isConnected ? Self.outcome("success") : Self.alreadyListed(host)
+    }
+
+    /// Saves `host` for `peer status`. The first name also becomes the node's display name, unless
+    /// the node has bricks.
+    private func record(_ host: String, of peer: PeerInfo) async {
+        let probed = Peer.probedHosts(in: peer.metadata)
+        let shown = peer.metadata[Peer.shownHostKey]
+        guard HostAddress(host) != nil, !Self.loopback.contains(host), host != peer.id,
+            host != shown, !probed.contains(host)
+        else { return }
+        var edit = PeerEditReq()
+        edit.metadata = Peer.metadata(probedAs: host).filter { $0.key != Peer.shownHostKey }
+        do {
+            try await cluster.common.change(API.editPeer(peer.id, body: edit))
+            guard shown == nil, probed.isEmpty else { return }
+            try await cluster.give(cluster.newNames(among: [host]))
+        } catch {
+            writeError("warning: cannot save host name \(host): \(error)")
+        }
+    }
+
+    private func waitUntilConnected(_ id: String, host: String) async throws {
+        let end = ContinuousClock.now + Self.timeout
+        while ContinuousClock.now < end {
+            if await cluster.peer(id)?.online == true { return }
+            try await Task.sleep(for: Self.pause)
+        }
+        writeError("warning: \(host) was added but is not connected yet; see gluster peer status")
+    }
+
+    static func probeRefusal(_ error: GD2Error, host: String) -> Refusal {
+        switch error.peerRefusal {
+        case .inUse:
+            refusal(
+                "\(host) is either already part of another cluster or having volumes configured", 3)
+        // ENOTCONN
+        case .unreachable: refusal("Probe returned with Transport endpoint is not connected", 107)
+        default: refusal(error.message, 7)
+        }
+    }
+
+    // MARK: Detach
+
+    func detach(_ host: String, force: Bool) async throws -> Reply {
+        let peers = try await cluster.peers()
+        guard let peer = await cluster.peer(host) else {
+            throw Self.refusal("\(host) is not part of cluster", 2)
+        }
+        if peer.isSelf == true { throw Self.refusal("\(host) is localhost", 1) }
+        guard force || peers.allSatisfy({ $0.isConnected || $0.id == peer.id }) else {
+            throw Self.refusal("One of the peers is probably down. Check with 'peer status'", 4)
+        }
+        let removal = try PeerOperations.remove(peer.id, force: false)
+        try cluster.common.confirm(
+            "Detach \(host)? Clients that mounted through it must remount through another node.")
+        do {
+            // glusterd checks snapshots even with force, and needs no force if the node is down.
+            try await cluster.common.changeCluster(removal.request)
+        } catch let error as GD2Error {
+            let reason = error.peerRefusal
+            guard reason == .unreachable || (force && reason == nil && error.code == .conflict)
+            else { throw Self.detachRefusal(error, host: host) }
+            let forced = try PeerOperations.remove(peer.id, force: true)
+            try await cluster.common.changeCluster(forced.request)
+        }
+        return Reply(text: "peer detach: success\n", xml: [XML("output", "success")])
+    }
+
+    static func detachRefusal(_ error: GD2Error, host: String) -> Refusal {
+        switch error.peerRefusal {
+        case .bricks:
+            refusal(
+                "Peer \(host) hosts one or more bricks. Move them with replace-brick or "
+                    + "remove-brick, or delete their volumes, then try again.", 3)
+        case .snapshots:
+            refusal("\(host) is part of existing snapshot. Delete the snapshots first.", 7)
+        default: Refusal(error.message)
+        }
+    }
+
+    // MARK: Output
+
+    private static func alreadyListed(_ host: String) -> Reply {
+        outcome("Host \(host) port 24007 already in peer list", number: 2)
+    }
+
+    private static func outcome(_ text: String, number: Int = 0) -> Reply {
+        Reply(text: "peer probe: \(text)\n", xml: [XML("output", text)], number: number)
+    }
+
+    private static func refusal(_ message: String, _ number: Int) -> Refusal {
+        var refusal = Refusal(message)
+        refusal.number = number
+        return refusal
+    }
+}
