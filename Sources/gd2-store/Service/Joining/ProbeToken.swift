@@ -86,7 +86,8 @@ final class ProbeTokenFile: Sendable {
         }
         guard status.st_mode & S_IFMT == S_IFREG, status.st_size <= Limits.probeTokenBytesMax else {
             throw unusable(
-                "it is not a regular file of at most \(Limits.probeTokenBytesMax) bytes; \(generate)"
+                "it is not a regular file of at most \(Limits.probeTokenBytesMax) bytes; "
+                    + generate
             )
         }
         guard status.st_mode & (S_IROTH | S_IWOTH) == 0 else {
