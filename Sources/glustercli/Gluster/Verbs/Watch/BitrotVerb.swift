@@ -11,7 +11,7 @@ enum GlusterBitrot {
             + "|scrub-frequency {hourly|daily|weekly|biweekly|monthly} "
             + "|scrub {pause|resume|status|ondemand} |signing-time <time-in-secs> "
             + "|signer-threads <count>}",
-        summary: "Bitrot operations", least: 2
+        summary: "Bitrot operations", least: 2, failsUnderXML: true
     ) { arguments, cluster in
         let given = try GlusterArguments(
             arguments, cluster.call, required: ["<name>", "<action>"], most: 3)

@@ -103,7 +103,7 @@ enum GlusterHealInfo {
         if !cluster.call.isXML { try? write(cause + "\n") }
         var refusal = Refusal(cause, line: "Volume heal failed.")
         refusal.xml = [XML("healInfo", [XML("bricks")])]
-        refusal.status = numericCast(status)
+        refusal.status = status
         return refusal
     }
 }

@@ -15,11 +15,12 @@ enum GlusterHeal {
 
     static let verb = GlusterVerb(
         name: "volume heal", usage: usage,
-        summary: "self-heal commands on volume specified by <VOLNAME>", least: 1
+        summary: "self-heal commands on volume specified by <VOLNAME>", least: 1,
+        failsUnderXML: true
     ) { arguments, cluster in
         let given = try GlusterArguments(arguments, cluster.call)
         guard let action = try? HealAction(given.arguments(from: 1)) else {
-            throw Refusal("\nUsage:\nvolume heal \(usage)\n")
+            throw SyntaxRefusal()
         }
         return try await run(action, given, cluster)
     }

@@ -15,7 +15,11 @@ enum GlusterQuota {
         summary: "Enable/disable and configure quota for <VOLNAME>", least: 2
     ) { arguments, cluster in
         let given = try GlusterArguments(arguments, cluster.call, required: ["<name>", "<action>"])
-        let action = try QuotaAction(given.arguments[1], given.arguments(from: 2))
+        let action: QuotaAction
+        do { action = try QuotaAction(given.arguments[1], given.arguments(from: 2)) } catch {
+            let typed = given.arguments(from: 1).joined(separator: " ")
+            throw SyntaxRefusal("Invalid quota option : \(typed)")
+        }
         do { return try await run(action, given, cluster) } catch {
             throw failure(error, of: action)
         }
@@ -26,7 +30,7 @@ enum GlusterQuota {
         summary: "Enable/disable inode-quota for <VOLNAME>", least: 2, most: 2
     ) { arguments, cluster in
         guard arguments[1] == "enable" else {
-            throw Refusal("Invalid quota option : \(arguments[1])")
+            throw SyntaxRefusal("Invalid quota option : \(arguments[1])")
         }
         // Inode quota is enabled and disabled together with quota.
         do {

@@ -32,7 +32,7 @@ extension GlusterVerb {
 
     private static let barrier = GlusterVerb(
         name: "volume barrier", usage: "<VOLNAME> {enable|disable}",
-        summary: "Barrier/unbarrier file operations on a volume", least: 2
+        summary: "Barrier/unbarrier file operations on a volume", least: 2, failsUnderXML: true
     ) { arguments, cluster in
         let given = try GlusterArguments(
             arguments, cluster.call, required: ["<name>", "<action>"], most: 2)
@@ -49,7 +49,7 @@ extension GlusterVerb {
         name: "volume clear-locks",
         usage: "<VOLNAME> <path> kind {blocked|granted|all} "
             + "{inode [range]|entry [basename]|posix [range]}",
-        summary: "Clear locks held on path", least: 2
+        summary: "Clear locks held on path", least: 2, failsUnderXML: true
     ) { arguments, cluster in
         let given = try GlusterArguments(
             arguments, cluster.call, required: ["<name>", "<path>", "<arguments> ..."])
@@ -65,8 +65,7 @@ extension GlusterVerb {
 }
 
 extension Refusal {
-    /// Runs a command that has no XML in glusterd, and puts `prefix` before its error message.
-    /// Such a command exits with 1 on failure, even with `--xml`.
+    /// Runs `body`, and puts `prefix` before the message of its error.
     static func prefixing(_ prefix: String, _ body: () async throws -> Reply?) async throws
         -> Reply?
     {
@@ -74,9 +73,7 @@ extension Refusal {
             guard let message = (error as? Refusal)?.message ?? (error as? GD2Error)?.message else {
                 throw error
             }
-            var refusal = Refusal(message, line: prefix + message)
-            refusal.status = 1
-            throw refusal
+            throw Refusal(message, line: prefix + message)
         }
     }
 }
