@@ -23,8 +23,8 @@ extension GlusterVerb {
         var verb = rebalanceVerb
         verb.title = verb.name
         var refusal = verb.refusal(error, arguments)
-        let words = arguments.dropFirst().filter { !$0.hasPrefix("-") }
-        if let action = try? RebalanceAction(words), case .start = action {
+        let rest = arguments.dropFirst().filter { !$0.hasPrefix("-") }
+        if let action = try? RebalanceAction(rest), case .start = action {
             refusal.xml = [XML("volRebalance", [action.glusterOperation])]
             if isXML { refusal.status = 0 }
         } else {
