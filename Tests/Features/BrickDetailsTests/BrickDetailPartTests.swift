@@ -55,6 +55,17 @@ import Testing
         #expect(Self.read(.calls, ["callpool.count": "0"]).calls == [])
     }
 
+    @Test func pendingCallsListTheirFrames() {
+        let values = [
+            "callpool.stack0.unique": "60", "callpool.stack0.count": "2",
+            "callpool.stack0.frame0.translator": "gv0-posix",
+            "callpool.stack0.frame1.complete": "0",
+        ]
+        let call = Self.read(.calls, values).calls?.first
+        #expect(call?.unique == 60)
+        #expect(call?.frames == [["translator": "gv0-posix"], ["complete": "0"]])
+    }
+
     @Test func memoryKeepsOnlyNumericValues() {
         let values = ["mallinfo.arena": "5", "pool0.name": "x", "mallinfo.odd": "?"]
         #expect(Self.read(.memory, values).memory == ["arena": 5])

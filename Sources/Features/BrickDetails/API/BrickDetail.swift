@@ -1,6 +1,6 @@
 /// Runtime details of a brick. Only the part that the request's path names is present.
 public struct BrickDetail: Hashable, Sendable, Codable {
-    /// The brick, as `HOST:/PATH`.
+    /// The brick, as `HOST:/PATH`. For a daemon, the peer ID of its node.
     public var name: String
     /// Inode counts of the brick's file system.
     public var files: FileCounts?
@@ -103,6 +103,10 @@ public struct PendingCall: Hashable, Sendable, Codable {
     public var gid: Int
     /// The xlator that is currently handling the operation. Absent if unknown.
     public var translator: String?
+    /// The process's serial number for the operation. Absent if unknown.
+    public var unique: UInt64?
+    /// The call frames, newest first, by GlusterFS's field names. Only in the first 100 calls.
+    public var frames: [[String: String]]?
 
     public init(operation: String, pid: Int, uid: Int, gid: Int, translator: String?) {
         self.operation = operation

@@ -13,6 +13,9 @@ enum BrickDetailRoutes {
             let known = BrickDetailPart.allCases.map(\.rawValue).joined(separator: ", ")
             throw GD2Error(.invalid, "unknown brick detail \"\(word)\"; valid values: \(known)")
         }
+        if let kind = call.query["daemon"] {
+            return await daemonDetails(kind, part, of: volume, core)
+        }
         let answers = await core.query(
             BrickDetailCalls.details, BrickDetailCalls.Request(volume: volume.id, part: part),
             on: Set(volume.topology.bricks.map(\.peer)))
@@ -32,6 +35,24 @@ enum BrickDetailRoutes {
             detail.name = core.place(of: brick)
             return detail
         }
+    }
+
+    private static func daemonDetails(
+        _ kind: String, _ part: BrickDetailPart, of volume: Volume, _ core: any VolumeCore
+    ) async -> [BrickDetail] {
+        let request = BrickDetailCalls.DaemonRequest(volume: volume.id, kind: kind, part: part)
+        let answers = await core.query(
+            BrickDetailCalls.daemon, request, on: Set(volume.topology.bricks.map(\.peer)))
+        let details = answers.map { peer, answer -> BrickDetail in
+            var detail = BrickDetail(name: "")
+            switch answer {
+            case .success(let found): detail = found
+            case .failure(let error): detail.message = error.message
+            }
+            detail.name = "\(peer)"
+            return detail
+        }
+        return details.sorted { $0.name < $1.name }
     }
 
     static let daemons = API.volumeDaemons.read { call, core in

@@ -14,6 +14,18 @@ package enum BrickDetailCalls {
         }
     }
 
+    package struct DaemonRequest: Sendable, Codable {
+        package var volume: VolumeID
+        package var kind: String
+        package var part: BrickDetailPart
+
+        package init(volume: VolumeID, kind: String, part: BrickDetailPart) {
+            self.volume = volume
+            self.kind = kind
+            self.part = part
+        }
+    }
+
     package struct Entry: Sendable, Codable {
         package var volume: VolumeID
         package var name: String
@@ -26,6 +38,8 @@ package enum BrickDetailCalls {
 
     /// The details of the node's bricks, by index.
     package static let details = NodeQuery<Request, [Int: BrickDetail]>("brick-details.ask")
+    /// The details of one of the volume's daemons on the node.
+    package static let daemon = NodeQuery<DaemonRequest, BrickDetail>("brick-details.daemon")
     /// The PIDs of the volume's daemons on the node, by kind.
     package static let daemons = NodeQuery<VolumeID, [String: Int32]>("brick-details.daemons")
     /// Whether the root directory of one of the node's bricks has an entry of that name.

@@ -25,6 +25,9 @@ enum BrickDetailHandlers {
                 if case .daemon(let kind) = process.role { daemons[kind] = process.pid }
             }
         },
+        NodeHandler(BrickDetailCalls.daemon) { request, node throws(GD2Error) in
+            try await daemonDetail(request, node)
+        },
         NodeHandler(BrickDetailCalls.hasEntry) { request, node throws(GD2Error) in
             let bricks = try await node.knownVolume(request.volume).bricks(of: node.peer)
             let found = bricks.compactMap { exists(request.name, in: "\($0.path)") }
@@ -62,6 +65,31 @@ enum BrickDetailHandlers {
             // The request fails if there are no clients (server.c, server_priv_to_dict).
             detail.clients = []
         } catch { detail.message = error.message }
+        return detail
+    }
+
+    /// Daemons answer the bricks' status request if it names an xlator below the top one (GlusterFS
+    /// glusterfsd/src/glusterfsd-mgmt.c, `glusterfs_handle_brick_status`). Any part other than
+    /// memory and calls needs a protocol/server xlator, and would crash the daemon.
+    private static func daemonDetail(
+        _ request: BrickDetailCalls.DaemonRequest, _ node: any NodeTools
+    ) async throws(GD2Error) -> BrickDetail {
+        let volume = try await node.knownVolume(request.volume)
+        let name = "\(volume.head.volfileName)"
+        let cluster = if case .disperse = volume.topology.layout { "disperse" } else { "replicate" }
+        let xlators = ["shd": "\(name)-\(cluster)-0", "quotad": name, "snapd": "snapd-\(name)"]
+        guard let xlator = xlators[request.kind], let command = request.part.command,
+            request.part == .memory || request.part == .calls
+        else {
+            throw GD2Error(
+                .invalid,
+                "\(request.kind) cannot report its \(request.part.rawValue); use a statedump")
+        }
+        let values = try await node.callDaemon(
+            request.kind, of: volume, operation: brickStatus, name: "",
+            input: ["cmd": "\(command)", "brick-name": xlator])
+        var detail = BrickDetail(name: "")
+        request.part.read(values, into: &detail)
         return detail
     }
 

@@ -62,16 +62,38 @@ extension BrickDetailPart {
     }
 
     private static func calls(_ values: [String: String]) -> [PendingCall] {
-        numbered("callpool.stack", values).compactMap { prefix in
+        numbered("callpool.stack", values).enumerated().compactMap {
+            index, prefix -> PendingCall? in
             let translator = values["\(prefix).frame0.translator"]
             // Skip the status request itself.
             guard translator != "glusterfs" else { return nil }
             let number = { (name: String) in Int(values["\(prefix).\(name)"] ?? "") ?? 0 }
             // The newest frame is the first.
-            return PendingCall(
+            var call = PendingCall(
                 operation: values["\(prefix).op"] ?? "", pid: number("pid"), uid: number("uid"),
                 gid: number("gid"), translator: translator)
+            call.unique = values["\(prefix).unique"].flatMap { UInt64($0) }
+            if index < callsWithFrames, number("count") > 0 {
+                call.frames = (0..<min(number("count"), framesMax)).map {
+                    frame("\(prefix).frame\($0)", values)
+                }
+            }
+            return call
         }
+    }
+
+    /// Limits that keep a node's response small.
+    private static let callsWithFrames = 100
+    private static let framesMax = 64
+
+    private static func frame(_ prefix: String, _ values: [String: String]) -> [String: String] {
+        let fields = [
+            "refcount", "translator", "complete", "parent", "windfrom", "windto", "unwindfrom",
+            "unwindto",
+        ]
+        var frame: [String: String] = [:]
+        for field in fields { frame[field] = values["\(prefix).\(field)"] }
+        return frame
     }
 
     /// Returns the numbered key prefixes that exist, such as `client0` and `client1`.

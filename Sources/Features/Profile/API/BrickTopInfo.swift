@@ -8,6 +8,8 @@ public struct BrickTopInfo: Hashable, Sendable, Codable {
     public var open: OpenFiles?
     /// Measured throughput of the disk, in MB/s. Present only if `bs` and `count` were given.
     public var throughput: Double?
+    /// Duration of the measurement, in microseconds. Present only with `throughput`.
+    public var microseconds: Double?
     /// Why the statistics could not be retrieved.
     public var message: String?
 
@@ -25,6 +27,8 @@ public struct TopFile: Hashable, Sendable, Codable {
     public var value: UInt64
     /// For `read-perf` and `write-perf`, the time of the measurement (Unix time, in seconds).
     public var seconds: Int64?
+    /// The fraction of a second to add to `seconds`, in microseconds.
+    public var microseconds: Int?
 
     public init(path: String, value: UInt64, seconds: Int64?) {
         self.path = path

@@ -1,9 +1,9 @@
-import FeatureAPI
+package import FeatureAPI
 
 /// Uses gluster's layout (cli/src/cli-rpc-ops.c, cmd_profile_volume_brick_out), because scripts
 /// parse it.
 extension BrickProfileInfo {
-    func text(isCleared: Bool) -> String {
+    package func text(isCleared: Bool) -> String {
         let title = "Brick: \(name)"
         var lines = [title, String(repeating: "-", count: title.count)]
         if let message {

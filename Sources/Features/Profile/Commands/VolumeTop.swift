@@ -77,7 +77,7 @@ package struct TopArguments {
 }
 
 extension BrickTopInfo {
-    func text(_ operation: String) -> String {
+    package func text(_ operation: String) -> String {
         guard operation != "clear" else {
             return message.map { "Failed to clear stats for brick \(name): \($0)\n" }
                 ?? "Cleared stats for brick \(name)\n"

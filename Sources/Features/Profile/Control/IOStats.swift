@@ -14,13 +14,17 @@ struct IOStats {
 
     private func stats(_ interval: String) -> ProfileStats? {
         guard let duration = values["\(interval)-duration"] else { return nil }
-        let found = Self.calls.enumerated().compactMap { number, name -> Call? in
+        var found = Self.calls.enumerated().compactMap { number, name -> Call? in
             let key = "\(interval)-\(number)"
             guard let hits = values["\(key)-hits"] else { return nil }
             return Call(
                 name: name, hits: hits, average: values["\(key)-avglatency"] ?? "0",
                 shortest: values["\(key)-minlatency"] ?? "0",
                 longest: values["\(key)-maxlatency"] ?? "0")
+        }
+        for (index, name) in Self.upcalls.enumerated() {
+            guard let hits = values["\(interval)-\(index + 1)-upcall-hits"] else { continue }
+            found.append(Call(name: name, hits: hits, average: "0", shortest: "0", longest: "0"))
         }
         let total = found.reduce(0) { $0 + $1.time }
         return ProfileStats(
@@ -62,11 +66,13 @@ struct IOStats {
 
     var files: [TopFile] {
         let count = values["members"].flatMap { Int($0) } ?? 0
-        return (0..<max(count, 0)).prefix(ProfileLimits.listed).compactMap { number in
+        return (0..<max(count, 0)).prefix(ProfileLimits.listed).compactMap { number -> TopFile? in
             guard let path = values["filename-\(number + 1)"] else { return nil }
-            return TopFile(
+            var file = TopFile(
                 path: path, value: values["value-\(number + 1)"].flatMap { UInt64($0) } ?? 0,
                 seconds: values["time-sec-\(number + 1)"].flatMap { Int64($0) })
+            file.microseconds = values["time-usec-\(number + 1)"].flatMap { Int($0) }
+            return file
         }
     }
 
@@ -78,6 +84,13 @@ struct IOStats {
     }
 
     var throughput: Double? { values["throughput"].flatMap { Double($0) } }
+    /// The duration of the throughput measurement.
+    var microseconds: Double? { values["time"].flatMap { Double($0) } }
+
+    /// `gf_upcall_list` of libglusterfs/src/globals.c, starting at 1.
+    private static let upcalls = [
+        "UPCALL", "CI_IATT", "CI_XATTR", "CI_RENAME", "CI_UNLINK", "CI_FORGET", "LEASE_RECALL",
+    ]
 
     /// In the order of `glusterfs_fop_t` (libglusterfs/src/glusterfs/glusterfs-fops.h).
     private static let calls = [

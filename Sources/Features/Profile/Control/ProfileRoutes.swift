@@ -42,6 +42,7 @@ enum ProfileRoutes {
                 let stats = IOStats(values: answer.values ?? [:])
                 var info = BrickTopInfo(name: core.place(of: brick), files: stats.files)
                 (info.open, info.throughput) = (stats.open, stats.throughput)
+                info.microseconds = stats.microseconds
                 info.message = answer.message
                 return info
             }
