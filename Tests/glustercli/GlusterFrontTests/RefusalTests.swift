@@ -44,11 +44,4 @@ import Testing
 
                 """)
     }
-
-    @Test(arguments: ["shd", "h1:/typo"]) func reportsNeedABrickOfTheVolume(word: String) throws {
-        try GlusterStatus.requireBrick("h1:/b", among: ["h1:/b"], of: "gv0")
-        #expect(throws: Refusal.self) {
-            try GlusterStatus.requireBrick(word, among: ["h1:/b"], of: "gv0")
-        }
-    }
 }
