@@ -9,6 +9,10 @@ struct GlusterCall: Hashable {
     var isXML = false
     /// Whether to skip prompts.
     var isScript = false
+    /// `--wignore`, which implies `force` in `create` and `add-brick`.
+    var ignoresWarnings = false
+    /// `--wignore-partition`, which lets `reset-brick` use the root file system.
+    var ignoresPartitionWarning = false
     var timeout: Int?
     var remoteHost: String?
     /// The output of an option such as `--version`.
@@ -23,24 +27,28 @@ struct GlusterCall: Hashable {
     private static var compatibleVersion: String { GlusterInstallation.find()?.version ?? "10.3" }
 
     /// Options that are accepted but have no effect.
-    private static let ignored: Set<String> = [
-        "--nolog", "--wignore", "--wignore-partition", "--inet6", "--mode=interactive",
-    ]
+    private static let ignored: Set<String> = ["--nolog", "--inet6", "--mode=interactive"]
     private static let ignoredValues = [
         "--log-file=", "--log-level=", "--glusterd-sock=", "--secure-mgmt=",
     ]
 
     init(_ argv: [String]) throws(GD2Error) {
-        for word in argv {
+        var rest = argv[...]
+        while let word = rest.popFirst() {
             guard word.hasPrefix("--") else {
                 arguments.append(word)
                 continue
             }
             switch word {
+            case "--":
+                arguments += rest
+                return
+            case "--wignore": ignoresWarnings = true
+            case "--wignore-partition": ignoresPartitionWarning = true
             case "--xml": isXML = true
             case "--mode=script": isScript = true
             case "--version": answer = Self.version
-            case "--help": answer = GlusterHelp.text
+            case "--help": answer = GlusterHelp.index
             case "--print-logdir": answer = "/var/log/glusterfs\n"
             case "--print-statedumpdir": answer = "/var/run/gluster\n"
             case _ where Self.ignored.contains(word): continue

@@ -30,18 +30,23 @@ package enum GlusterFront {
         execv(original, argv)
     }
 
-    /// Without a command, reads command lines from standard input, as `gluster` does.
+    /// Without a command, reads command lines from standard input. Unless that is a terminal,
+    /// prompts are skipped and the first failure ends the run (GlusterFS cli/src/input.c).
     package static func run(_ arguments: [String]) async -> Int32 {
-        guard arguments.allSatisfy({ $0.hasPrefix("--mode=") }) else {
-            return await once(arguments)
-        }
+        guard let call = try? GlusterCall(arguments), call.arguments.isEmpty, call.answer == nil
+        else { return await once(arguments) }
         let isTerminal = isatty(STDIN_FILENO) == 1
+        let options = isTerminal ? arguments : ["--mode=script"] + arguments
+        // Salt removes this line by its first four words.
+        writeError("Welcome to gluster prompt, type 'help' to see the available commands.")
         while true {
             if isTerminal { try? write("gluster> ") }
             guard let line = StandardStreams.line() else { return 0 }
             let fields = line.split { $0 == " " || $0 == "\t" }.map(String.init)
-            if ["quit", "exit"].contains(fields.first) { return 0 }
-            if !fields.isEmpty { _ = await once(arguments + fields) }
+            if GlusterVerb.isQuit(fields) { return 0 }
+            guard !fields.isEmpty else { continue }
+            let status = await once(options + fields)
+            if status != 0, !isTerminal { return status }
         }
     }
 
@@ -54,6 +59,7 @@ package enum GlusterFront {
         }
         do {
             if let answer = call.answer { return try printed(answer) }
+            if GlusterVerb.isQuit(call.arguments) { return 0 }
             if let help = GlusterHelp.answer(to: call.arguments) { return try printed(help) }
             let cluster = try GlusterCluster(call)
             // Every node in this cluster returns the same result. Any other host needs glusterd's
@@ -66,24 +72,39 @@ package enum GlusterFront {
                 )
             }
             let verb = try GlusterVerb.find(call.arguments)
-            let argv = verb.arguments(call.arguments)
-            do {
-                guard let reply = try await verb.run(argv, cluster) else { return 0 }
-                return try printed(call.isXML ? reply.xmlText() : reply.text)
-            } catch let empty as Nothing {
-                writeError(empty.line)
-                return 0
-            } catch {
-                let refusal = verb.refusal(error, argv)
-                guard call.isXML else { return failed(refusal.line) }
-                let reply = Reply(
-                    text: "", xml: refusal.xml, message: refusal.message, number: refusal.number)
-                return try printed(reply.xmlText(-1))
-            }
+            return try await run(verb, cluster)
+        } catch let unknown as UnknownCommand {
+            try? write(unknown.text)
+            return 1
         } catch let error as Refusal {
             return failed(error.line)
         } catch {
             return failed("\((error as? GD2Error)?.message ?? "\(error)")")
+        }
+    }
+
+    private static func run(_ verb: GlusterVerb, _ cluster: GlusterCluster) async throws -> Int32 {
+        let call = cluster.call
+        let argv = verb.arguments(call.arguments)
+        do {
+            guard let reply = try await verb.run(argv, cluster) else { return 0 }
+            return try printed(call.isXML ? reply.xmlText() : reply.text)
+        } catch let empty as Nothing {
+            writeError(empty.line)
+            return 0
+        } catch let syntax as SyntaxRefusal {
+            if let message = syntax.message { writeError(message) }
+            return failed(verb.usageText)
+        } catch {
+            let refusal = verb.refusal(error, argv)
+            guard call.isXML else {
+                writeError(refusal.line)
+                return refusal.status
+            }
+            let reply = Reply(
+                text: "", xml: refusal.xml, message: refusal.message, number: refusal.number)
+            try write(reply.xmlText(-1))
+            return refusal.status == 1 && !verb.failsUnderXML ? 0 : refusal.status
         }
     }
 

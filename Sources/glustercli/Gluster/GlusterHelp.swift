@@ -1,44 +1,71 @@
-/// The output of `gluster help`.
+/// The help pages, grouped as in GlusterFS's cli/src/cli-cmd-misc.c.
 enum GlusterHelp {
+    private struct Page {
+        /// The words before `help`.
+        var command: String
+        var subject: String
+    }
+
     static let usage = """
-        Usage: gluster [options] <help> <peer> <pool> <volume>
-        Options:
-        --help                 Shows the help information
-        --version              Shows the version
-        --mode=script          Disables confirmation prompts
-        --xml                  Prints the output as XML
-        --timeout=<SECONDS>    Sets how long to wait for a response
+         Usage: gluster [options] <help> <peer> <pool> <volume>
+         Options:
+         --help                Show the help pages
+         --version             Show the version
+         --print-logdir        Show the log directory
+         --print-statedumpdir  Show the statedump directory
+         --mode=script         Disable confirmation prompts
+         --xml                 Print the output as XML
+         --timeout=<SECONDS>   Set how long to wait for a response
+
 
         """
 
-    static var text: String { usage + "Commands:\n" + lines(GlusterVerb.all) }
-
-    /// Returns the text for `help` or `NOUN help`, or nil for any other command.
-    static func answer(to arguments: [String]) -> String? {
-        guard arguments.last == "help", arguments.count <= 2 else { return nil }
-        let verbs = GlusterVerb.all.filter { arguments.count == 1 || $0.noun == arguments[0] }
-        return verbs.isEmpty ? nil : arguments.count == 1 ? text : lines(verbs)
-    }
-
-    private static func lines(_ verbs: [GlusterVerb]) -> String {
-        verbs.map { "\($0.name) \($0.usage) - \($0.summary)\n" }.joined()
-    }
-
-    /// glusterd verbs that gd2 does not implement, and what to use instead.
-    private static let advice = [
-        "volume sync": "gd2 nodes sync with the store automatically; see glustercli doctor",
-        "volume log": "rotate the logs in /var/log/glusterfs with logrotate",
-        "global": "see glustercli --help",
-        "nfs-ganesha": "not supported; see the NFS-Ganesha manual to set it up",
-        "system::":
-            "gd2 supports only getwd, uuid get, execute gsec_create, mount and umount; for keys, "
-            + "see glustercli geo-replication key",
+    private static let pages = [
+        Page(command: "peer", subject: "peer"), Page(command: "volume", subject: "volume"),
+        Page(command: "volume bitrot", subject: "bitrot"),
+        Page(command: "volume quota", subject: "quota"),
+        Page(command: "snapshot", subject: "snapshot"), Page(command: "global", subject: "global"),
     ]
+    /// This page is for GlusterFS's own tools, so the index omits it.
+    private static let systemPage = Page(command: "system::", subject: "system")
 
-    static func missing(_ arguments: [String]) -> String? {
-        let command = arguments.joined(separator: " ")
-        return advice.first { command == $0.key || command.hasPrefix($0.key + " ") }.map {
-            "gluster \($0.key): \($0.value)"
+    static var index: String {
+        let lines = pages.map { page in
+            " " + "\(page.command) help".padded(25) + "- list the \(page.subject) commands\n"
+        }
+        return lines.joined() + "\n"
+    }
+
+    /// Returns the text for `help`, `help all` or `COMMAND help`, or nil for any other command.
+    static func answer(to arguments: [String]) -> String? {
+        var tokens = GlusterVerb.expanded(arguments)
+        if tokens.first == "help" { return arguments.count == 1 ? index : pages.map(text).joined() }
+        if tokens.count == 2, arguments.count == 3, arguments[2] == "help" { tokens.append("help") }
+        let command = tokens.joined(separator: " ")
+        return (pages + [systemPage]).first { "\($0.command) help" == command }.map(text)
+    }
+
+    /// Returns the error for a glusterd command that gd2 does not implement.
+    static func missing(_ noun: String) -> String? {
+        guard noun == "nfs-ganesha" else { return nil }
+        return "gluster nfs-ganesha: not supported; see the NFS-Ganesha manual to set it up"
+    }
+
+    private static func text(_ page: Page) -> String {
+        let title = "gluster \(page.subject) commands"
+        let verbs = GlusterVerb.all.filter { subject(of: $0) == page.subject }
+        let lines = verbs.map { "\($0.synopsis) - \($0.summary)\n" }.sorted().joined()
+        return "\n\(title)\n\(String(repeating: "=", count: title.count + 1))\n\n\(lines)\n\n"
+    }
+
+    private static func subject(of verb: GlusterVerb) -> String {
+        if verb.name == "volume bitrot" { return "bitrot" }
+        if verb.name.hasSuffix("quota") { return "quota" }
+        switch verb.noun {
+        case "peer", "pool": return "peer"
+        case "volume", "snapshot": return verb.noun
+        case "system::": return "system"
+        default: return "global"
         }
     }
 }

@@ -11,13 +11,18 @@ struct GlusterVerb: Sendable {
     var summary: String
     /// The minimum number of arguments after the name.
     var least = 0
-    /// The maximum number of arguments after the name, not counting a final `force`.
+    /// The maximum number of arguments after the name, not counting a final `force` that
+    /// `usage` allows.
     var most = Int.max
     /// The prefix of error messages, as in `volume start: gv0: failed: …`. Nil for no prefix.
     var title: String?
     var namesVolume = true
     /// The `cliOp` and `output` elements of an XML error. Nil if the error has neither.
     var operation: (name: String, output: String?)?
+    /// Whether the `output` element of an XML error defaults to the whole error line.
+    var outputsErrorLine = false
+    /// Whether a failure exits with status 1 even under `--xml`.
+    var failsUnderXML = false
     var run: @Sendable (_ arguments: [String], GlusterCluster) async throws -> Reply?
 
     /// Converts an error to glusterd's format.
@@ -33,9 +38,8 @@ struct GlusterVerb: Sendable {
             refusal.line = "\(title): \(volume)failed: \(refusal.line)"
         }
         if let operation {
-            refusal.xml = [
-                XML("cliOp", operation.name), XML("output", operation.output ?? refusal.message),
-            ]
+            let output = operation.output ?? (outputsErrorLine ? refusal.line : refusal.message)
+            refusal.xml = [XML("cliOp", operation.name), XML("output", output)]
         }
         return refusal
     }
@@ -45,42 +49,61 @@ struct GlusterVerb: Sendable {
     static let all: [GlusterVerb] =
         [
             volumeVerbs, changeVerbs, optionVerbs, brickVerbs, watchVerbs, peerVerbs, snapshotVerbs,
-            snapshotStateVerbs, systemVerbs, [GlusterGeo.verb, GlusterState.verb],
+            snapshotStateVerbs, systemVerbs, maintenanceVerbs,
+            [GlusterGeo.verb, GlusterState.verb],
         ].flatMap(\.self)
 
     /// Commands can be abbreviated, as in `vol info`.
-    static func find(_ arguments: [String]) throws(Refusal) -> GlusterVerb {
-        let nouns = Set(all.map(\.noun))
-        guard let first = arguments.first, let noun = match(first, nouns) else {
-            throw unknown(arguments, 0)
-        }
+    static func find(_ arguments: [String]) throws -> GlusterVerb {
+        let tokens = expanded(arguments)
+        guard let noun = tokens.first else { throw unknown(arguments, 0) }
         let verbs = all.filter { $0.noun == noun }
         if let alone = verbs.first(where: { $0.name == noun }) { return alone }
+        if let missing = GlusterHelp.missing(noun), verbs.isEmpty { throw Refusal(missing) }
         guard arguments.count > 1 else {
-            throw Refusal("unrecognized command\n\n\(GlusterHelp.usage)")
+            throw UnknownCommand(text: "unrecognized command\n\n\(GlusterHelp.usage)")
         }
-        guard let name = match(arguments[1], Set(verbs.map(\.verb))),
-            let verb = verbs.first(where: { $0.verb == name })
-        else { throw unknown([noun] + arguments.dropFirst(), 1) }
+        let name = tokens.joined(separator: " ")
+        guard let verb = verbs.first(where: { $0.name == name }) else {
+            throw unknown(arguments, 1)
+        }
         let count = arguments.count - 2
-        guard count >= verb.least, count - (arguments.last == "force" ? 1 : 0) <= verb.most else {
-            throw Refusal("\nUsage:\n\(verb.name) \(verb.usage)\n")
+        let isForced = arguments.last == "force" && verb.usage.contains("force")
+        guard count >= verb.least, count - (isForced ? 1 : 0) <= verb.most else {
+            throw Refusal(verb.usageText)
         }
         return verb
     }
 
-    private static func match(_ word: String, _ known: Set<String>) -> String? {
+    /// Returns the noun and the verb in full, stopping at a word that is unknown or ambiguous.
+    static func expanded(_ arguments: [String]) -> [String] {
+        let nouns = Set(all.map(\.noun)).union(["help", "global", "nfs-ganesha", "quit", "exit"])
+        guard let first = arguments.first, let noun = match(first, nouns) else { return [] }
+        let verbs = Set(all.filter { $0.noun == noun }.map(\.verb)).union(["help"])
+        guard arguments.count > 1, let verb = match(arguments[1], verbs) else { return [noun] }
+        return [noun, verb]
+    }
+
+    static func isQuit(_ arguments: [String]) -> Bool {
+        let noun = expanded(arguments).first
+        return noun == "quit" || noun == "exit"
+    }
+
+    /// Returns `word` if it is known, or else the only known word that starts with it.
+    static func match(_ word: String, _ known: Set<String>) -> String? {
         if known.contains(word) { return word }
         let begun = known.filter { !word.isEmpty && $0.hasPrefix(word) }
         return begun.count == 1 ? begun.first : nil
     }
 
-    private static func unknown(_ arguments: [String], _ index: Int) -> Refusal {
-        if let missing = GlusterHelp.missing(arguments) { return Refusal(missing) }
+    private static func unknown(_ arguments: [String], _ index: Int) -> UnknownCommand {
         let word = arguments.indices.contains(index) ? arguments[index] : ""
-        return Refusal("unrecognized word: \(word) (position \(index))\n\n\(GlusterHelp.usage)")
+        return UnknownCommand(
+            text: "unrecognized word: \(word) (position \(index))\n\n\(GlusterHelp.usage)")
     }
 
+    var usageText: String { "\nUsage:\n\(synopsis)\n" }
+    var synopsis: String { usage.isEmpty ? name : "\(name) \(usage)" }
     var noun: String { String(name.prefix { $0 != " " }) }
     private var verb: String { String(name.dropFirst(noun.count + 1)) }
 

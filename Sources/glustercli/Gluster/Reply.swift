@@ -18,6 +18,19 @@ struct Reply {
     }
 }
 
+/// Arguments that glusterd's CLI rejects without contacting glusterd. The message and the verb's
+/// usage go to standard error, and the exit status is 1, also under `--xml`.
+struct SyntaxRefusal: Error {
+    var message: String?
+
+    init(_ message: String? = nil) { self.message = message }
+}
+
+/// A command that does not exist. glusterd's CLI reports it on standard output.
+struct UnknownCommand: Error {
+    var text: String
+}
+
 /// The output of a failed `gluster` command.
 struct Refusal: Error {
     /// The message in XML output.
@@ -26,6 +39,8 @@ struct Refusal: Error {
     var line: String
     var xml: [XML] = []
     var number = Self.failed
+    /// The exit status. Under `--xml`, the usual status of 1 becomes 0.
+    var status: Int32 = 1
 
     /// EG_INTRNL and EG_NOVOL of GlusterFS's libglusterfs/src/glusterfs/glusterfs-errno.h.
     static let failed = 30_800

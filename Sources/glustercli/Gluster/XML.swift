@@ -19,9 +19,10 @@ struct XML: Sendable {
         self.children = children
     }
 
+    static let declaration = "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n"
+
     static func document(_ children: [XML]) -> String {
-        "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n"
-            + XML("cliOutput", children).written(0)
+        declaration + XML("cliOutput", children).written(0)
     }
 
     func written(_ depth: Int) -> String {

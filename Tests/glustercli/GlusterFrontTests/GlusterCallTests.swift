@@ -34,13 +34,25 @@ import Testing
         #expect((try? GlusterVerb.find(fields))?.name == name)
     }
 
-    @Test func whatIsMissingSaysSo() {
-        #expect(throws: Refusal.self) { try GlusterVerb.find(["volume", "sync", "gv0", "on"]) }
-        #expect(
-            GlusterHelp.missing(["volume", "sync", "h1"])?.contains(
-                "glustercli doctor")
-                == true)
-        #expect(GlusterHelp.missing(["volume", "barriers"]) == nil)
+    @Test func parsesWarningOptionsUntilDoubleHyphen() throws {
+        let call = try GlusterCall(["--wignore", "volume", "--", "--wignore-partition"])
+        #expect(call.ignoresWarnings && !call.ignoresPartitionWarning)
+        #expect(call.arguments == ["volume", "--wignore-partition"])
+    }
+
+    @Test func unsupportedCommandIsNotReportedAsUnknown() {
+        #expect(throws: Refusal.self) { try GlusterVerb.find(["nfs-ganesha", "enable"]) }
+        #expect(throws: UnknownCommand.self) { try GlusterVerb.find(["volume", "barriers"]) }
+    }
+
+    @Test(arguments: [
+        ("help", "global help"), ("help all", "snapshot create"), ("vol help", "volume sync"),
+        ("volume quota help", "volume quota"), ("volume bitrot help", "volume bitrot"),
+        ("peer help", "pool list"), ("global help", "get-state"), ("system help", "system:: getwd"),
+    ])
+    func helpPageListsItsCommands(_ line: String, _ command: String) throws {
+        let page = try #require(GlusterHelp.answer(to: line.split(separator: " ").map(String.init)))
+        #expect(page.contains(command))
     }
 
     @Test func executableNameSelectsGlusterMode() {
@@ -52,6 +64,7 @@ import Testing
     @Test(arguments: [
         ("peer detach h2 force", true), ("peer detach h2 h3", false), ("volume info a", true),
         ("volume info a b", false), ("volume delete a b", false),
+        ("volume delete a force", false),
     ])
     func aSecondNameIsRefused(_ line: String, _ isAccepted: Bool) {
         let fields = line.split(separator: " ").map(String.init)

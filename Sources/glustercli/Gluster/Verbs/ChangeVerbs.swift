@@ -1,5 +1,6 @@
 import CLIClient
 import CLICommands
+import Glibc
 import RESTAPI
 
 extension GlusterVerb {
@@ -11,18 +12,22 @@ extension GlusterVerb {
             usage: "<NEW-VOLNAME> [[replica <COUNT> [arbiter <COUNT>]]|[replica 2 thin-arbiter 1]] "
                 + "[disperse [<COUNT>]] [disperse-data <COUNT>] [redundancy <COUNT>] "
                 + "[transport <tcp>] <NEW-BRICK> <TA-BRICK>... [force]",
-            summary: "create a new volume of specified type with mentioned bricks", least: 2,
+            summary: "create a volume from the given bricks", least: 2,
             title: "volume create"
         ) { arguments, cluster in
-            if (try? await cluster.volume(arguments[0])) != nil {
-                var refusal = Refusal("Volume \(arguments[0]) already exists")
+            let given = try GlusterArguments(arguments, cluster.call, accepting: .force)
+            let syntax = try CreateSyntax(
+                given.arguments(from: 1), force: given.isForced || cluster.call.ignoresWarnings)
+            if (try? await cluster.volume(given.name)) != nil {
+                var refusal = Refusal("Volume \(given.name) already exists")
                 refusal.number = 0
                 throw refusal
             }
+            if let prompt = syntax.prompt, isatty(STDIN_FILENO) == 1 {
+                try given.common.confirm(prompt)
+            }
             try await cluster.namingHosts(in: arguments) {
-                let given = try GlusterArguments(arguments, cluster.call, accepting: .force)
-                let layout = try CreateArguments(given.arguments(from: 1), force: given.isForced)
-                let body = VolCreateReq(name: given.name, layout, flags: newBrickFlags)
+                let body = VolCreateReq(name: given.name, syntax.parsed, flags: newBrickFlags)
                 try await given.common.perform(ChangeOperation(API.volumeCreate(body: body)))
             }
             return try await done(
@@ -30,7 +35,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "volume start", usage: "<VOLNAME> [force]",
-            summary: "start volume specified by <VOLNAME>",
+            summary: "start a volume",
             least: 1, title: "volume start"
         ) { arguments, cluster in
             let volume = try await cluster.volume(arguments[0])
@@ -44,7 +49,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "volume stop", usage: "<VOLNAME> [force]",
-            summary: "stop volume specified by <VOLNAME>",
+            summary: "stop a volume",
             least: 1, title: "volume stop"
         ) { arguments, cluster in
             let volume = try await cluster.volume(arguments[0])
@@ -58,7 +63,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "volume delete", usage: "<VOLNAME>",
-            summary: "delete volume specified by <VOLNAME>",
+            summary: "delete a stopped volume",
             least: 1, most: 1, title: "volume delete"
         ) { arguments, cluster in
             let volume = try await cluster.volume(arguments[0])

@@ -6,13 +6,19 @@ extension GlusterVerb {
     static let optionVerbs = [
         GlusterVerb(
             name: "volume set", usage: "<VOLNAME> <KEY> <VALUE>",
-            summary: "set options for volume <VOLNAME>",
-            least: 3, title: "volume set", namesVolume: false,
+            summary: "set options; use the key group for a group of options, or run volume set "
+                + "help to list the options",
+            least: 1, title: "volume set", namesVolume: false,
             operation: ("volSet", "Set volume unsuccessful")
         ) { arguments, cluster in
-            if arguments[0] != "all" { _ = try await cluster.volume(arguments[0]) }
+            if arguments == ["help"] || arguments == ["help-xml"] {
+                let catalogue = try await cluster.get(API.optionCatalogue())
+                try write(GlusterOptions.help(catalogue, asXML: arguments[0] == "help-xml"))
+                return nil
+            }
             let given = try GlusterArguments(arguments, cluster.call, accepting: .hyphens)
-            let options = try OptionChange.options(given.arguments.dropFirst(), of: given.name)
+            let options = try GlusterOptions.pairs(given.arguments(from: 1))
+            if given.name != "all" { _ = try await cluster.volume(given.name) }
             try await OptionChange(setting: options, of: given.name).run(
                 given.common, mayAsk: false)
             return Reply(
@@ -20,12 +26,15 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "volume reset", usage: "<VOLNAME> [option] [force]",
-            summary: "reset all the reconfigured options", least: 1, title: "volume reset",
+            summary: "reset one or all options to their defaults", least: 1, title: "volume reset",
             namesVolume: false, operation: ("volReset", nil)
         ) { arguments, cluster in
             if arguments[0] != "all" { _ = try await cluster.volume(arguments[0]) }
             let given = try GlusterArguments(arguments, cluster.call, accepting: .force)
             let options = given.arguments(from: 1)
+            guard options.count < 2 || options.dropFirst() == ["force"] else {
+                throw SyntaxRefusal()
+            }
             try await OptionChange(
                 resetting: options.filter { $0 != "force" }, of: given.name,
                 force: options.contains("force") || given.isForced
@@ -36,34 +45,27 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "volume get", usage: "<VOLNAME|all> <key|all>",
-            summary: "Get the value of the all options or given option for volume <VOLNAME> or all "
-                + "option. gluster volume get all all is to get all global options",
-            least: 2, title: "volume get option", namesVolume: false
+            summary: "show options of a volume, or of the cluster for the name all",
+            least: 2, most: 2, title: "volume get option", namesVolume: false,
+            operation: ("volGetopts", nil), outputsErrorLine: true, failsUnderXML: true
         ) { arguments, cluster in
-            let volume = arguments[0] == "all" ? nil : try await cluster.volume(arguments[0])
-            let request = try volume.map { try API.volumeOptionsGet($0.id) }
-            let all = try await cluster.get(request ?? API.getClusterOptions())
-            let key = arguments[1].lowercased()
-            let found = all.filter {
-                key == "all" || $0.name == key || $0.name.hasSuffix(".\(key)")
+            let pairs: [(String, String)]
+            do {
+                pairs = try await GlusterOptions.values(arguments[1], of: arguments[0], cluster)
+            } catch var refusal as Refusal {
+                refusal.number = 0
+                throw refusal
             }
-            guard !found.isEmpty else { throw Refusal("Did you mean \(arguments[1])?") }
-            let pairs = found.map { option in
-                let typed = volume?.typedOptions?[option.name] ?? option.value
-                let value = typed.isEmpty ? "(null)" : typed
-                return (option.name, option.modified ? value : "\(value) (DEFAULT)")
-            }
+            // Scripts that skip a fixed number of lines expect glusterd's warning here.
+            let isIndirect = arguments[0] != "all" && GlusterOptions.isGlobal(arguments[1])
+            let warning =
+                isIndirect ? "Warning: this option is cluster-wide; use volume get all\n" : ""
             let rows = [("Option", "Value"), ("------", "-----")] + pairs
+            let lines = rows.map { "\($0.0.padded(40)) \($0.1.padded(39))\n" }
+            let elements = pairs.map { XML("Opt", [XML("Option", $0.0), XML("Value", $0.1)]) }
             return Reply(
-                text: rows.map { "\($0.0.padded(40)) \($0.1.padded(39))\n" }.joined(),
-                xml: [
-                    XML(
-                        "volGetopts",
-                        [XML("count", pairs.count)]
-                            + pairs.map {
-                                XML("Opt", [XML("Option", $0.0), XML("Value", $0.1)])
-                            })
-                ])
+                text: warning + lines.joined(),
+                xml: [XML("volGetopts", [XML("count", pairs.count)] + elements)])
         },
     ]
 }

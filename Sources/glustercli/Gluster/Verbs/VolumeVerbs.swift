@@ -5,7 +5,7 @@ import RESTAPI
 extension GlusterVerb {
     /// The verbs that list volumes.
     static let volumeVerbs = [
-        GlusterVerb(name: "volume list", usage: "", summary: "list all volumes in cluster") {
+        GlusterVerb(name: "volume list", usage: "", summary: "list the names of all volumes") {
             _, cluster in
             let names = try await cluster.volumes(nil).map(\.name)
             if names.isEmpty, !cluster.call.isXML { throw Nothing("No volumes present in cluster") }
@@ -17,7 +17,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "volume info", usage: "[all|<VOLNAME>]",
-            summary: "list information of all volumes", most: 1
+            summary: "show the configuration of one or all volumes", most: 1
         ) { arguments, cluster in
             if !cluster.call.isXML, let text = arguments.first.flatMap(brokeredInfo) {
                 return Reply(text: text, xml: [])

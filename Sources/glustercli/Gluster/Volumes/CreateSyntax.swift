@@ -1,0 +1,71 @@
+import CLIClient
+import CLICommands
+import GD2Error
+import GlusterModel
+
+/// The arguments after the name in `gluster volume create`. Unlike in glustercli, keywords can be
+/// abbreviated and have a fixed order (GlusterFS cli/src/cli-cmd-parser.c,
+/// cli_cmd_volume_create_parse).
+struct CreateSyntax {
+    private static let keywords: Set<String> = [
+        "replica", "arbiter", "thin-arbiter", "disperse", "disperse-data", "redundancy",
+        "transport",
+    ]
+
+    let parsed: CreateArguments
+    /// The question to confirm on a terminal, if the layout is risky or was partly derived.
+    let prompt: String?
+
+    init(_ given: [String], force: Bool) throws(SyntaxRefusal) {
+        let tokens = try Self.expanded(given)
+        let parsed: CreateArguments
+        do throws(GD2Error) { parsed = try CreateArguments(tokens, force: force) } catch {
+            throw SyntaxRefusal(error.message)
+        }
+        let hosts = parsed.bricks.map(\.host) + [parsed.thinArbiter?.host].compactMap(\.self)
+        if let host = hosts.first(where: { $0 == "localhost" || $0 == "127.0.0.1" }) {
+            throw SyntaxRefusal(
+                "invalid brick host \(host): use a name or address that other hosts can reach")
+        }
+        self.parsed = parsed
+        prompt = Self.confirmation(about: parsed, tokens)
+    }
+
+    private static func expanded(_ given: [String]) throws(SyntaxRefusal) -> [String] {
+        var tokens: [String] = []
+        for word in given {
+            if tokens.last == "transport" {
+                tokens.append(word.lowercased())
+                continue
+            }
+            guard let keyword = GlusterVerb.match(word, keywords) else {
+                tokens.append(word)
+                continue
+            }
+            if keyword.hasSuffix("arbiter"), tokens.dropLast().last != "replica" {
+                throw SyntaxRefusal("\(keyword) must follow the replica count")
+            }
+            guard !tokens.contains(where: { $0.contains(":/") }) else {
+                throw SyntaxRefusal("\(keyword) must come before the bricks")
+            }
+            tokens.append(keyword)
+        }
+        return tokens
+    }
+
+    private static func confirmation(about parsed: CreateArguments, _ tokens: [String]) -> String? {
+        if parsed.layout == .replicate(copies: 2, arbiter: false) {
+            guard parsed.thinArbiter == nil, !parsed.force else { return nil }
+            return "Replica 2 volumes are prone to split-brain; an arbiter or replica 3 prevents "
+                + "it. Create the volume anyway?"
+        }
+        guard case .disperse(let bricks, let redundancy) = parsed.layout else { return nil }
+        let data = bricks - redundancy
+        if data.nonzeroBitCount != 1 {
+            return "With redundancy \(redundancy), each set has \(data) data bricks. Writes are "
+                + "faster with a power of two. Create the volume anyway?"
+        }
+        guard redundancy > 1, !tokens.contains("redundancy") else { return nil }
+        return "Create the volume with redundancy \(redundancy)?"
+    }
+}
