@@ -48,7 +48,8 @@ struct GlusterVerb: Sendable {
 
     static let all: [GlusterVerb] =
         [
-            volumeVerbs, changeVerbs, optionVerbs, brickVerbs, watchVerbs, peerVerbs, snapshotVerbs,
+            volumeVerbs, changeVerbs, optionVerbs, brickVerbs, watchVerbs, topVerbs, peerVerbs,
+            snapshotVerbs,
             snapshotStateVerbs, systemVerbs, maintenanceVerbs,
             [GlusterGeo.verb, GlusterState.verb],
         ].flatMap(\.self)
