@@ -6,6 +6,7 @@ public enum Programs {
     /// File operations (GLUSTER_FOP_PROGRAM).
     public static let fops: UInt32 = 1_298_437
     public static let callback: UInt32 = 52_743_234
+    public static let cli: UInt32 = 1_238_463
 
     public enum Handshake {
         public static let version: UInt32 = 2
@@ -27,6 +28,17 @@ public enum Programs {
         public static let version: UInt32 = 1
         public static let dump: UInt32 = 1
         public static let ping: UInt32 = 2
+    }
+
+    public enum CLI {
+        public static let version: UInt32 = 2
+        public static let listFriends: UInt32 = 3
+        public static let getVolume: UInt32 = 5
+        public static let getWorkDirectory: UInt32 = 26
+        public static let statusVolume: UInt32 = 27
+        public static let listVolume: UInt32 = 33
+        public static let getUUID: UInt32 = 36
+        public static let lastProcedure: UInt32 = 49
     }
 
     public enum Callback {
