@@ -13,6 +13,7 @@ struct GlusterPrograms: Sendable {
     let ports: PortService
     let refused: RefusedClients
     let snapshots: SnapshotLists
+    let cli: CLIProgram
 
     /// Whether `peer` connected without TLS from a network that requires it.
     private func refuses(_ peer: RPCPeer) -> Bool {
@@ -23,7 +24,7 @@ struct GlusterPrograms: Sendable {
     }
 
     var dispatcher: RPCDispatcher {
-        let served = [handshake, portmap]
+        let served = [handshake, portmap, cli.program]
         let standIn = GlusterdStandIn(volfiles: volfiles)
         return RPCDispatcher(programs: served + standIn.programs + [dump(of: served, standIn)])
     }

@@ -45,6 +45,12 @@ enum Limits {
     static let topologyLookEvery: Duration = .milliseconds(100)
     /// The maximum number of waiting GETSPEC calls. Further calls are rejected immediately.
     static let topologyWaitersMax = 2_000
+    /// The maximum number of CLI queries in progress. Further queries fail immediately.
+    static let queriesPendingMax = 256
+    /// How long CLI queries share what they read from the store and other nodes.
+    static let lookupsKept: Duration = .seconds(2)
+    /// The polling interval of a CLI query that waits for another query's lookup.
+    static let lookupPoll: Duration = .milliseconds(50)
     /// How many times one GETSPEC renders a volfile that keeps changing.
     static let rendersPerRequest = 10
     /// How long gd2-pmap waits for a process to fetch its volfile again, and how often it checks.

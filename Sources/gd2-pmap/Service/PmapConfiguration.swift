@@ -14,6 +14,7 @@ public struct PmapConfiguration: DaemonConfiguration {
     public var certificateDirectory = ""
     public var brickdCertificateDirectory = "/var/lib/gd2/brickd/tls"
     public var requireEncryption = false
+    public var remoteQueries = RemoteQueries.volumeInfo.rawValue
     public var callers: [String: String] = [:]
 
     public static let meanings = [
@@ -42,6 +43,10 @@ public struct PmapConfiguration: DaemonConfiguration {
         "require-encryption":
             "Whether to reject GlusterFS clients that connect over TCP without management "
             + "encryption (true or false).",
+        "remote-queries":
+            "What GlusterFS's gluster --remote-host may read without authentication: off, "
+            + "volume-info (only volume info for a named volume), or all (also volume names, "
+            + "access lists, status and peers).",
         "callers":
             "Table that maps Unix users to gd2 programs. Each user gets that program's "
             + "permissions. The entries extend the built-in table.",
@@ -68,6 +73,10 @@ public struct PmapConfiguration: DaemonConfiguration {
         }
         if !(1...600).contains(firstByteSeconds) {
             problems.append("first-byte-seconds must be between 1 and 600, got \(firstByteSeconds)")
+        }
+        if RemoteQueries(rawValue: remoteQueries) == nil {
+            problems.append(
+                "remote-queries must be off, volume-info or all, got \"\(remoteQueries)\"")
         }
         return problems
     }

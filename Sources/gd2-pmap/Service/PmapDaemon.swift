@@ -64,9 +64,16 @@ public enum PmapDaemon {
             volfiles: volfiles, mirror: mirror, cluster: ClusterClient(store), boot: boot,
             log: context.log)
         let refused = RefusedClients(log: context.log)
+        let kinds = features.flatMap(\.daemons).map { ($0.title, $0.kind) }
+        let responder = CLIResponder(
+            volfiles: volfiles, topologies: topologies, store: store, refused: refused,
+            daemonKinds: Dictionary(kinds) { first, _ in first })
+        let cli = CLIProgram(
+            setting: RemoteQueries(rawValue: configuration.remoteQueries) ?? .off,
+            responder: responder, refused: refused)
         let programs = GlusterPrograms(
             volfiles: volfiles, topologies: topologies, clients: clients, ports: ports,
-            refused: refused, snapshots: SnapshotLists(volfiles: volfiles))
+            refused: refused, snapshots: SnapshotLists(volfiles: volfiles), cli: cli)
         let server = RPCServer(dispatcher: programs.dispatcher, log: context.log) { connection in
             clients.close(connection)
             programs.snapshots.close(connection)

@@ -9,10 +9,10 @@ struct ServerHosts {
     private let isIPv6: Bool
 
     /// `network` is the name of the client's network, or nil if it is not in any.
-    init(_ cluster: ClusterState, _ network: String?, for volume: Volume) {
+    init(_ cluster: ClusterState, _ network: String?, for volume: Volume?) {
         networks = cluster.networks
         self.network = network.flatMap { cluster.networks[$0] }
-        isIPv6 = volume.usesIPv6
+        isIPv6 = volume?.usesIPv6 ?? false
     }
 
     /// A node without an address in the network may still be reachable at its first address.
@@ -36,7 +36,8 @@ struct ServerHosts {
             })
     }
 
-    private func inNetwork(_ peer: Peer) -> String? {
+    /// The node's host name or address in the client's network, if it has one.
+    func inNetwork(_ peer: Peer) -> String? {
         guard let network else { return nil }
         return network.hostName(of: peer)
             ?? networks.address(of: peer, in: network, isIPv6: isIPv6)?.description

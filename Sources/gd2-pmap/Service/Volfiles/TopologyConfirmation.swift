@@ -45,7 +45,7 @@ final class TopologyConfirmation: Sendable {
         return .stale(age: age)
     }
 
-    private var isCurrent: Bool { volfiles.currentLosses.map(mirror.isCurrent) ?? false }
+    var isCurrent: Bool { volfiles.currentLosses.map(mirror.isCurrent) ?? false }
 
     /// Whether the volfile may be served without waiting for anything.
     func allow(_ volfile: String) -> Bool {
@@ -99,7 +99,7 @@ final class TopologyConfirmation: Sendable {
     func viewIsCurrent() { state.withLock { $0.topologies.viewIsCurrent() } }
 
     /// Queries all nodes concurrently. A node that times out counts as unreachable.
-    private func ask(
+    func ask(
         _ peers: [PeerID], about volume: VolumeID
     ) async -> [PeerID: KnownGeneration?] {
         await withTaskGroup(of: (PeerID, KnownGeneration?).self) { group in
