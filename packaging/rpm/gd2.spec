@@ -11,7 +11,7 @@ Version: %{gd2_version}
 Release: 1%{?dist}
 Summary: Management plane for GlusterFS
 License: Apache-2.0
-Requires: glusterfs-server >= 10, glusterfs-fuse, etcd >= 3.4, procps-ng, systemd
+Requires: glusterfs-server >= 10, glusterfs-fuse, etcd >= 3.4, openssl >= 3, procps-ng, systemd
 Requires(post): systemd
 Suggests: acl, glusterfs-geo-replication, lvm2, openssh-clients, openssh-server, rsync, xfsprogs
 

@@ -1,0 +1,48 @@
+package import Feature
+
+extension Feature {
+    /// Serves `gluster system:: execute` and `copy file` for GlusterFS's own tools.
+    package static let glusterTools = Feature(name: "gluster-tools")
+}
+
+/// These commands amount to root access on every node, so gd2-rest only relays them. gd2-brickd
+/// signs a command that root has written to disk, and every node verifies the signature.
+package enum ToolCalls {
+    package struct Signed: Sendable, Codable {
+        /// An unsigned copy of the command, for gd2-rest.
+        package var arguments: [String]
+        /// A CMS message (RFC 5652) in PEM format.
+        package var message: String
+
+        package init(arguments: [String], message: String) {
+            self.arguments = arguments
+            self.message = message
+        }
+    }
+
+    package enum Progress: Hashable, Sendable, Codable {
+        case running
+        case done(output: String)
+    }
+
+    /// Takes the ID of a prepared command.
+    package static let sign = NodeAction<String, Signed>("gluster-tools.sign", from: .ownNode)
+    /// Takes a signed message, and runs its command at most once. Never throws `unavailable` or
+    /// `timedOut`, so that those codes identify an unreachable node.
+    package static let run = NodeAction<String, Progress>("gluster-tools.run")
+}
+
+package enum ToolLimits {
+    package static let fileBytes = 256 << 10
+    package static let messageBytes = 1 << 20
+    package static let argumentBytes = 4_096
+    package static let programSeconds = 40
+    /// Shorter than the timeout of a node call.
+    package static let callWait = Duration.seconds(4)
+    /// Enough calls to outlast a program, within the timeout of a REST request.
+    package static let calls = 12
+    /// How far a signature's time may be from the node's clock.
+    package static let signatureMs: Int64 = 10 * 60_000
+    /// Results are kept until their signatures have expired, so that no command runs twice.
+    package static let resultMinutes = 30
+}

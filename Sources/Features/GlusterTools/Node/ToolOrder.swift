@@ -1,0 +1,91 @@
+import EventLoops
+import Feature
+import FeatureAPI
+import FeatureModel
+import FoundationEssentials
+import GD2Error
+import GlusterModel
+
+/// A command from root on one node, signed with that node's cluster key. gd2-brickd's sandbox hides
+/// gd2-store's keys, so `openssl` signs and verifies outside it.
+struct ToolOrder: Sendable, Codable {
+    var id: TransactionID
+    var atMs: Int64
+    var arguments: [String]
+    /// The text of the command's file on the signing node.
+    var contents: String
+
+    static let spool = ToolDirectory(root: ToolRunReq.directory)
+
+    /// `$1` is gd2-store's state directory, `$2` the input file and `$3` the output file.
+    private static let preamble = #"""
+        pki=$1/pki/$(sed -n 's/.*"cluster" *: *"\([0-9a-f-]*\)".*/\1/p' "$1/identity.json")
+
+        """#
+    private static let signing = #"""
+        openssl cms -sign -binary -nodetach -signer "$pki/node.pem" -inkey "$pki/node.key" \
+            -in "$2" -outform PEM -out "$3" && chmod 600 "$3"
+        """#
+    /// Prints the signer's name. Without the `-no-` options, any public CA would be trusted.
+    private static let verifying = #"""
+        openssl cms -verify -binary -CAfile "$pki/node-ca.pem" -no-CApath -no-CAstore \
+            -purpose sslclient -inform PEM -in "$2" -out "$3" -signer "$3.pem" &&
+            chmod 600 "$3" && openssl x509 -in "$3.pem" -noout -subject -nameopt RFC2253
+        """#
+
+    /// Signs the command that root has prepared under `id`.
+    static func sign(_ id: String, on node: any NodeTools) async throws -> ToolCalls.Signed {
+        guard let id = TransactionID(id) else { throw GD2Error(.invalid, "the ID must be a UUID") }
+        let prepared = try spool.read("\(id)", atMost: ToolLimits.fileBytes)
+        let arguments = try JSONDecoder().decode([String].self, from: Data(prepared.utf8))
+        var order = ToolOrder(
+            id: id, atMs: ServiceClock.system.unixMs(), arguments: arguments, contents: "")
+        if let file = try ToolCommand(arguments).file {
+            order.contents = try ToolDirectory(root: node.directories.gluster)
+                .read(file.name, in: file.directories, atMost: ToolLimits.fileBytes)
+        }
+        let json = try String(decoding: JSONEncoder().encode(order), as: UTF8.self)
+        let signed = try await openSSL(signing, json, node)
+        return ToolCalls.Signed(arguments: arguments, message: signed.result)
+    }
+
+    /// Returns the order in a recent message from a node of this cluster, and that node.
+    static func verify(_ message: String, on node: any NodeTools) async throws
+        -> (order: ToolOrder, origin: PeerID)
+    {
+        let verified = try await openSSL(verifying, message, node)
+        guard let origin = PeerID(String(verified.output.trimmingPrefix("subject=CN="))),
+            await node.host(of: origin) != nil
+        else { throw GD2Error(.notAllowed, "the command's signer is not a node of this cluster") }
+        let order = try JSONDecoder().decode(ToolOrder.self, from: Data(verified.result.utf8))
+        let now = ServiceClock.system.unixMs()
+        guard order.atMs > now - ToolLimits.signatureMs, order.atMs < now + ToolLimits.signatureMs
+        else {
+            throw GD2Error(
+                .notAllowed, "the command's signature has expired; synchronize the nodes' clocks")
+        }
+        return (order, origin)
+    }
+
+    /// Passes `input` and the result in files, because they may contain a webhook's secret.
+    private static func openSSL(_ script: String, _ input: String, _ node: any NodeTools)
+        async throws -> (result: String, output: String)
+    {
+        guard input.utf8.count <= ToolLimits.messageBytes else {
+            throw GD2Error(.tooLarge, "the command exceeds \(ToolLimits.messageBytes) bytes")
+        }
+        let name = UUID().uuidString
+        let base = "\(spool.root)/\(name)"
+        defer {
+            for suffix in [".in", ".out", ".out.pem"] {
+                try? FileManager.default.removeItem(atPath: base + suffix)
+            }
+        }
+        try spool.write(input, to: name + ".in")
+        let store = node.directories.state + "/../store"
+        let run = try await node.runChecked(
+            "/bin/sh", ["-c", preamble + script, "sh", store, base + ".in", base + ".out"],
+            within: .seconds(ToolLimits.programSeconds))
+        return (try spool.read(name + ".out", atMost: ToolLimits.messageBytes), run.output)
+    }
+}
