@@ -1,5 +1,6 @@
 import EventLoops
 import GlusterModel
+import HostSystem
 import Logging
 import NIOCore
 import NIOPosix
@@ -7,32 +8,57 @@ import ServiceLifecycle
 import StoreAPI
 
 /// Takes the place of glustereventsd: stores the events of this node's GlusterFS processes. They
-/// are not authenticated, so it listens on loopback only.
+/// are not authenticated, so it listens on loopback only. When glustereventsd starts, it gives up
+/// the port and sends gd2's own events there instead.
 struct DaemonEventListener: Service {
     let node: NodeParts
     let store: any KeyValueStore
+    /// If false, the port is always left to glustereventsd.
+    var listens = true
 
     private typealias Datagram = AddressedEnvelope<ByteBuffer>
     /// EVENT_PORT of libglusterfs/src/events.c, which sends to either loopback address.
-    private static let port = 55_555
+    static let port = 55_555
+    /// units/gd2-glustereventsd.conf creates this file, which only root can do, and then sends a
+    /// datagram of one byte.
+    private static let handoverFile = "/run/gd2-glustereventsd"
 
     func run() async throws {
         await cancelWhenGracefulShutdown {
             let (events, sink) = AsyncStream.makeStream(
                 of: DaemonEvent.self, bufferingPolicy: .bufferingOldest(Limits.daemonEventsWaiting))
             await withDiscardingTaskGroup { group in
-                // A host may have no IPv6.
-                group.addTask { try? await listen(on: "::1", sink) }
-                group.addTask {
-                    do { try await listen(on: "127.0.0.1", sink) } catch {
-                        if Task.isCancelled { return }
-                        node.log.notice(
-                            "failed to listen for GlusterFS events", metadata: ["error": "\(error)"]
-                        )
-                    }
-                }
+                group.addTask { await alternate(sink) }
                 for await event in events { await write(event) }
             }
+        }
+    }
+
+    /// Listens while the port is free, and relays events while glustereventsd has it.
+    private func alternate(_ sink: AsyncStream<DaemonEvent>.Continuation) async {
+        let relay = EventRelay(store: store)
+        var hasLogged = false
+        while !Task.isCancelled {
+            do { if listens, !Self.isPortRequested { try await listen(sink) } } catch {
+                if !hasLogged, !Task.isCancelled {
+                    node.log.notice(
+                        "failed to listen for GlusterFS events", metadata: ["error": "\(error)"])
+                }
+                hasLogged = true
+            }
+            await relay.run(for: Limits.daemonEventPortRetry)
+        }
+    }
+
+    private static var isPortRequested: Bool { FileStatus(handoverFile) != nil }
+
+    /// Returns when glustereventsd needs the port.
+    private func listen(_ sink: AsyncStream<DaemonEvent>.Continuation) async throws {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            // A host may have no IPv6.
+            group.addTask { try? await listen(on: "::1", sink) }
+            defer { group.cancelAll() }
+            try await listen(on: "127.0.0.1", sink)
         }
     }
 
@@ -48,6 +74,7 @@ struct DaemonEventListener: Service {
         try await channel.executeThenClose { datagrams in
             var filter = DaemonEventFilter()
             for try await datagram in datagrams {
+                if datagram.data.readableBytes == 1, Self.isPortRequested { return }
                 guard let event = DaemonEvent(Array(buffer: datagram.data)) else { continue }
                 if filter.admits(event, now: ServiceClock.system.now()) { sink.yield(event) }
             }
