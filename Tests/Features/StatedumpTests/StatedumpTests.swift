@@ -32,6 +32,11 @@ import Testing
         }
     }
 
+    @Test(arguments: [("/", true), ("/dev/null", false), ("/dev/null/dumps", false)])
+    func onlyADirectoryIsAStatedumpPath(path: String, isValid: Bool) async throws {
+        #expect(try await StatedumpHandlers.isDirectory(path) == isValid)
+    }
+
     private static func volume() throws -> Volume {
         let brick = Brick(
             id: BrickID(high: 0, low: 1), peer: PeerID(high: 0, low: 1),

@@ -2,5 +2,6 @@ import Feature
 import FeatureModel
 
 extension ControlPart {
-    static let statedump = ControlPart(.statedump, routes: [StatedumpRoute.route])
+    static let statedump = ControlPart(
+        .statedump, routes: [StatedumpRoute.route], admission: StatedumpPathAdmission())
 }

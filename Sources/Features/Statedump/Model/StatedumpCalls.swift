@@ -6,6 +6,11 @@ package enum StatedumpCalls {
     /// Triggers a statedump of a volume's processes on one node.
     package static let processes = NodeAction<StatedumpSpec, [StatedumpInfo]>("statedump.ask")
     package static let client = NodeAction<ClientDump, Bool>("statedump.client")
+    /// Whether a path is a directory on the node.
+    package static let isDirectory = NodeQuery<String, Bool>("statedump.is-directory")
+
+    /// The volume option that sets the directory for the statedumps of bricks.
+    package static let pathOption = "server.statedump-path"
 
     /// DEFAULT_VAR_RUN_DIRECTORY of GlusterFS as distributions build it.
     package static let directory = "/var/run/gluster"

@@ -1,10 +1,13 @@
+import EventLoops
 import Feature
 import FeatureAPI
 import FeatureModel
 import FoundationEssentials
 import GD2Error
+import Glibc
 import GlusterModel
 import HostSystem
+import NIOCore
 
 enum StatedumpHandlers {
     static let all = [
@@ -16,7 +19,19 @@ enum StatedumpHandlers {
             try await node.dumpClient(
                 of: node.knownVolume(spec.volume), at: spec.client.host, pid: spec.client.pid)
         },
+        NodeHandler(StatedumpCalls.isDirectory) { path, _ throws(GD2Error) in
+            try await isDirectory(path)
+        },
     ]
+
+    static func isDirectory(_ path: String) async throws(GD2Error) -> Bool {
+        let found: Bool? = await blocking(within: .seconds(3)) {
+            var status = stat()
+            return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
+        }
+        guard let found else { throw GD2Error(.timedOut, "timed out reading \(path)") }
+        return found
+    }
 
     static func dump(
         _ spec: StatedumpSpec, _ volume: Volume, _ node: any NodeTools, in directory: String
@@ -41,7 +56,7 @@ enum StatedumpHandlers {
         switch process.role {
         case .brick(let path):
             info.process = "\(path)"
-            target = volume.options["server.statedump-path"] ?? directory
+            target = volume.options[StatedumpCalls.pathOption] ?? directory
         case .daemon(let kind): info.process = kind
         }
         guard directoryEntries(target) != nil else {
