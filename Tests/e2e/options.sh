@@ -56,10 +56,10 @@ cli volume set rep user.größe 5 user.a%b 6 || fail "set user.größe"
 cli volume reset rep user.größe user.a%b >/dev/null || fail "reset user.größe"
 
 say "sizes with which no client would mount"
-bad 2 "clients could not mount" cli volume set rep performance.cache-min-file-size 1MB
-cli volume set rep performance.cache-min-file-size 1MB performance.cache-max-file-size 2MB || fail "both sizes"
+bad 2 "clients could not mount" cli volume set rep performance.io-cache on performance.cache-min-file-size 1MB
+cli volume set rep performance.io-cache on performance.cache-min-file-size 1MB performance.cache-max-file-size 2MB || fail "both sizes"
 bad 2 "clients could not mount" cli volume reset rep performance.cache-max-file-size
-cli volume reset rep performance.cache-min-file-size performance.cache-max-file-size >/dev/null || fail "reset both sizes"
+cli volume reset rep performance.io-cache performance.cache-min-file-size performance.cache-max-file-size >/dev/null || fail "reset both sizes"
 bad 2 "clients could not mount" cli volume set rep performance.aggregate-size 2MB
 
 say "reset"

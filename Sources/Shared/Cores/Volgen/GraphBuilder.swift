@@ -75,6 +75,9 @@ public struct GraphBuilder {
             guard let option = entry.option,
                 let value = fixed ?? set(entry.key) ?? entry.mapDefault
             else { continue }
+            // glusterd writes this into every replica set, and clients then fail to mount (afr.c,
+            // `init`).
+            if option == "read-subvolume", !xlator.subvolumes.contains(value) { continue }
             xlator[option] = value
         }
     }

@@ -152,7 +152,9 @@ extension GraphBuilder {
             xlator["performance.readdir-ahead"] = "on"
             applyMap(to: &xlator)
             if sharesLimit, let limit = sharedReadAheadLimit(children.count) {
-                xlator["rda-cache-limit"] = limit
+                xlator["rda-cache-limit"] = "\(limit)B"
+                let request = value("performance.rda-request-size").flatMap(OptionKind.size)
+                if Double(limit) < request ?? 0 { xlator["rda-request-size"] = "\(limit)B" }
             }
             add(xlator)
             return xlator.name
@@ -161,10 +163,11 @@ extension GraphBuilder {
 
     /// Returns each child's share, in bytes, of the mount's cache limit. glusterd only divides the
     /// limit in the volfiles of mounts.
-    private func sharedReadAheadLimit(_ children: Int) -> String? {
+    private func sharedReadAheadLimit(_ children: Int) -> UInt64? {
         guard children > 1, let text = value("performance.rda-cache-limit"),
             let bytes = OptionKind.size(text)
         else { return nil }
-        return "\(UInt64(bytes) / UInt64(children))B"
+        // The share must hold one request of the minimum size.
+        return max(UInt64(bytes) / UInt64(children), 4_096)
     }
 }

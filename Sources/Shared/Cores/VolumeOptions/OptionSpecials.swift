@@ -22,6 +22,8 @@ enum OptionSpecials {
         kinds["cluster.max-bricks-per-process"] = OptionKind(
             type: "int", minimum: 0, maximum: Double(ClusterOptions.bricksPerProcessMax))
         kinds[ClusterOptions.opVersionKey] = OptionKind(type: "int", minimum: 1)
+        // Stored without effect: gd2 has no such threads.
+        kinds["glusterd.vol_count_per_thread"] = OptionKind(type: "int", minimum: 5, maximum: 200)
         // Certificate names can have any format.
         kinds["auth.ssl-allow"] = OptionKind(type: "str")
         return kinds
@@ -32,7 +34,7 @@ enum OptionSpecials {
         "performance.io-cache", "performance.open-behind", "performance.quick-read",
         "performance.nl-cache", "performance.stat-prefetch", "performance.client-io-threads",
         "features.ctime", "features.uss", "features.acl", "features.sdfs", "nfs.disable",
-        "cluster.nufa",
+        "cluster.nufa", "features.cloudsync",
         "cluster.switch", "network.compression", "geo-replication.indexing",
         "config.memory-accounting", "cluster.brick-graceful-cleanup", ClusterOptions.multiplexKey,
         // The map allows one more value, but clients fail to mount with it.
@@ -103,7 +105,6 @@ enum OptionSpecials {
 
     /// Options that have no effect or do harm unless they are off (docs/operators/options.md).
     static let unsupported: [String: String] = [
-        "features.cloudsync": "cloudsync",
         "config.gfproxyd": "gfproxy",
         "cluster.enable-shared-storage": "the shared storage volume",
     ]
@@ -120,7 +121,6 @@ enum OptionSpecials {
 
     /// Options that glusterd also rejects, because the feature is off or has its own commands.
     static let missingFeature: [String: String] = [
-        "glusterd.vol_count_per_thread": "glusterd's worker threads",
         "ganesha.enable": "NFS-Ganesha",
         "features.quota": "quota",
         "features.inode-quota": "quota",

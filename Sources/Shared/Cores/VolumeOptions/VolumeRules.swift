@@ -138,8 +138,21 @@ struct VolumeRules {
         case "performance.io-cache" where isOn(key):
             after["performance.cache-size"].flatMap { ofXlators("performance.cache-size", $0) }
                 .map { "performance.cache-size is too small: \($0)" }
+                ?? ofSizes("performance.cache-min-file-size")
+        case "performance.rda-cache-limit", "performance.parallel-readdir",
+            "performance.readdir-ahead":
+            ofParallelReaddir()
         default: nil
         }
+    }
+
+    /// Subvolumes that are read in parallel share the cache (glusterd-volgen.c,
+    /// `client_graph_set_rda_options`).
+    private func ofParallelReaddir() -> String? {
+        guard isOn("performance.parallel-readdir"), isOn("performance.readdir-ahead"),
+            volume.topology.subvolumes.count > 1, size("performance.rda-cache-limit") == 0
+        else { return nil }
+        return "performance.rda-cache-limit cannot be 0 while performance.parallel-readdir is on"
     }
 
     /// The first size of a pair must not exceed the second, or clients fail to mount. io-cache
@@ -147,6 +160,12 @@ struct VolumeRules {
     func ofSizes(_ key: String) -> String? {
         let pair = Self.ordered.first { key == $0.small || key == $0.large }
         guard let pair, size(pair.small) > size(pair.large) else { return nil }
+        // Without io-cache, the minimum may be set before the maximum.
+        if pair.large == "performance.cache-max-file-size", after[pair.large] == nil,
+            !has("performance/io-cache")
+        {
+            return nil
+        }
         return
             "\(pair.small) (\(text(pair.small))) would exceed \(pair.large) "
             + "(\(text(pair.large))), so clients could not mount the volume"

@@ -130,7 +130,8 @@ struct OptionChanges: Sendable {
             var options = volume.options
             let dependencies = dependencies(of: volume)
             let all = options.keys.filter {
-                !tables.owned.isReserved($0) && !dependencies.survivesReset($0)
+                if dependencies.valueAfterReset(of: $0) != nil { return true }
+                return !tables.owned.isReserved($0) && !dependencies.survivesReset($0)
                     && (force || table.entry($0)?.isProtected != true)
             }
             // Options revert to the values of a new volume. A full reset keeps the address family.

@@ -43,7 +43,9 @@ import VolumeOptions
                 // For subnets, the volfile differs on purpose (see ClientAddresses).
                 let isNetwork =
                     requested.key.hasPrefix("auth.") && changes.values.contains { $0.contains("/") }
-                guard outcome.no == nil, !isNetwork, let base = bases[name],
+                // See `readSubvolumeAppliesOnlyToItsReplicaSet`.
+                let isPerSet = requested.key == "cluster.read-subvolume"
+                guard outcome.no == nil, !isNetwork, !isPerSet, let base = bases[name],
                     case .success(let values) = validated(changes, of: name),
                     !changesNothing || compared[answer.outcome, default: []].count < 2,
                     compared[answer.outcome, default: []].insert(values).inserted
@@ -57,6 +59,15 @@ import VolumeOptions
                 for problem in problems { Issue.record("\(name) \(changes): \(problem)") }
             }
         }
+    }
+
+    @Test func readSubvolumeAppliesOnlyToItsReplicaSet() throws {
+        let golden = try #require(bases["rep"]).golden
+        var volume = golden.volume
+        volume.options["cluster.read-subvolume"] = "rep-client-0"
+        let volfile = try #require(try golden.volfile("rep.tcp-fuse.vol", of: volume))
+        let names = volfile.xlators.filter { $0["read-subvolume"] != nil }.map(\.name)
+        #expect(names == ["rep-replicate-0"])
     }
 
     @Test func everyOptionInTheMapWasCaptured() throws {

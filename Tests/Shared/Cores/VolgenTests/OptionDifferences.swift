@@ -35,7 +35,7 @@ enum OptionDifference: CaseIterable {
         case "server.statedump-path", "features.trash-dir": self = .pathOfNode
         case "cluster.enable-shared-storage" where value == "disable": self = .hookScript
         case ClusterOptions.opVersionKey: self = .opVersion
-        case "cluster.max-bricks-per-process": self = .earlyLimit
+        case "cluster.max-bricks-per-process", "glusterd.vol_count_per_thread": self = .earlyLimit
         default: return nil
         }
     }

@@ -265,7 +265,8 @@ import VolumeOptions
     }
 
     @Test(arguments: [
-        ("cluster.nufa", "yes", "on"), ("cluster.switch", "no", "off"),
+        ("cluster.nufa", "yes", "on"), ("cloudsync", "enable", "on"),
+        ("cluster.switch", "no", "off"),
         ("network.compression", "disable", "off"), ("debug.trace", "client", "client"),
         ("debug.error-gen", "locks", "locks"), ("debug.delay-gen", "off", "off"),
     ])
@@ -275,7 +276,7 @@ import VolumeOptions
 
     @Test(arguments: [
         ("cluster.switch", "on"), ("network.compression", "on"),
-        ("features.cloudsync", "on"), ("config.gfproxyd", "on"), ("features.quota", "on"),
+        ("config.gfproxyd", "on"), ("features.quota", "on"),
         ("debug.trace", "on"),
     ])
     func rejectsUnsupportedOrHarmfulOptions(key: String, value: String) {

@@ -25,7 +25,7 @@ import VolumeOptions
 
     @Test(arguments: [
         ["cluster.read-subvolume-index": "2"], ["cluster.read-subvolume-index": "-1"],
-        [least: "1MB", most: "1MB"], [least: "0"], [most: "1KB"],
+        [least: "1MB", most: "1MB"], [least: "0"], [least: "2MB"], [most: "1KB"],
         ["performance.aggregate-size": "1MB"],
         [
             "performance.aggregate-size": "2MB", "performance.write-behind-window-size": "4MB",
@@ -39,7 +39,8 @@ import VolumeOptions
     /// `init`).
     @Test(arguments: [
         ["cluster.read-subvolume-index": "3"], ["cluster.read-subvolume-index": "-2"],
-        [least: "1"], [least: "2MB", most: "1MB"], ["performance.aggregate-size": "2MB"],
+        [least: "1", "performance.io-cache": "on"],
+        [least: "2MB", most: "1MB"], ["performance.aggregate-size": "2MB"],
         [
             "performance.aggregate-size": "1MB", "performance.write-behind-window-size": "512KB",
         ],
@@ -50,7 +51,8 @@ import VolumeOptions
     }
 
     @Test(arguments: [
-        ([most], [least: "1MB"], false), ([least], [most: "1MB"], true),
+        ([most], [least: "1MB", "performance.io-cache": "on"], false),
+        ([least], [most: "1MB"], true),
         ([least, most], [:], true),
         // An existing conflict does not block an unrelated reset.
         (["network.ping-timeout"], [least: "1MB"], true),
@@ -65,6 +67,16 @@ import VolumeOptions
         #expect(((try? result.get()) != nil) == isTaken)
     }
 
+    @Test func parallelReaddirNeedsACache() throws {
+        var volume = try volume([
+            "performance.parallel-readdir": "on", "performance.readdir-ahead": "on",
+        ])
+        let change = ["performance.rda-cache-limit": "0"]
+        #expect(try table.validate(change, of: volume) == change)
+        volume.topology = Topology(layout: .distribute, bricks: volume.topology.bricks)
+        #expect(throws: OptionError.self) { try table.validate(change, of: volume) }
+    }
+
     @Test(arguments: ["cluster.switch", "network.compression", "storage.linux-aio"])
     func harmfulOptionsMustStayOff(key: String) throws {
         #expect(try table.validate(key, "disable").value == "off")
@@ -75,6 +87,7 @@ import VolumeOptions
     @Test(
         arguments: [
             ([:], "features.trash-dir", "bin", "the trash is disabled"),
+            ([least: "1MB"], "performance.io-cache", "on", "would exceed"),
             (["features.worm": "on"], "features.read-only", "on", "features.worm is on"),
             (["features.read-only": "on"], "features.worm", "on", "features.read-only is on"),
             (["server.root-squash": "on"], "performance.read-after-open", "off", "root-squash"),
