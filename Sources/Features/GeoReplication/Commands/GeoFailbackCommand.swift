@@ -36,6 +36,7 @@ struct GeoFailbackCommand: AsyncParsableCommand {
                 try await catchUp("copying changes; clients can still write")
                 let readOnly = VolOptionReq(options: ["features.read-only": "on"])
                 try await common.changeAgain(API.volumeOptions(session.volume, body: readOnly))
+                try await common.confirmOptions(of: session.volume)
                 try await catchUp(
                     "volume \(session.volume) is now read-only; copying the remaining changes")
             }

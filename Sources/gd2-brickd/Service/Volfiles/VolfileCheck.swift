@@ -40,21 +40,35 @@ final class VolfileCheck: Sendable {
         }
     }
 
+    /// Waits for the change to arrive, and for the processes that it starts or stops.
+    private func settle(_ volume: VolumeID, _ subject: VolfileCalls.Subject) async throws(GD2Error)
+    {
+        let deadline = ContinuousClock.now + subject.settleLimit
+        while true {
+            let hasChange =
+                await supervisor.cluster.volumeRevisions[volume] ?? 0 >= subject.revision
+            if hasChange, await supervisor.isSettled(volume) { return }
+            guard ContinuousClock.now < deadline,
+                (try? await supervisor.host.sleep(for: Limits.confirmationPoll)) != nil
+            else {
+                if hasChange { return }
+                throw GD2Error(.timedOut, "the node has not received the change yet")
+            }
+        }
+    }
+
     private func problems(_ subject: VolfileCalls.Subject) async throws(GD2Error)
         -> [VolfileProblem]
     {
+        if let volume = subject.volume { try await settle(volume, subject) }
         let deadline = ContinuousClock.now + subject.timeLimit
-        while let volume = subject.volume,
-            await supervisor.cluster.volumeRevisions[volume] ?? 0 < subject.revision
-        {
-            guard ContinuousClock.now < deadline,
-                (try? await supervisor.host.sleep(for: Limits.confirmationPoll)) != nil
-            else { throw GD2Error(.timedOut, "the node has not received the change yet") }
-        }
         let (cluster, processes) = await (supervisor.cluster, supervisor.processesWithVolfiles)
+        let offline = await supervisor.offlineProblems(of: subject.volume)
         known.withLock { $0 = $0.filter { processes[$0.key] != nil } }
         // A large node may need several calls, so probe in a different order each time.
-        return await processes.shuffled().gather(atOnce: Limits.probesAtOnce) { pid, parts in
+        let online: [VolfileProblem] = await processes.shuffled().gather(
+            atOnce: Limits.probesAtOnce
+        ) { pid, parts in
             let wanted = parts.filter { subject.volume.map($0.volumes.contains) ?? true }
             guard !wanted.isEmpty, let process = ProcessTable.process(pid),
                 let log = process.value(after: "-l"),
@@ -71,6 +85,7 @@ final class VolfileCheck: Sendable {
                 }
             }
         }
+        return online + offline
     }
 
     private func check(
@@ -101,11 +116,7 @@ extension VolfileProbe.Outcome {
     fileprivate func problem(
         of process: DesiredProcess, _ volume: VolumeName, _ node: String, _ log: String
     ) -> VolfileProblem? {
-        let name =
-            switch process.program {
-            case .brick(let brick, _): "brick \(node):\(brick.path)"
-            case .daemon(let daemon, _): "the \(daemon.title) on \(node)"
-            }
+        let name = process.title(on: node)
         let (kind, text): (VolfileProblem.Kind, String)
         switch self {
         case .accepted: return nil
@@ -119,12 +130,59 @@ extension VolfileProbe.Outcome {
     }
 }
 
+extension DesiredProcess {
+    fileprivate var hasVolfile: Bool { isGlusterFS && task == nil }
+
+    fileprivate func title(on node: String) -> String {
+        switch program {
+        case .brick(let brick, _): "brick \(node):\(brick.path)"
+        case .daemon(let daemon, _): "the \(daemon.title) on \(node)"
+        }
+    }
+}
+
+extension SupervisedProcess {
+    /// True while the process is stopping or starting, unless its last start failed.
+    var isInTransition: Bool {
+        switch phase {
+        case .spawning, .starting(_, .some): failures == 0
+        case .stopping: true
+        case .down, .online, .starting(_, .none): false
+        }
+    }
+}
+
 extension Supervisor {
+    /// Checks all node-wide daemons, because a retiring daemon still lists its previous volumes.
+    fileprivate func isSettled(_ volume: VolumeID) -> Bool {
+        slots.roles(of: volume).union(slots.roles(of: nil)).allSatisfy { role in
+            guard let slot = slots[role], slot.desired.hasVolfile else { return true }
+            return !slot.isRetiring && !slot.machine.isInTransition
+        }
+    }
+
+    /// Names the processes that should be online and are not. `doctor` has its own findings for
+    /// them, so the list is empty without a volume.
+    fileprivate func offlineProblems(of id: VolumeID?) -> [VolfileProblem] {
+        guard let id, let volume = cluster.volumes[id] else { return [] }
+        let node = cluster.selfPeer?.name ?? ""
+        return slots.serving(id).compactMap { slot -> VolfileProblem? in
+            if case .online = slot.machine.phase { return nil }
+            guard slot.desired.hasVolfile, slot.desired.isUp, slot.machine.isWanted,
+                slot.removedAt == nil
+            else { return nil }
+            return VolfileProblem(
+                .unconfirmed, volume: "\(volume.name)", node: node,
+                message: "\(slot.desired.title(on: node)) is offline and will apply the new "
+                    + "options when it starts")
+        }
+    }
+
     /// What each pid runs. Omits tasks, and processes that are about to stop or restart.
     fileprivate var processesWithVolfiles: [Int32: [DesiredProcess]] {
         slots.live.map(\.slot).reduce(into: [:]) { processes, slot in
-            guard case .online(let pid, _) = slot.machine.phase, slot.desired.isGlusterFS,
-                slot.desired.task == nil, !slot.isRetiring, slot.removedAt == nil,
+            guard case .online(let pid, _) = slot.machine.phase, slot.desired.hasVolfile,
+                !slot.isRetiring, slot.removedAt == nil,
                 slot.shared == nil || !needsRestart(slot)
             else { return }
             processes[pid, default: []].append(slot.desired)

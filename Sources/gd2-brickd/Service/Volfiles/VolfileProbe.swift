@@ -21,7 +21,7 @@ struct VolfileProbe: Sendable {
     let refetch: @Sendable () async -> EventNotification.Refetch?
 
     func run() async -> Outcome {
-        var misses = 0
+        var (misses, wasQuiet) = (0, false)
         while ContinuousClock.now < deadline, !Task.isCancelled {
             guard let tail = await onDisk({ LogTail(logFile) }), let result = await refetch()
             else { break }
@@ -33,7 +33,13 @@ struct VolfileProbe: Sendable {
                 if let error = log.error {
                     return .rejected(cause: error, isFinal: log.hasFailedGraph)
                 }
-                // Above log level INFO, the absence of errors is the only evidence.
+                // Above log level INFO, the absence of errors is the only evidence. A process
+                // cannot fetch while it is reconfiguring, so a second fetch shows that it has
+                // finished (glusterfsd-mgmt.c, `volfile_lock`).
+                if log == FetchLog(""), !wasQuiet {
+                    wasQuiet = true
+                    continue
+                }
                 if log.confirmations >= volfiles * log.notices { return .accepted }
                 misses += 1
                 if misses == Limits.confirmationTries {

@@ -146,6 +146,9 @@ struct FeatureCore: VolumeCore {
             // The request's idempotency key is handled by the route, around the whole change.
             try await options.apply(spec, to: volume, ChangeRequest(by: call.caller))
         }
+        // Wait for the change to take effect. It is saved either way, and glustercli reports the
+        // processes that did not apply it.
+        _ = try? await VolfileProblems(cluster: cluster, nodes: nodes).problems(of: "\(volume.id)")
     }
 
     func check(_ options: [String: String], on volume: Volume) async -> CheckedOptions {

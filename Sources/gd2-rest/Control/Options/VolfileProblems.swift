@@ -58,23 +58,29 @@ struct VolfileProblems: Sendable {
             next: next, command: command)
     }
 
-    private func problems(of name: String) async throws -> [VolfileProblem] {
+    /// Waits for the processes of a volume to apply its options, and returns those that did not.
+    func problems(of name: String) async throws -> [VolfileProblem] {
         let state = try cluster.current()
         let volume = try cluster.volume(name, in: state)
         guard volume.head.state == .started else { return [] }
         let subject = VolfileCalls.Subject(
             volume: volume.id, revision: state.volumeRevisions[volume.id] ?? 0)
-        let peers = Set(volume.topology.allBricks.filter(volume.isUp).map(\.peer))
-        return await ask(subject, of: peers).flatMap { peer, answer in
-            do throws(GD2Error) { return try answer.get() } catch {
+        let bricks = Dictionary(grouping: volume.topology.allBricks.filter(volume.isUp), by: \.peer)
+        var problems: [VolfileProblem] = []
+        for (peer, answer) in await ask(subject, of: Set(bricks.keys)) {
+            switch answer {
+            case .success(let found): problems += found
+            case .failure(let error):
                 let node = nodes.name(of: peer)
-                let message = "cannot confirm the new options on \(node): \(error.message)"
-                return [
+                problems += bricks[peer, default: []].map { brick in
                     VolfileProblem(
-                        .unconfirmed, volume: "\(volume.name)", node: node, message: message)
-                ]
+                        .unconfirmed, volume: "\(volume.name)", node: node,
+                        message: "cannot confirm the new options on brick \(node):\(brick.path): "
+                            + error.message)
+                }
             }
-        }.sorted { $0.message < $1.message }
+        }
+        return problems.sorted { $0.message < $1.message }
     }
 
     private func ask(_ subject: VolfileCalls.Subject, of peers: Set<PeerID>) async
@@ -82,6 +88,6 @@ struct VolfileProblems: Sendable {
     {
         await nodes.query(
             VolfileCalls.problems, subject, on: peers,
-            within: subject.timeLimit + Limits.volfileProbe)
+            within: subject.settleLimit + subject.timeLimit + Limits.volfileProbe)
     }
 }

@@ -29,6 +29,9 @@ package struct ReportOperation {
         change = request
         run = { common in
             try await common.change(confirmed)
+            if let volume = request.reconfiguredVolume {
+                try await common.confirmOptions(of: volume)
+            }
             return Report(outcome: outcome)
         }
     }

@@ -61,6 +61,20 @@ import Testing
             try await probe(Self.failed) == .rejected(cause: "graph: init failed", isFinal: true))
     }
 
+    @Test func aQuietProcessIsProbedTwice() async throws {
+        let outcome = try await probe("", Self.failed)
+        #expect(outcome == .rejected(cause: "graph: init failed", isFinal: true))
+    }
+
+    @Test func onlyTheFirstStartIsAwaited() {
+        var process = SupervisedProcess()
+        _ = process.next(on: .want(up: true, request: 0), now: .zero)
+        #expect(process.isInTransition)
+        _ = process.next(on: .spawnFailed("no such file"), now: .zero)
+        _ = process.next(on: .tick, now: .seconds(600))
+        #expect(!process.isInTransition)
+    }
+
     @Test func aDamagedLineDoesNotHideLaterOnes() {
         var random = SplitMix(seed: 1)
         let log = Array((Self.notice + Self.failed + Self.same).utf8)

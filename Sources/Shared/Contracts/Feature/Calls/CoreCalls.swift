@@ -117,6 +117,9 @@ public enum VolfileCalls {
 
         /// How long the node keeps trying. A process takes 3 s to reconnect to gd2-pmap.
         public var timeLimit: Duration { .seconds(volume == nil ? 2 : 5) }
+
+        /// How long the node first waits for the revision, and for processes to start or stop.
+        public var settleLimit: Duration { .seconds(volume == nil ? 0 : 8) }
     }
 
     public static let problems = NodeQuery<Subject, [VolfileProblem]>("volfiles.problems")

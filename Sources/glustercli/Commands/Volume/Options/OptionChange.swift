@@ -39,7 +39,10 @@ package struct OptionChange {
     ) async throws {
         let answer = try await common.change(request)
         defer { note(answer) }
-        try await confirm(answer, common)
+        if name != "all" {
+            let needsRestart = answer.headers[brickRestartHeader.lowercased()] != nil
+            try await common.confirmOptions(of: name, expectsRestart: needsRestart)
+        }
         try report(answer.body)
         if affectsMultiplexing { try await VolumeRestartBricks.offer(common, mayAsk: mayAsk) }
     }
@@ -67,32 +70,6 @@ package struct OptionChange {
             }
         }
         return options
-    }
-
-    /// Waits for the volume's processes to apply its options, and throws if one rejects them.
-    private func confirm(_ answer: APIResponse<Void>, _ common: CommonOptions) async throws {
-        guard name != "all" else { return }
-        var problems: [VolfileProblem]
-        do {
-            problems = try await common.client.get(API.volfileProblems(name))
-        } catch {
-            // An older gd2-rest does not have the route.
-            guard (error as? GD2Error)?.code != .notFound else { return }
-            return writeError(
-                "warning: cannot confirm that the options were applied; run glustercli doctor")
-        }
-        if answer.headers[brickRestartHeader.lowercased()] != nil {
-            problems.removeAll { $0.kind == .needsRestart }
-        }
-        let rejected = problems.first { $0.kind == .rejected }
-        for problem in problems where problem != rejected {
-            writeError("warning: \(problem.message)")
-        }
-        guard let rejected else { return }
-        throw GD2Error(
-            .conflict,
-            "the change to volume \(name) is saved, but \(rejected.message); fix the cause and run "
-                + "glustercli doctor, or undo the change")
     }
 
     /// Prints a note about options that the bricks don't use yet.
