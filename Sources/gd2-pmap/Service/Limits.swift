@@ -4,6 +4,8 @@ import NIOCore
 enum Limits {
     /// The maximum number of requested brick names queued for gd2-brickd.
     static let bricksMissed = 256
+    /// The maximum number of bricks that are remembered as having run.
+    static let bricksRemembered = 4_096
     /// The maximum number of connections waiting for protocol detection or to be served.
     static let connectionsWaiting = 4_096
     static let acceptsAtOnce = 256

@@ -18,7 +18,7 @@ final class PortService: Service {
 
     private let client: BrickClient
     /// How long clients wait for an offline brick. At boot, it is expected to start soon.
-    private let timeout: @Sendable (String) -> Duration
+    private let startTimeout: @Sendable (String) -> Duration
     private let log: Logger
     private let state = Mutex(State())
     /// Bricks that clients requested but that had no port.
@@ -29,7 +29,7 @@ final class PortService: Service {
         client: BrickClient, timeout: @escaping @Sendable (String) -> Duration, log: Logger
     ) {
         self.client = client
-        self.timeout = timeout
+        startTimeout = timeout
         self.log = log
     }
 
@@ -50,6 +50,11 @@ final class PortService: Service {
             _ = try? await client.ask(
                 StartCalls.hurry.name, Array(argument), timeout: Limits.taskEndWait)
         }
+    }
+
+    /// Clients do not wait for a brick that has already run and then exited.
+    private func timeout(_ brick: String) -> Duration {
+        state.withLock { $0.table.hasRun(brick) } ? .zero : startTimeout(brick)
     }
 
     enum Known {

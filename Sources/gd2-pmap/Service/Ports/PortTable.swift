@@ -11,6 +11,8 @@ struct PortTable: Sendable {
     private var signedIn: [String: (entry: Entry, connection: Int)] = [:]
     /// Whether gd2-brickd is connected and has sent its table.
     private(set) var isComplete = false
+    /// Bricks that have signed in, up to a limit. Such a brick is not one that is still booting.
+    private var started: Set<String> = []
 
     init() {}
 
@@ -43,6 +45,7 @@ struct PortTable: Sendable {
     /// this connection closes before the next table arrives.
     mutating func signIn(_ brick: String, _ entry: Entry, connection: Int) {
         signedIn[brick] = (entry, connection)
+        if started.count < Limits.bricksRemembered { started.insert(brick) }
         if supervised[brick] != entry { supervised[brick] = nil }
     }
 
@@ -58,6 +61,9 @@ struct PortTable: Sendable {
         if !gone.isEmpty, !isComplete { keepSignedIn() }
         return gone
     }
+
+    /// Whether the brick has signed in before, even if it is offline now.
+    func hasRun(_ brick: String) -> Bool { started.contains(brick) }
 
     /// The current sign-ins, which are replayed to gd2-brickd when it reconnects.
     var signIns: [String: Entry] { signedIn.mapValues(\.entry) }

@@ -14,6 +14,14 @@ import Testing
         #expect(!table.isComplete)
     }
 
+    @Test func remembersThatAKilledBrickHasRun() {
+        var table = PortTable()
+        #expect(!table.hasRun(brick))
+        table.signIn(brick, .init(port: 50_002, pid: 8), connection: 1)
+        _ = table.close(connection: 1)
+        #expect(table.port(of: brick) == nil && table.hasRun(brick))
+    }
+
     @Test func servesSignedInPortsWithoutTheSupervisor() {
         var table = PortTable()
         table.signIn(brick, .init(port: 50_002, pid: 8), connection: 1)
