@@ -53,8 +53,9 @@ let x509 = product("X509", of: "swift-certificates")
 /// The directories of Sources/Features, each with the parts that it does not have.
 let features: KeyValuePairs<String, [String]> = [
     "Bitrot": [], "BlockVolumes": [], "BrickDetails": [], "Devices": [], "GeoReplication": [],
-    "GlusterdImport": [], "Hooks": ["API", "Control", "Commands"], "Locks": [], "Profile": [],
-    "Quota": [], "Reattach": ["Node"], "Rollout": [], "Snapshots": [], "Statedump": [],
+    "GlusterdImport": [], "GlusterTools": ["Commands"], "Hooks": ["API", "Control", "Commands"],
+    "Locks": [], "Profile": [], "Quota": [], "Reattach": ["Node"], "Rollout": [],
+    "SharedStorage": ["API", "Commands"], "Snapshots": [], "Statedump": [],
 ]
 let featureParts = ["API", "Model", "Control", "Node", "Commands"]
 
@@ -314,7 +315,9 @@ let package = Package(
             "CLIClient", at: "glustercli/Client",
             ["GD2Client", "HostSystem", argumentParser, signals]),
         service("CLICommands", at: "glustercli/Commands", ["FeatureCommands"]),
-        service("GlusterFront", at: "glustercli/Gluster", ["CLICommands"]),
+        service(
+            "GlusterFront", at: "glustercli/Gluster",
+            ["CLICommands", "GlusterRPC", "VolumeOptions"]),
         service("VolumeData", at: "Shared/VolumeData", ["Feature"]),
 
         // 5 programs
@@ -401,7 +404,7 @@ let package = Package(
             ["Seeded", "StoreService", "StoreTesting", "TemporaryFolder", "TestTiming"]),
         tests("CLIClientTests", in: "glustercli", ["CLIClient"]),
         tests("CLICommandsTests", in: "glustercli", ["CLICommands"]),
-        tests("GlusterFrontTests", in: "glustercli", ["GlusterFront"]),
+        tests("GlusterFrontTests", in: "glustercli", ["GlusterFront", "Seeded"]),
         .testTarget(
             name: "FeaturesTests",
             dependencies: [

@@ -4,6 +4,7 @@ extension ControlPart {
     /// The parts that gd2-rest loads. Their admission checks run in this order.
     public static let features: [ControlPart] = [
         .bitrot, .profile, .statedump, .brickDetails, .glusterdImport, .quota, .snapshots,
-        .geoReplication, .locks, .devices, .blockVolumes, .rollout, .reattach,
+        .geoReplication, .locks, .devices, .blockVolumes, .rollout, .reattach, .glusterTools,
+        .sharedStorage,
     ]
 }

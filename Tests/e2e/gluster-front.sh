@@ -6,7 +6,6 @@ t() { echo "\$ $*"; gluster --mode=script "$@" 2>&1 </dev/null | sed 's/^Warning
 status() { gluster --mode=script "$@" >/dev/null 2>&1 </dev/null; echo "$* = $?"; }
 piped() { printf '%b' "$1" | gluster "${@:2}" 2>&1; echo "= $?"; }
 status --wignore volume create gv0 arbiter 1 replica 3 $H:$B/{1,2,3}
-status --wignore volume create gv0 localhost:$B/1
 t --wignore volume create gv0 rep 3 $H:$B/{1,2,3}
 piped 'volume list\n' --xml --mode=script
 piped 'volume list\n\nvolume start nope\nvolume list\n'

@@ -161,4 +161,8 @@ enum Limits {
     static let daemonEventWindow: Duration = .seconds(3_600)
     static let daemonEventsWaiting = 256
     static let daemonEventRetry: Duration = .seconds(5)
+    /// How often gd2-store checks whether glustereventsd has released its port.
+    static let daemonEventPortRetry: Duration = .seconds(60)
+    /// Older events are not relayed, so that a restart or an outage does not repeat history.
+    static let relayedEventAgeMs: Int64 = 120_000
 }

@@ -49,7 +49,7 @@ public struct StoreConfiguration: DaemonConfiguration {
         "node-listen": "HOST:PORT to listen on for mTLS connections from other nodes.",
         "gluster-events":
             "Receive events from GlusterFS processes on loopback UDP port 55555. Turn this off to "
-            + "run glustereventsd, which needs the same port.",
+            + "run glustereventsd without systemd.",
         "open-join":
             "Allow joins without a pairing code or token, as in GD1 and GD2. While this node is "
             + "not in a cluster, any node can add it. This node can also add other nodes "

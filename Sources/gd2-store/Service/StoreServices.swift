@@ -145,9 +145,8 @@ struct StoreServices {
             external == nil ? leadership.leads : upstream.answersDirectly
         }
         var first = storeControllers(hasOwnData)
-        if configuration.glusterEvents {
-            first.append(DaemonEventListener(node: node, store: store))
-        }
+        first.append(
+            DaemonEventListener(node: node, store: store, listens: configuration.glusterEvents))
         let checkIns = HeldCheckIns(
             store: unguarded, keys: state.keys, view: { [mirror] in mirror.view },
             renew: unguarded.renew, log: context.log)

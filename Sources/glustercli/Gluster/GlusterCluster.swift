@@ -19,7 +19,7 @@ struct GlusterCluster {
 
     func volume(_ name: String) async throws -> VolumeInfo {
         do { return try await get(API.volumeInfo(name)) } catch let error
-            as GD2Error where error.code == .notFound
+            as GD2Error where error.code == .notFound || error.code == .invalid
         { throw Refusal("Volume \(name) does not exist") }
     }
 

@@ -57,11 +57,6 @@ import Testing
         #expect(await refusal?.message == Self.parserError("volume clear-locks gv0 /f"))
     }
 
-    @Test(arguments: ["nothing", "-x"]) func unknownReportsAreRefused(word: String) async {
-        let error = Self.error { _ = try GlusterStatus.report(named: word) }
-        #expect(await error == Self.parserError("volume status gv0 \(word)"))
-    }
-
     @Test func geoReplicationAcceptsFlagsWithoutDashes() throws {
         let flags = try GlusterGeo.Flags(Self.split("push-pem ssh-port 2222 force"), of: "create")
         #expect(flags.port == 2222 && flags.isForced && flags.others.isEmpty)

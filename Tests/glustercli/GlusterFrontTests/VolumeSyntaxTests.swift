@@ -20,9 +20,9 @@ import Testing
     @Test(arguments: [
         ("rep 3 transport TCP", true), ("replica 2 arbiter 1", true),
         ("arbiter 1 replica 3", false), ("replica 3 arbiter 2", false),
-        ("h:/a h:/b h:/c replica 3", false), ("localhost:/a", false),
+        ("h:/a h:/b h:/c replica 3", false),
     ])
-    func createChecksKeywordsAndHosts(_ line: String, _ isAccepted: Bool) {
+    func createChecksKeywords(_ line: String, _ isAccepted: Bool) {
         #expect(((try? Self.create(line, bricks: 3)) != nil) == isAccepted)
     }
 

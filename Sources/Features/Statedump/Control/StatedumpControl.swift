@@ -3,5 +3,6 @@ import FeatureModel
 
 extension ControlPart {
     static let statedump = ControlPart(
-        .statedump, routes: [StatedumpRoute.route], admission: StatedumpPathAdmission())
+        .statedump, routes: [StatedumpRoute.route, LogRotateRoute.route],
+        admission: StatedumpPathAdmission())
 }

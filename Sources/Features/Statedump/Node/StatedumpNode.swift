@@ -1,5 +1,5 @@
 import Feature
 
 extension NodePart {
-    static let statedump = NodePart(handlers: StatedumpHandlers.all)
+    static let statedump = NodePart(handlers: StatedumpHandlers.all + [LogRotator.handler])
 }

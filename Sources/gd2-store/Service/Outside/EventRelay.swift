@@ -4,13 +4,6 @@ import NIOPosix
 import StoreAPI
 import Synchronization
 
-extension Limits {
-    /// How often gd2-store checks whether glustereventsd has released its port.
-    static let daemonEventPortRetry: Duration = .seconds(60)
-    /// Older events are not relayed, so that a restart or an outage does not repeat history.
-    static let relayedEventAgeMs: Int64 = 120_000
-}
-
 /// Sends this node's events to glustereventsd, as glusterd and its CLI do, so that webhooks from
 /// `gluster-eventsapi` receive them.
 final class EventRelay: Sendable {

@@ -145,7 +145,8 @@ extension GlusterCluster {
     /// Returns the volume's rebalance or brick removal. A stopped removal is no longer a task.
     func activeTask(of volume: VolumeInfo) async throws -> RebalanceStatus? {
         do {
-            let task = try await get(API.rebalanceStatus(volume.id))
+            let task = try await get(
+                API.rebalanceStatus(volume.id).query("include-reset", "true"))
             let isStopped = task.state == RebalanceStatus.stopped
             return task.command == "remove-brick" && isStopped ? nil : task
         } catch let error as GD2Error where error.code == .notFound { return nil }

@@ -19,6 +19,15 @@ extension GlusterVerb {
             let given = try GlusterArguments(arguments, cluster.call, accepting: .hyphens)
             let options = try GlusterOptions.pairs(given.arguments(from: 1))
             if given.name != "all" { _ = try await cluster.volume(given.name) }
+            // glusterd-op-sm.c, `glusterd_check_bitrot_cmd`.
+            let scrubKeys = ["scrub", "scrub-freq", "scrub-throttle"].flatMap {
+                [$0, "features.\($0)"]
+            }
+            if let key = scrubKeys.first(where: { options[$0] != nil }) {
+                throw Refusal(
+                    "'gluster volume set <VOLNAME> \(key)' is invalid command. "
+                        + "Use 'gluster volume bitrot <VOLNAME>' instead.")
+            }
             try await OptionChange(setting: options, of: given.name).run(
                 given.common, mayAsk: false)
             return Reply(

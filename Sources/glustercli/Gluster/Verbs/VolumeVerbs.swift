@@ -78,7 +78,10 @@ extension VolumeInfo {
 
     /// The options as the user typed them, which is how glusterd shows them.
     var optionsAsTyped: [(key: String, value: String)] {
-        options.merging(typedOptions ?? [:]) { $1 }.sorted { $0.key < $1.key }
+        var shown = options.merging(typedOptions ?? [:]) { $1 }
+        // gd2 removes features.scrub when bitrot detection is disabled, but glusterd shows a value.
+        if options["features.bitrot"] == "off" { shown["features.scrub"] = "Inactive" }
+        return shown.sorted { $0.key < $1.key }
     }
 
     private var allBricks: [BrickInfo] { subvols.flatMap(\.bricks) }

@@ -22,11 +22,6 @@ struct CreateSyntax {
         do throws(GD2Error) { parsed = try CreateArguments(tokens, force: force) } catch {
             throw SyntaxRefusal(error.message)
         }
-        let hosts = parsed.bricks.map(\.host) + [parsed.thinArbiter?.host].compactMap(\.self)
-        if let host = hosts.first(where: { $0 == "localhost" || $0 == "127.0.0.1" }) {
-            throw SyntaxRefusal(
-                "invalid brick host \(host): use a name or address that other hosts can reach")
-        }
         self.parsed = parsed
         prompt = Self.confirmation(about: parsed, tokens)
     }
