@@ -21,7 +21,7 @@ PACKAGES = acl attr btrfs-progs chrpath curl dbus etcd-client etcd-server g++ gl
 	rsync shellcheck systemd thin-provisioning-tools user-mode-linux util-linux xfsprogs xxd zlib1g-dev
 # Only for the scripts that `make test` skips.
 MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base locales mmdebstrap nftables prometheus python3-pexpect \
-	python3-selenium python3-yaml rpm zsh
+	python3-selenium python3-xattr python3-yaml rpm zsh
 # zfs-fuse conflicts with OpenZFS, which apt would remove.
 MORE_PACKAGES += $(if $(wildcard /sbin/zfs),,zfs-fuse)
 export SWIFT_BACKTRACE = enable=no
@@ -29,7 +29,7 @@ export SWIFT_BACKTRACE = enable=no
 # puts --as-needed before the libraries from swiftc. The prefix map keeps the build directory out of compiled C code.
 RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-prefix-map=$(CURDIR)/='
 
-.PHONY: help setup setup-all build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults bench scale check fix openapi proto man install uninstall deb rpm packages
+.PHONY: help setup setup-all build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults conformance bench scale check fix openapi proto man install uninstall deb rpm packages
 
 help:
 	@echo 'setup      install the Debian packages for building and for make test; setup-all: for every test (root)'
@@ -40,6 +40,7 @@ help:
 	@echo 'unit       build, and run the unit tests, or ONLY=VolgenTests'
 	@echo 'soak       run the sustained-load, random-fault and fail-point tests from test-all (root; SEED=n)'
 	@echo 'e2e-faults run only the random-fault tests from soak, on three and five hosts (root; SEED=n)'
+	@echo "conformance run GlusterFS's own regression tests: SOURCE=its source directory [ONLY=tests/bugs/cli] (root)"
 	@echo 'sim        simulate a cluster with faults: SEED=n [ROUNDS=m] (docs/internals/testing.md)'
 	@echo 'fuzz       fuzz the parsers with libFuzzer, for FUZZ_SECONDS each (default 60)'
 	@echo 'bench      benchmark gd2 against the packaged glusterd (root)'
@@ -125,6 +126,10 @@ e2e-faults: setup build
 	FAULT_SECONDS=$(FAULT_SECONDS) LIMIT=$$(($(FAULT_SECONDS) + 2700)) SEED=$(SEED) BIN=$(BIN) \
 		Tests/soak/run Tests/soak/faults.sh Tests/soak/faults-five.sh
 
+conformance: PACKAGES += bc dbench libxml2-utils net-tools psmisc yajl-tools
+conformance: setup build
+	BIN=$(BIN) Tests/conformance/run --source '$(SOURCE)' $(ONLY)
+
 # Benchmarks need a release build.
 bench: setup
 	$(RELEASE) swift build --configuration release --explicit-target-dependency-import-check error
@@ -181,6 +186,7 @@ install:
 	install -m 644 units/*.service units/*.socket units/*.path units/*.target units/*.slice $(DESTDIR)$(PREFIX)/lib/systemd/system/
 	sed -i 's|/usr/lib/ssl/|$(SSL_DIRECTORY)/|' $(DESTDIR)$(PREFIX)/lib/systemd/system/gd2-pmap{.service,-certificates.path}
 	install -D -m 644 units/gd2-etcd.conf $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d/gd2.conf
+	install -D -m 644 units/gd2-glustereventsd.conf $(DESTDIR)$(PREFIX)/lib/systemd/system/glustereventsd.service.d/gd2.conf
 	install -m 644 units/gd2.sysusers $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf
 	install -m 644 units/gd2.tmpfiles $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/gd2.conf
 	# Versions up to 0.1 installed a rule for the same files as Debian's rule, which makes logrotate fail.
