@@ -1,106 +1,82 @@
 import CLIClient
 import FeatureAPI
 import FeatureCommands
-import FoundationEssentials
+import GD2Error
 import RESTAPI
 
 /// `volume geo-replication`, whose action comes after the volumes.
 enum GlusterGeo {
-    private static let changes = [
-        "create": "Creating", "start": "Starting", "stop": "Stopping", "pause": "Pausing",
-        "resume": "Resuming", "delete": "Deleting",
-    ]
-
     static let verb = GlusterVerb(
         name: "volume geo-replication",
         usage:
-            "[<primary-volume>] [<secondary-ip>::<secondary-volume>] {create [ssh-port n] [force] "
-            + "| start | stop | pause | resume | delete [reset-sync-time] "
-            + "| config [[!]<option> [<value>]] | status [detail]}",
+            "[<primary-volume>] [<secondary-ip>::<secondary-volume>] {create [ssh-port n] "
+            + "[no-verify | push-pem] [force] | start [force] | stop [force] | pause [force] "
+            + "| resume [force] | delete [reset-sync-time] | config [[!]<option> [<value>]] "
+            + "| status [detail]}",
         summary: "Geo-sync operations", least: 1
     ) { arguments, cluster in
-        let names = Array(
-            arguments.prefix { changes[$0] == nil && !["status", "config"].contains($0) })
-        let rest = Array(arguments.dropFirst(names.count + 1))
-        guard let action = arguments.dropFirst(names.count).first,
-            action == "status" || names.count == 2
-        else {
-            throw Refusal("expected a volume, HOST::VOLUME and an action; see gluster volume help")
+        let given = try GlusterArguments(arguments, cluster.call, required: [], accepting: .hyphens)
+        let request = try GeoSyntax(given.arguments)
+        if request.action == .status { return try await status(request, cluster) }
+        let (volume, remote) = (request.names[0], request.names[1])
+        let isConfig = request.action == .config
+        let xml = [
+            XML("geoRep", isConfig ? [] : [XML("primary", volume), XML("secondary", remote)])
+        ]
+        do {
+            do { _ = try await cluster.volume(volume) } catch is Refusal {
+                throw Refusal("Volume name \(volume) does not exist")
+            }
+            let found = try await session(volume, remote, cluster)
+            if let blocker = request.blocker(in: found?.state) { throw Refusal(blocker) }
+            if isConfig { return try await config(request.names, request.rest, given, cluster) }
+            if !request.isDone(in: found?.state) { try await change(request, given.common) }
+        } catch var refusal as Refusal {
+            refusal.xml = xml
+            throw refusal
         }
-        if let name = names.first { _ = try await cluster.volume(name) }
-        if action == "status" {
-            return try await status(names, isDetailed: rest == ["detail"], cluster)
-        }
-        guard let doing = changes[action] else { return try await config(names, rest, cluster) }
-        try await change(action, names, rest, cluster)
         return Reply(
             text:
-                "\(doing) geo-replication session between \(names[0]) & \(names[1]) has been "
-                + "successful\n",
-            xml: [XML("geoRep", [XML("primary", names[0]), XML("secondary", names[1])])])
+                "\(request.action.gerund) geo-replication session between \(volume) & \(remote) "
+                + "has been successful\n", xml: xml)
     }
 
-    private static func change(
-        _ action: String, _ names: [String], _ arguments: [String], _ cluster: GlusterCluster
-    ) async throws {
-        let flags = try Flags(arguments, of: action)
-        let given = try GlusterArguments(
-            names + flags.others, cluster.call, required: ["<volume>", "<remote>"], most: 2)
-        let (volume, remote) = (given.name, given.arguments[1])
-        if let transition = GeoOperations.Transition(rawValue: action) {
-            try await given.common.change(GeoOperations.change(volume, remote, transition))
-        } else if action == "create" {
-            try await given.common.change(
-                GeoOperations.create(volume, remote, port: flags.port, force: flags.isForced))
-        } else {
-            try await given.common.change(
-                GeoOperations.delete(volume, remote, resetsSyncTime: flags.resetsSyncTime))
-        }
-    }
-
-    /// The arguments after an action that changes a session.
-    struct Flags {
-        var port = GeoOperations.defaultSSHPort
-        var isForced = false
-        var resetsSyncTime = false
-        var others: [String] = []
-
-        init(_ arguments: [String], of action: String) throws(Refusal) {
-            // The secondary site accepts the key with its own command, so there is nothing to push.
-            var rest = arguments.filter { !["push-pem", "no-verify"].contains($0) }[...]
-            while let word = rest.popFirst() {
-                switch (word, action) {
-                case ("force", _): isForced = true
-                case ("ssh-port", "create"): port = try Self.port(rest.popFirst())
-                case ("reset-sync-time", "delete"): resetsSyncTime = true
-                case ("ssh-port", _), ("reset-sync-time", _):
-                    throw Refusal("Unknown option '--\(word)'")
-                default: others.append(word)
-                }
-            }
-        }
-
-        private static func port(_ word: String?) throws(Refusal) -> Int {
-            let option = "'--ssh-port <ssh-port>'"
-            guard let word, word != "force", !word.hasPrefix("-") else {
-                throw Refusal("Missing value for \(option)")
-            }
-            guard let port = Int(word) else {
-                throw Refusal("The value '\(word)' is invalid for \(option)")
-            }
-            return port
-        }
-    }
-
-    private static func config(_ names: [String], _ arguments: [String], _ cluster: GlusterCluster)
-        async throws -> Reply
+    private static func session(_ volume: String, _ remote: String, _ cluster: GlusterCluster)
+        async throws -> GeorepSession?
     {
+        do { return try await cluster.get(API.georepStatus(volume, remote)) } catch let error
+            as GD2Error where error.code == .notFound
+        { return nil }
+    }
+
+    private static func change(_ request: GeoSyntax, _ common: CommonOptions) async throws {
+        let (volume, remote) = (request.names[0], request.names[1])
+        if let transition = GeoOperations.Transition(rawValue: request.action.rawValue) {
+            try await common.change(GeoOperations.change(volume, remote, transition))
+        } else if request.action == .create {
+            try await common.change(
+                GeoOperations.create(volume, remote, port: request.port, force: request.isForced))
+        } else {
+            try await common.change(
+                GeoOperations.delete(volume, remote, resetsSyncTime: !request.rest.isEmpty))
+        }
+    }
+
+    private static func config(
+        _ names: [String], _ arguments: [String], _ given: GlusterArguments,
+        _ cluster: GlusterCluster
+    ) async throws -> Reply {
         if let name = arguments.first, name.hasPrefix("!") || arguments.count > 1 {
             let value = name.hasPrefix("!") ? nil : arguments.dropFirst().joined(separator: " ")
+            if name == "ignore-deletes", value == "true" {
+                try given.confirmOnTerminal("Stop replicating deletions to \(names[1])?")
+            }
             let body: [String: String?] = [String(name.trimmingPrefix("!")): value]
-            try await cluster.common.change(API.georepConfigSet(names[0], names[1], body: body))
+            try await given.common.change(API.georepConfigSet(names[0], names[1], body: body))
+            let message = "geo-replication config updated successfully"
             return Reply(
-                text: "geo-replication config updated successfully\n", xml: [XML("geoRep")])
+                text: "\(message)\n",
+                xml: [XML("geoRep", [XML("config", [XML("message", message)])])])
         }
         let wanted = arguments.first?.replacing("-", with: "_")
         let options = try await cluster.get(API.georepConfigGet(names[0], names[1]))
@@ -111,30 +87,60 @@ enum GlusterGeo {
                 "unknown option \(name); list the options with gluster volume geo-replication "
                     + "\(names[0]) \(names[1]) config")
         }
+        let elements = options.map { XML(arguments.first ?? $0.name, $0.text) }
         return Reply(
             text: options.map { arguments.isEmpty ? "\($0.name):\($0.text)\n" : "\($0.text)\n" }
-                .joined(), xml: [XML("geoRep", [XML("config", options)])])
+                .joined(), xml: [XML("geoRep", [XML("config", elements)])])
     }
 
-    private static func status(_ names: [String], isDetailed: Bool, _ cluster: GlusterCluster)
-        async throws -> Reply
+    private static func status(_ request: GeoSyntax, _ cluster: GlusterCluster) async throws
+        -> Reply
     {
-        let sessions =
-            try await names.count == 2
-            ? [cluster.get(API.georepStatus(names[0], names[1]))]
-            : cluster.get(API.georepStatusList()).filter {
-                names.isEmpty || $0.volume == names[0]
-            }
-        if sessions.isEmpty, !cluster.call.isXML {
-            throw Refusal("No active geo-replication sessions\ngeo-replication command failed")
+        let names = request.names
+        if let name = names.first { _ = try await cluster.volume(name) }
+        var sessions: [GeorepSession] = []
+        if names.count < 2 {
+            let all = try await cluster.get(API.georepStatusList())
+            sessions = all.filter { names.isEmpty || $0.volume == names[0] }
+        } else if let found = try await session(names[0], names[1], cluster) {
+            sessions = [found]
+        }
+        if sessions.isEmpty, !cluster.call.isXML || names.count == 2 {
+            let scope = ["", " for ", " between "][names.count] + names.joined(separator: " and ")
+            let message = "No active geo-replication sessions\(scope)"
+            if !cluster.call.isXML { try write("\(message)\n") }
+            throw Refusal(message, line: "")
+        }
+        for index in sessions.indices {
+            sessions[index].workers = try await listedWorkers(of: sessions[index], cluster)
         }
         let volumes = Dictionary(grouping: sessions, by: \.volume).sorted { $0.key < $1.key }.map {
             name, own in
             XML("volume", [XML("name", name), XML("sessions", own.map(\.xml))])
         }
         return Reply(
-            text: table(sessions, isDetailed),
+            text: table(sessions, !request.rest.isEmpty),
             xml: [XML("geoRep", volumes)])
+    }
+
+    /// Tools match the rows to the bricks in `volume info` by host name, and take a missing row for
+    /// an offline brick. Given an `Unknown` row, they would report a checkpoint as complete
+    /// (GlusterFS extras/geo-rep/schedule_georep.py.in).
+    private static func listedWorkers(of session: GeorepSession, _ cluster: GlusterCluster)
+        async throws -> [GeorepWorker]
+    {
+        let bricks = try await cluster.volume(session.volumeID).subvols.flatMap(\.bricks)
+        let hosts = Dictionary(bricks.map { ($0.peerID, $0.host) }) { first, _ in first }
+        var listed: [GeorepWorker] = []
+        for var worker in session.workers {
+            worker.host = hosts[worker.peerID] ?? worker.host
+            if worker.status != "Unknown" {
+                listed.append(worker)
+            } else if !cluster.call.isXML {
+                writeError("warning: cannot get the status of brick \(worker.host):\(worker.brick)")
+            }
+        }
+        return listed
     }
 
     private static func table(_ sessions: [GeorepSession], _ isDetailed: Bool) -> String {
@@ -159,8 +165,13 @@ enum GlusterGeo {
             }
         }
         let widths = columns.indices.map { index in rows.map { $0[index].count }.max() ?? 0 }
-        var lines = rows.map { zip($0, widths).map { $0.padded($1 + 4) }.joined() }
-        lines.insert(String(repeating: "-", count: lines[0].count), at: 1)
+        // glusterd prints a separator even for the seven columns that only `detail` fills.
+        let end = isDetailed ? "" : String(repeating: " ", count: 7)
+        var lines: [String] = rows.map { row in
+            zip(row, widths).map { $0.padded($1 + 3) }.joined(separator: " ") + end
+        }
+        let ruleWidth = widths.reduce(0, +) + 3 * widths.count + 4
+        lines.insert(String(repeating: "-", count: ruleWidth), at: 1)
         return " \n" + lines.map { $0 + "\n" }.joined()
     }
 }
@@ -176,13 +187,7 @@ extension GeorepSession {
         func active(_ name: String, _ value: String?) -> XML {
             XML(name, (worker.status == "Active" ? value : nil) ?? "N/A")
         }
-        func time(_ seconds: Int) -> String? {
-            seconds == 0
-                ? nil
-                : String(
-                    Date(timeIntervalSince1970: Double(seconds)).ISO8601Format().dropLast()
-                        .replacing("T", with: " "))
-        }
+        func time(_ seconds: Int) -> String? { seconds == 0 ? nil : GeoSyntax.localTime(seconds) }
         return [
             XML("primary_node", worker.host), XML("primary_brick", worker.brick),
             XML("secondary_user", remoteUser), XML("secondary", remote),

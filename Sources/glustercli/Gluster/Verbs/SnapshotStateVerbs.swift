@@ -1,6 +1,8 @@
 import CLIClient
 import FeatureAPI
 import FeatureCommands
+import GD2Error
+import Glibc
 import RESTAPI
 
 extension GlusterVerb {
@@ -8,15 +10,14 @@ extension GlusterVerb {
         activation("Activate", "<snapname> [force]"), activation("Deactivate", "<snapname>"),
         GlusterVerb(
             name: "snapshot status", usage: "[(snapname | volume <volname>)]",
-            summary: "Snapshot Status."
+            summary: "Snapshot Status.", title: "Snapshot Status ", namesVolume: false
         ) { arguments, cluster in
             var all: [SnapStatus] = []
-            for listed in try await cluster.snapshots(arguments) {
-                all.append(
-                    try await cluster.get(API.snapshotStatus(listed.snapshot.info.name)))
+            for listed in try await cluster.snapshots(SnapshotSyntax.selection(arguments)) {
+                all.append(try await cluster.get(API.snapshotStatus(listed.info.name)))
             }
             return Reply(
-                text: all.isEmpty ? "No snapshots present\n" : all.map(\.text).joined(),
+                text: all.isEmpty ? noSnapshots : all.map(\.text).joined(),
                 xml: [XML("snapStatus", [XML("snapshots", all.map(\.xml))])])
         },
         GlusterVerb(
@@ -24,26 +25,25 @@ extension GlusterVerb {
             usage:
                 "[volname] ([snap-max-hard-limit <count>] [snap-max-soft-limit <percent>]) | "
                 + "([auto-delete <enable|disable>])| ([activate-on-create <enable|disable>])",
-            summary: "Snapshot Config.", title: "snapshot config", namesVolume: false
+            summary: "Snapshot Config.", title: "Snapshot Config ", namesVolume: false
         ) { arguments, cluster in
-            let spec = SnapConfigReq(arguments: arguments)
-            if let name = spec.volume { _ = try await cluster.volume(name) }
-            if !spec.settings.isEmpty {
-                let given = try GlusterArguments(arguments, cluster.call, required: [])
-                let body = SnapConfigReq(arguments: given.arguments)
-                if !body.settings.isEmpty {
-                    try await given.common.change(API.snapshotConfigSet(body: body))
-                }
-            }
+            let given = try GlusterArguments(
+                arguments, cluster.call, required: [], accepting: .hyphens)
+            let spec = try SnapshotSyntax.config(given.arguments)
+            if let name = spec.volume { _ = try await cluster.origin(name) }
             var config = try await cluster.get(API.snapshotConfigGet())
-            config.volumes = config.volumes.filter { [nil, $0.key].contains(spec.volume) }
-            let names = spec.settings.keys.sorted().joined(separator: " & ")
-            let done =
-                names.hasSuffix("limit")
-                ? "for \(spec.volume ?? "System") set successfully" : "successfully set"
-            return Reply(
-                text: names.isEmpty ? config.text : "snapshot config: \(names) \(done)\n",
-                xml: [config.xml])
+            guard !spec.settings.isEmpty else {
+                config.volumes = config.volumes.filter { [nil, $0.key].contains(spec.volume) }
+                return Reply(text: config.text, xml: [config.xml])
+            }
+            try SnapshotSyntax.check(spec, against: config)
+            if spec.changesLimit {
+                try given.confirmOnTerminal(
+                    "Change the limit? Once it is reached, new snapshots fail, or auto-delete "
+                        + "removes the oldest.")
+            }
+            try await given.common.change(API.snapshotConfigSet(body: spec))
+            return spec.reply
         },
     ]
 
@@ -54,29 +54,68 @@ extension GlusterVerb {
             title: "snapshot \(word)", namesVolume: false
         ) { arguments, cluster in
             let isActivation = word == "activate"
-            // The arguments after the name are glustercli's flags without their hyphens.
             let given = try GlusterArguments(
-                [arguments[0]] + arguments.dropFirst().map { "--\($0)" }, cluster.call,
-                accepting: isActivation ? .force : .none)
-            try await given.common.change(
-                isActivation
-                    ? SnapshotOperations.activate(given.name, force: given.isForced)
-                    : SnapshotOperations.deactivate(given.name))
-            return try await Reply(
-                text: "Snapshot \(word): \(arguments[0]): Snap \(word)d successfully\n",
-                xml: [XML("snap\(verb)", [cluster.snapshot(arguments[0]).info.element("snapshot")])]
-            )
+                arguments, cluster.call, accepting: isActivation ? .force : .none)
+            let (name, rest) = (given.name, given.arguments(from: 1))
+            guard rest.isEmpty || (isActivation && rest == ["force"]) else { throw SyntaxRefusal() }
+            let isForced = given.isForced || !rest.isEmpty
+            let found = try await cluster.snapshot(
+                name, or: Refusal("Snapshot (\(name)) does not exist.", .noSnapshot))
+            let repeated = Refusal("Snapshot \(name) is already \(word)d.", .invalid)
+            if isActivation {
+                guard isForced || found.info.state != .started else { throw repeated }
+                try await given.common.change(SnapshotOperations.activate(name, force: isForced))
+            } else {
+                try given.confirmOnTerminal(
+                    "Deactivate snapshot \(name)? Clients will lose access.")
+                // A snapshot that is not started can still have a partial activation to undo.
+                do { try await given.common.change(SnapshotOperations.deactivate(name)) } catch let
+                    error as GD2Error where error.fields["already"] != nil
+                { throw repeated }
+            }
+            return Reply(
+                text: "Snapshot \(word): \(name): Snap \(word)d successfully\n",
+                xml: [XML("snap\(verb)", [found.info.element("snapshot")])])
         }
+    }
+}
+
+extension GlusterArguments {
+    /// Prompts before a reversible change. Scripts may make such a change without `--mode=script`.
+    func confirmOnTerminal(_ prompt: String) throws {
+        if isatty(STDIN_FILENO) == 1 { try common.confirm(prompt) }
+    }
+}
+
+extension SnapConfigReq {
+    fileprivate var changesLimit: Bool { settings.keys.contains { $0.hasSuffix("limit") } }
+
+    fileprivate var reply: Reply {
+        let elements = [
+            SnapshotSyntax.hardLimit: "newHardLimit", SnapshotSyntax.softLimit: "newSoftLimit",
+            "auto-delete": "autoDelete", "activate-on-create": "activateOnCreate",
+        ]
+        let sorted = settings.sorted { $0.key < $1.key }
+        let values = sorted.map { XML(elements[$0.key] ?? $0.key, $0.value) }
+        var changed = XML("systemConfig", values)
+        if let volume { changed = XML("volumeConfig", [XML("name", volume)] + values) }
+        let scope = volume ?? (sorted.count == 1 ? "System" : "system")
+        let result = changesLimit ? "for \(scope) set successfully" : "successfully set"
+        let names = sorted.map(\.key).joined(separator: " & ")
+        return Reply(
+            text: "snapshot config: \(names) \(result)\n", xml: [XML("snapConfig", [changed])])
     }
 }
 
 extension SnapBrickStatus {
     fileprivate var fields: [(label: String, element: String, value: String)] {
         let isOnline = brick.online == true
+        // The state is unknown if the brick's node is unreachable.
+        let running = brick.online == nil ? "N/A" : isOnline ? "Yes" : "No"
         return [
             ("Brick Path", "path", "\(brick.info.host):\(brick.info.path)"),
             ("Volume Group", "volumeGroup", disk?.group ?? "N/A"),
-            ("Brick Running", "brick_running", isOnline ? "Yes" : "No"),
+            ("Brick Running", "brick_running", running),
             ("Brick PID", "pid", isOnline ? "\(brick.pid)" : "N/A"),
             ("Data Percentage", "data_percentage", disk?.dataPercent?.description ?? "N/A"),
             ("LV Size", "lvSize", disk.flatMap { Int64($0.size) }.map { glusterSize($0) } ?? "N/A"),
