@@ -70,6 +70,17 @@ public struct ClusterState: Sendable {
         (try? VolumeName(validating: text)).flatMap { volume(named: $0) }
     }
 
+    /// The cluster options as users see them.
+    public var shownClusterOptions: [String: String] { showing(clusterOptions) }
+
+    /// Adds ``SharedStorage/optionKey`` to the `stored` cluster options.
+    public func showing(_ stored: [String: String]) -> [String: String] {
+        guard volume(named: SharedStorage.volumeName)?.isSharedStorage == true else {
+            return stored
+        }
+        return stored.merging([SharedStorage.optionKey: "enable"]) { $1 }
+    }
+
     public func headRevision(of id: VolumeID) -> Int64? { headRevisions[id] }
 
     /// True if the networks are unreadable and no earlier value is available.

@@ -16,7 +16,10 @@ enum VolfileSource {
         _ id: VolfileID, _ isTrusted: Bool, _ cluster: ClusterState, _ daemons: [any ManagedDaemon]
     ) -> Self? {
         switch id {
-        case .client(let name): return cluster.volume(everNamed: name).map { .role(.client, $0) }
+        case .client(let name):
+            guard let volume = cluster.volume(everNamed: name) else { return nil }
+            let origin = volume.head.snapshot.flatMap { cluster.volumes[$0.origin] } ?? volume
+            return isTrusted || !origin.isOnlyForNodes ? .role(.client, volume) : nil
         case .daemon(let kind, let name):
             guard isTrusted, let daemon = daemons.first(where: { $0.kind == kind }) else {
                 return nil

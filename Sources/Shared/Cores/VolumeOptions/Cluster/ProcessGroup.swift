@@ -17,9 +17,10 @@ public struct ProcessGroup: Hashable, Sendable, CustomStringConvertible {
     ).union(OptionSpecials.restartKeys)
 
     public init(of volume: Volume) {
-        let lines = volume.options.filter { Self.depends(on: $0.key) }.map {
+        var lines = volume.options.filter { Self.depends(on: $0.key) }.map {
             "\($0.key)=\($0.value)\n"
         }
+        if volume.isOnlyForNodes { lines.append("strict-auth-accept=true\n") }
         // FNV-1a with 64 bits.
         let digest = lines.sorted().joined().utf8.reduce(0xcbf2_9ce4_8422_2325 as UInt64) {
             ($0 ^ UInt64($1)) &* 0x100_0000_01b3

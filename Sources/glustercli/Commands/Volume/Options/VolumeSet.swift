@@ -40,6 +40,7 @@ struct VolumeSet: AsyncParsableCommand {
             let options = try OptionChange.options(arguments, of: name)
             let operation = try OptionChange(setting: options, of: name)
             if change.dryRun { return try await common.plan(operation.request) }
+            try await operation.confirm(options, of: name, common)
             try await operation.run(common, mayAsk: true) { body in try report(options, body) }
         }
     }

@@ -1,0 +1,19 @@
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+
+extension ControlPart {
+    static let sharedStorage = ControlPart(.sharedStorage, admission: SharedStorageAdmission())
+}
+
+private struct SharedStorageAdmission: Admission {
+    func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
+        if case .rename(let volume) = change, volume.isSharedStorage {
+            throw GD2Error(
+                .conflict,
+                "cannot rename volume \(volume.name): \(SharedStorage.optionKey) needs this name")
+        }
+        return []
+    }
+}

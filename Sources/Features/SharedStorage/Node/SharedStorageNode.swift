@@ -1,0 +1,70 @@
+import EventLoops
+import Feature
+import FeatureModel
+import FoundationEssentials
+import GD2Error
+import Glibc
+import GlusterModel
+import HostSystem
+import NIOCore
+
+extension NodePart {
+    static let sharedStorage = NodePart(
+        handlers: SharedStorageHandlers.all, reconcilers: [SharedStorageMount.reconciler],
+        observer: SharedStorageMount())
+}
+
+enum SharedStorageHandlers {
+    static let all = [brickPath, prepare, mount]
+
+    /// A node without bricks may see the start slightly later than the nodes with bricks.
+    private static let (polls, poll) = (60, Duration.milliseconds(50))
+
+    private static let brickPath = NodeHandler(SharedStorageCalls.brickPath) {
+        _, node throws(GD2Error) in brick(of: node)
+    }
+
+    private static let prepare = NodeHandler(SharedStorageCalls.prepare) {
+        _, node throws(GD2Error) in
+        let path = brick(of: node)
+        let bricks = await node.brickPaths().map { "\($0)/" }
+        guard !bricks.contains(where: { $0.hasPrefix(path + "/") }) else {
+            throw GD2Error(.conflict, "\(path) is in use by another volume")
+        }
+        let suffix = "old-\(Int(Date.now.timeIntervalSince1970))"
+        let result = await blocking(within: .seconds(8)) {
+            Result { () throws(GD2Error) in try setAside(path, as: suffix) }
+        }
+        guard let result else { throw GD2Error(.unavailable, "timed out reading \(path)") }
+        try result.get()
+        return true
+    }
+
+    private static let mount = NodeHandler(SharedStorageCalls.mount) { id, node throws(GD2Error) in
+        for _ in 0..<polls {
+            if let volume = await node.volume(id), volume.isSharedStorage,
+                volume.head.state == .started
+            {
+                try await SharedStorageMount.mount(on: node)
+                return true
+            }
+            try? await Task.sleep(for: poll)
+        }
+        throw GD2Error(.unavailable, "this node has not seen the volume start yet")
+    }
+
+    /// glusterd erases the directory (glusterd-op-sm.c, `glusterd_set_shared_storage`). This keeps
+    /// the files under another name. A directory with a volume ID stays, and fails the brick checks.
+    static func setAside(_ path: String, as suffix: String) throws(GD2Error) {
+        guard !Xattrs(path).has("trusted.glusterfs.volume-id"),
+            directoryEntries(path)?.isEmpty == false
+        else { return }
+        guard rename(path, "\(path).\(suffix)") == 0 else {
+            throw GD2Error(.unavailable, "\(FileError(path, "rename", errno))")
+        }
+    }
+
+    private static func brick(of node: any NodeTools) -> String {
+        node.directories.gluster + "/ss_brick"
+    }
+}

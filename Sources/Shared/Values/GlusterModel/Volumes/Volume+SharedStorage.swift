@@ -1,0 +1,20 @@
+/// The volume that holds the cluster's own files, such as snap_scheduler.py's cron jobs.
+public enum SharedStorage {
+    public static let volumeName = "gluster_shared_storage"
+    /// This cluster option is not stored. It is enabled while ``Volume/isSharedStorage`` is true
+    /// for a volume, so the two cannot disagree.
+    public static let optionKey = "cluster.enable-shared-storage"
+    /// The metadata that distinguishes the option's volume from one that was created by hand.
+    public static let metadataKey = "shared-storage"
+}
+
+extension Volume {
+    /// Whether only root on the nodes may mount the volume. glusterd decides this by name alone
+    /// (glusterd-volgen.c, `generate_client_volfiles`).
+    public var isOnlyForNodes: Bool { name.description == SharedStorage.volumeName }
+
+    /// Whether every node keeps the volume mounted.
+    public var isSharedStorage: Bool {
+        isOnlyForNodes && head.metadata[SharedStorage.metadataKey] == "enable"
+    }
+}
