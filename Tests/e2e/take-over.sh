@@ -92,7 +92,7 @@ converted() { [ "$(cli_on 1 import status -o json | jq 'all(.converted)')" = tru
     wait_for 120 import converted
     for i in 1 2 3; do on $i bash -c '. Tests/e2e/node.sh; rm -f /run/glusterd.socket; node_release gd2-pmap'; done
 } &
-cli_on 1 import check || fail "not all can come along"
+[ "$(cli_on 1 import check -o json | jq -r '.findings[].code')" = SERVER_QUORUM ] || fail "$(cli_on 1 import check)"
 cli_on 1 import start --all --dry-run && fail "a dry run has nothing to do"
 on 1 bash -c '"$BIN/glustercli" import start --all &
     while kill -0 $! && pgrep -x glusterd; do sleep 0.05; done >/dev/null; kill -9 $!'

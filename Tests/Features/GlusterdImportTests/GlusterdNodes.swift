@@ -139,6 +139,13 @@ final class GlusterdNodes: QuietCore {
         return records
     }
 
+    /// The node's directory also serves as its root and its library directory.
+    private static func issues(in directory: GlusterdDirectory) -> [HostIssue] {
+        let path = directory.path
+        var survey = HostSurvey(root: path, directory: path, modules: path)
+        return survey.run()
+    }
+
     func peers() async throws(GD2Error) -> [PeerID: Peer] {
         try await allPeers().reduce(into: marked.withLock { $0 }) { all, id in
             all[id] =
@@ -181,6 +188,8 @@ final class GlusterdNodes: QuietCore {
                     let found: Any =
                         if call.name == GlusterdCalls.connected.name {
                             Set(directories.indices.compactMap { PeerID(Self.id($0 + 1)) })
+                        } else if call.name == HostIssue.query.name {
+                            Self.issues(in: directory)
                         } else if let order = argument as? GlusterdCommand {
                             restless.contains(peer) || order == .restore
                                 ? GlusterdState.running : .held

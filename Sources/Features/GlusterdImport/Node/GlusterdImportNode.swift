@@ -10,7 +10,9 @@ extension NodePart {
 }
 
 private enum GlusterdHandlers {
-    static let all = [node, volume, order, connected, QuotaFile.handler, legacy, groups]
+    static let all = [
+        node, volume, order, connected, QuotaFile.handler, legacy, groups, HostSurvey.handler,
+    ]
 
     private static let node = NodeHandler(GlusterdCalls.node) { _, _ throws(GD2Error) in
         try await GlusterdDirectory.reading { directory throws(GD2Error) in

@@ -22,6 +22,8 @@ struct ClusterCheck: Sendable {
         /// Whether the volume was changed in glusterd or in gd2 after it was imported.
         var isChanged = false
         var hasServerQuorum = false
+        /// Whether glusterd's NFS server exports the volume, where that server is installed.
+        var isExportedByNFS = false
     }
 
     /// Limits concurrency, because a cluster can have thousands of volumes.
@@ -89,6 +91,7 @@ struct ClusterCheck: Sendable {
                 .keys.sorted()
             found.info.id = record.values["volume-id"]
             found.hasServerQuorum = record.values["cluster.server-quorum-type"] == "server"
+            found.isExportedByNFS = check.isOff("nfs.disable")
             found.info.bricks = record.bricks.count
             found.info.options = record.options.count
             found.info.state = ConvertedVolume.state(record).rawValue
@@ -120,6 +123,10 @@ struct ClusterCheck: Sendable {
             volume.options = volume.options.filter { known.contains($0.key) }
                 .merging(checked.accepted) { $1 }
             volume.noteSpellings(options)
+            let shared = nodes.records.values.map { $0.options[SharedStorage.optionKey] }
+            if volume.isOnlyForNodes, shared.contains("enable") {
+                volume.head.metadata[SharedStorage.metadataKey] = "enable"
+            }
             if let other = try? await core.volume("\(volume.name)") {
                 guard other.id != volume.id else {
                     // Findings about glusterd's files no longer apply to an imported volume.
@@ -150,8 +157,11 @@ struct ClusterCheck: Sendable {
         do {
             let converted = try await ConvertedLegacy(of: volume, holders: check.copies.kept, self)
             try await converted.handOver(to: volume, core, for: nil)
-            guard !converted.omitted.isEmpty else { return [] }
-            return [
+            let ofSessions = converted.legacy.sessions.compactMap {
+                check.finding(forOptionsOf: $0)
+            }
+            guard !converted.omitted.isEmpty else { return ofSessions }
+            return ofSessions + [
                 check.finding(
                     .snapshotsLeft,
                     "these snapshots stay on their disks, but gd2 will not manage them: "

@@ -34,9 +34,29 @@ extension VolumeCheck {
         ]
     }
 
+    /// Names the options that `InheritedSessions` drops. gd2 chooses the active workers itself, so
+    /// it needs no meta volume.
+    func finding(forOptionsOf session: LegacySession) -> FindingInfo? {
+        let dropped = session.options.filter { key, value in
+            !key.replacing("_", with: "-").contains("meta-volume")
+                && (try? GeoOption.changed([:], by: [key: value])) == nil
+        }
+        guard !dropped.isEmpty else { return nil }
+        return finding(
+            .sessionOptionsLeft,
+            "its geo-replication session to \(session.remote) will lose these options: "
+                + dropped.keys.sorted().joined(separator: ", "),
+            next: "check whether the session needs them",
+            "gluster volume geo-replication \(name) \(session.remote) config", isError: false)
+    }
+
+    /// False if the option is not set.
+    func isOff(_ key: String) -> Bool {
+        ["off", "no", "false", "disable", "0"].contains(record.values[key]?.lowercased())
+    }
+
     private func protects(_ key: String) -> Bool {
-        let isOff = ["off", "no", "false", "disable", "0"].contains(
-            record.values[key]?.lowercased())
+        let isOff = self.isOff(key)
         if Self.protectiveWhenOff.contains(key) { return isOff }
         return !isOff && !key.hasPrefix("nfs.") && Self.protective.contains { key.contains($0) }
     }

@@ -1,0 +1,161 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// Warns about everything besides the volumes that stops working when gd2 replaces glusterd.
+struct HostCheck {
+    let cluster: ClusterCheck
+    let volumes: [ClusterCheck.Found]
+
+    /// Cluster options that are imported, have a finding of their own, or only tune glusterd.
+    private static let handled = Set(SnapshotSettings.names).union([
+        "global-option-version", "snap-activate-on-create", SharedStorage.optionKey,
+        "cluster.brick-multiplex", "cluster.op-version", "glusterd.vol_count_per_thread",
+        "cluster.brick-graceful-cleanup",
+    ])
+    /// glusterd-op-sm.c, `valid_all_vol_opts`.
+    private static let defaults = [
+        "cluster.daemon-log-level": "INFO", "cluster.localtime-logging": "disable",
+        "cluster.max-bricks-per-process": "250", "nfs-ganesha": "disable",
+    ]
+
+    /// Returns nothing once gd2 has all volumes and has replaced glusterd on every node.
+    func findings() async -> [FindingInfo] {
+        let records = cluster.nodes.records
+        let hasVolumesLeft = volumes.contains { !$0.info.imported }
+        let waiting = records.keys.sorted().compactMap { cluster.peer($0) }.filter {
+            hasVolumesLeft || $0.isUnderGlusterd || records[$0.name]?.isRunning == true
+        }
+        guard !waiting.isEmpty else { return [] }
+        let answers = await cluster.core.query(HostIssue.query, true, on: Set(waiting.map(\.id)))
+        var findings = clusterOptions + serverQuorum
+        for node in waiting {
+            switch answers[node.id] ?? .failure(GD2Error(.unavailable, "no response")) {
+            case .success(let issues):
+                findings += issues.compactMap { finding(for: $0, on: node.name) }
+            case .failure(let error):
+                findings.append(
+                    .node(
+                        .hostUnchecked, node.name,
+                        "cannot check what depends on glusterd: \(error.message)",
+                        next: "check gd2-brickd on that node", "systemctl status gd2-brickd",
+                        isError: false))
+            }
+        }
+        return findings
+    }
+
+    private var clusterOptions: [FindingInfo] {
+        var options: [String: String] = [:]
+        for (_, record) in cluster.nodes.records.sorted(by: { $0.key < $1.key }) {
+            options.merge(record.options) { first, _ in first }
+        }
+        let left = options.filter {
+            !Self.handled.contains($0.key) && Self.defaults[$0.key] != $0.value
+        }
+        return left.sorted { $0.key < $1.key }.map { key, value in
+            guard key != "nfs-ganesha" else {
+                return Self.warning(
+                    .ganesha, "gd2 does not manage NFS-Ganesha's exports or its HA cluster",
+                    next: "maintain the export files and Pacemaker by hand after the import",
+                    "pcs status")
+            }
+            return Self.warning(
+                .clusterOptionLeft, "cluster option \(key) is not imported",
+                next: "set it again after the import", "glustercli volume set all \(key) \(value)")
+        }
+    }
+
+    private var serverQuorum: [FindingInfo] {
+        let names = volumes.filter(\.hasServerQuorum).map(\.info.name)
+        guard !names.isEmpty else { return [] }
+        return [
+            Self.warning(
+                .serverQuorum,
+                "cluster.server-quorum-type is set on \(Self.list(names)), but by default gd2 does "
+                    + "not stop bricks on a node that has lost quorum",
+                next: "to keep that behavior, set this option after the import",
+                "glustercli volume set all cluster.server-quorum-action stop-bricks")
+        ]
+    }
+
+    private func finding(for issue: HostIssue, on node: String) -> FindingInfo? {
+        func warning(_ code: ImportCode, _ why: String, _ next: String, _ command: String? = nil)
+            -> FindingInfo
+        {
+            .node(code, node, why, next: next, command ?? "cat \(issue.path)", isError: false)
+        }
+        let (path, detail, value) = (issue.path, issue.detail, issue.value)
+        switch issue.kind {
+        case .setting:
+            let next = HostIssue.replacement(of: detail).map {
+                "set \($0.setting) in /etc/gd2/\($0.program).toml"
+            }
+            return warning(
+                .settingLeft, "gd2 ignores option \(detail) \(value) in \(path)",
+                next ?? "gd2 has no equivalent; check whether you need the option")
+        case .mountBroker:
+            let user = detail.drop { $0 != "." }.dropFirst()
+            return warning(
+                .mountBroker, "geo-replication as user \(user) into \(value) will stop",
+                "after the import, add the user again for each of these volumes",
+                "gluster-mountbroker add \(value.prefix { $0 != "," }) \(user)")
+        case .environment:
+            return warning(
+                .settingLeft, "gd2 ignores \(detail) in \(path)",
+                "use the corresponding setting in /etc/gd2, if you need it")
+        case .unit:
+            return warning(
+                .unitLeft, "\(path) does not apply to gd2's services or bricks",
+                "move the settings that you need, such as dependencies on mounts",
+                "systemctl edit gd2-brickd")
+        case .hook:
+            return warning(
+                .hookLeft, "\(path) will not run, because gd2 has no \(detail) hooks",
+                "run the script by hand when needed")
+        case .reference:
+            return warning(
+                .scriptBreaks, "\(path) depends on \(detail), which gd2 does not provide",
+                "change it to use the gluster command, glustercli events or the journal")
+        case .filter:
+            return warning(
+                .filterLeft, "gd2 does not run the volfile filter \(path), so its changes are lost",
+                "replace the filter with volume options before the import")
+        case .group:
+            return warning(
+                .groupLeft, "option group \(detail) is not imported",
+                "create the group in gd2, unless you already have",
+                "glustercli volume group create \(detail) --file \(path)")
+        case .encryption:
+            return warning(
+                .settingLeft, "gd2 accepts plaintext clients on port 24007 despite \(path)",
+                "set require-encryption in /etc/gd2/gd2-pmap.toml", "man gd2-pmap")
+        case .nfsServer:
+            let names = volumes.filter(\.isExportedByNFS).map(\.info.name)
+            guard !names.isEmpty else { return nil }
+            return warning(
+                .nfsServer, "gd2 has no NFS server, so NFS mounts of \(Self.list(names)) will fail",
+                "move the NFS clients to NFS-Ganesha before the import", "showmount -a \(node)")
+        case .unreadable:
+            return warning(
+                .hostUnchecked, "cannot check \(path): \(detail)",
+                "check by hand whether it depends on glusterd", "ls -ld \(path)")
+        }
+    }
+
+    private static func warning(_ code: ImportCode, _ why: String, next: String, _ command: String)
+        -> FindingInfo
+    {
+        FindingInfo(
+            code: code.rawValue, severity: "warning", kind: "cluster", name: nil, why: why,
+            next: next, command: command)
+    }
+
+    private static func list(_ volumes: [String]) -> String {
+        let rest = volumes.count > 5 ? " and \(volumes.count - 5) more" : ""
+        return volumes.prefix(5).joined(separator: ", ") + rest
+    }
+}
