@@ -54,7 +54,7 @@ enum SharedStorageHandlers {
     }
 
     /// glusterd erases the directory (glusterd-op-sm.c, `glusterd_set_shared_storage`). This keeps
-    /// the files under another name. A directory with a volume ID stays, and fails the brick checks.
+    /// the files under another name. A directory with a volume ID is left in place.
     static func setAside(_ path: String, as suffix: String) throws(GD2Error) {
         guard !Xattrs(path).has("trusted.glusterfs.volume-id"),
             directoryEntries(path)?.isEmpty == false
