@@ -37,10 +37,16 @@ protocol ProcessHost: Sendable {
     func takeOver(_ brick: GlusterdBrick, socket: String) async throws(GD2Error)
     func place(of brick: Brick) -> any BrickPlace
     var multiplexer: any Multiplexer { get }
+    /// Nil if the processes have no PID files.
+    var pidLinks: PIDLinks? { get }
     /// Records on the other bricks of the set that the new `brick` is empty.
     func announce(
         _ brick: Brick, of volume: Volume, host: String, number: Int
     ) async throws(GD2Error)
+}
+
+extension ProcessHost {
+    var pidLinks: PIDLinks? { nil }
 }
 
 /// A process that was found already running.
@@ -104,12 +110,14 @@ struct MachineHost: ProcessHost {
     let command: ProcessCommand
     let launcher: any ProcessLauncher
     let announcer: BrickAnnouncer
+    let pidLinks: PIDLinks?
     private let began = ContinuousClock.now
 
     init(command: ProcessCommand, launcher: any ProcessLauncher, announcer: BrickAnnouncer) {
         self.command = command
         self.launcher = launcher
         self.announcer = announcer
+        pidLinks = PIDLinks(directory: command.configuration.runDirectory)
     }
 
     var multiplexer: any Multiplexer {

@@ -18,6 +18,8 @@ extension Supervisor {
 
     /// Notifies watchers that `volumes` have changed. Nil means all volumes.
     func tell(_ volumes: Set<VolumeID>?) {
+        // Scripts read the PID files as soon as a report lets their command return.
+        linkPIDFiles(of: volumes)
         if let volumes { unreportedVolumes?.formUnion(volumes) } else { unreportedVolumes = nil }
         for (id, watcher) in watchers {
             if case .terminated = watcher.yield() { watchers[id] = nil }
