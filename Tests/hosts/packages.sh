@@ -49,6 +49,9 @@ on systemctl stop writer
 [ "$(on pgrep -x glusterfsd)" = "$brick" ] || fail "the brick was restarted"
 [ "$(on systemctl is-enabled glusterd)" = disabled ] || fail "glusterd starts at the next boot"
 on systemctl restart gd2-brickd gd2-pmap || fail "restart"
+wait_for 20 on systemctl is-active glusterd || fail "glusterd.service does not stand for gd2"
+# An upgrade of glusterfs-server does this.
+on systemctl try-restart glusterd || fail "restart of glusterd.service"
 well() { on glustercli status; }
 wait_for 30 well || fail "not well: $(well)"
 [ "$(on pgrep -x glusterfsd)" = "$brick" ] || fail "a restart of gd2 ended the brick"

@@ -43,13 +43,21 @@ move() { # HOST start|back
 }
 frozen() { local said; said=$("$@" 2>&1); grep -e "configuration is frozen" -e "cannot change the configuration while glusterd" <<<"$said" || fail "not frozen: $*: $said"; }
 
+stands_in() { on "$1" pgrep -fx '/usr/lib/gd2/glusterd infinity' && on "$1" systemctl is-active glusterd; }
+identity=$(on h1 cat /var/lib/glusterd/glusterd.info)
+stands_in h1 && fail "gd2 has replaced glusterd.service before the import"
 move h1 start
+wait_for 20 stands_in h1 || fail "glusterd.service is not active after the import"
+move h1 start
+stands_in h1 || fail "a repeated import has stopped glusterd.service"
 frozen on h1 glustercli volume set rep user.a b
 frozen g h2 volume set rep user.a b
 frozen g h2 volume replace-brick rep h1:/data/rep h2:/data/other commit force
 g h2 volume status rep >/dev/null || fail "glusterd shows no status"
 on h2 sh -c 'mount -t glusterfs h1:/plain /mnt && ls /mnt/w/image && umount /mnt' || fail "no new mount"
 move h1 back
+stands_in h1 && fail "the stand-in runs after a rollback"
+[ "$(on h1 cat /var/lib/glusterd/glusterd.info)" = "$identity" ] || fail "glusterd.info has changed"
 [ -z "$(on h1 glustercli volume list -o name)" ] || fail "gd2 still has volumes"
 
 g h2 volume set plain cluster.server-quorum-type server || fail "glusterd is still frozen"
@@ -58,6 +66,7 @@ settle
 on h1 glustercli volume set rep user.a b || fail "gd2 is still frozen"
 on h1 glustercli import back 2>&1 | grep "volume rep has changed since the import" || fail "glusterd would miss a change"
 on h1 glustercli import finish --yes || fail finish
+on h2 grep -x "UUID=$(peer_id h1 h2)" /var/lib/glusterd/glusterd.info || fail "glusterd.info does not have gd2's ID"
 wait_for 20 on h2 grep -x user.a=b /var/lib/glusterd/vols/rep/info || fail "scripts read glusterd's old file"
 on h1 /usr/lib/gd2/gluster volume info rep | grep "^Brick2: h2:/data/rep" || fail "the host's name is lost"
 on h1 glustercli volume add-brick rep h{1,2,3}:/data/more force || fail add-brick

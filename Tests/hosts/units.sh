@@ -64,6 +64,19 @@ restart gd2.target
 short || restart gd2-{store,etcd,pmap,brickd,rest}
 stop_target
 on systemctl start gd2.target && wait_for 30 answers && serves || fail "start of gd2.target"
+
+say "glusterd.service"
+stands_in() { on systemctl is-active glusterd && [ "$(on pidof glusterd)" = "$(on pgrep -fx '/usr/lib/gd2/glusterd infinity')" ]; }
+is_down() { ! on systemctl is-active glusterd && ! on pidof glusterd; }
+wait_for 20 stands_in || fail "glusterd.service is not active while gd2 serves"
+before=$(daemons)
+on systemctl enable --now glusterd && on systemctl restart glusterd && stands_in || fail "restart of glusterd.service"
+restarted() { [ "$(daemons | grep -cvxF "$before")" = 5 ] && answers; }
+wait_for 30 restarted && serves || fail "a restart of glusterd.service does not restart gd2"
+on systemctl stop gd2-pmap && wait_for 20 is_down && answers || fail "a stop of gd2-pmap must affect only glusterd.service"
+on systemctl stop glusterd && wait_for 20 stopped && serves || fail "a stop of glusterd.service does not stop gd2: $(active)"
+on systemctl start glusterd && stands_in && wait_for 30 answers && serves || fail "glusterd.service does not start gd2"
+on systemctl disable glusterd
 on umount /mnt
 
 say "restart of all"

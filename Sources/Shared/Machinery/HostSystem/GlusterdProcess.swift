@@ -16,7 +16,9 @@ public enum GlusterdProcess {
     ) -> Int32? {
         guard let pid = line(of: file).flatMap({ Int32($0) }),
             // A zombie has an empty command line.
-            line(of: "/proc/\(pid)/cmdline") != nil
+            let program = line(of: "/proc/\(pid)/cmdline"),
+            // gd2's stand-in has glusterd's name and PID file (units/glusterd-stand-in.conf).
+            program != "/usr/lib/gd2/glusterd"
         else { return nil }
         return line(of: "/proc/\(pid)/comm") == name ? pid : nil
     }
