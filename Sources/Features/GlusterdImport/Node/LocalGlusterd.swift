@@ -18,6 +18,11 @@ struct LocalGlusterd: Sendable {
     }
 
     private static let pollMs = 20
+    /// Switches glusterd.service between glusterd and a stand-in for gd2.
+    private static let unitScript = "/usr/lib/gd2/glusterd-unit"
+    private static let standInLink = "/etc/systemd/system/glusterd.service.d/zz-gd2.conf"
+
+    private var hasStandIn: Bool { access(Self.standInLink, F_OK) == 0 }
 
     private var pid: Int32? { GlusterdProcess.pid(in: pidFile, name: name) }
 
@@ -35,6 +40,7 @@ struct LocalGlusterd: Sendable {
         case .restore: try await restore(node)
         case .archive:
             try GlusterdDirectory.ofThisHost().archive(linkingTo: node.directories.volumeFiles)
+            NodeFiles(directories: node.directories).makeLinks()
         case .replace:
             logged("unlink", node.glusterdMark, unlink(node.glusterdMark))
             try await systemd { () throws(ProcessError) in
@@ -44,6 +50,15 @@ struct LocalGlusterd: Sendable {
             }
         }
         return state
+    }
+
+    /// Installs the stand-in if gd2 manages this node. gd2-glusterd.service does so when gd2-pmap
+    /// starts, but leaves the unit to a glusterd with volumes until gd2 has a volume too.
+    func claimUnit(on node: any NodeTools) async {
+        guard hasSystemd, !hasStandIn, pid == nil else { return }
+        await attempt("run", Self.unitScript) {
+            try await node.runChecked("/bin/sh", [Self.unitScript, "claim"], within: .seconds(60))
+        }
     }
 
     var state: GlusterdState {
@@ -77,6 +92,7 @@ struct LocalGlusterd: Sendable {
     private static let restoring = """
         [ "$(systemctl is-active glusterd)" != activating ] || exit 0
         systemctl stop 'gd2-pmap*' || exit
+        sh \(unitScript) release || exit
         systemctl reset-failed glusterd
         systemctl enable --now --no-block glusterd
         """
@@ -96,7 +112,12 @@ struct LocalGlusterd: Sendable {
         // With SIGTERM, glusterd would resume, lose quorum and stop its bricks.
         if let pid { send(pid, SIGKILL) }
         for daemon in daemons() { send(daemon, SIGTERM) }
-        try await systemd { () throws(ProcessError) in try SystemdUnits.retire("glusterd.service") }
+        // When the order is repeated, stopping the stand-in would stop gd2.
+        if !hasStandIn {
+            try await systemd { () throws(ProcessError) in
+                try SystemdUnits.retire("glusterd.service")
+            }
+        }
         while pid != nil, (try? await Task.sleep(for: .milliseconds(Self.pollMs))) != nil {}
     }
 

@@ -2,6 +2,7 @@ import Feature
 import GlusterModel
 import HostSystem
 import NIOPosix
+import Synchronization
 
 /// Handles changes in order. For each change, it runs the `pre` scripts, updates the volume's
 /// files, and runs the `post` scripts.
@@ -11,6 +12,8 @@ final class HookRunner: VolumeObserver {
         var new: Volume?
         var calls: [HookCall]
         var files: VolumeFiles
+        /// Whether the cluster had no volumes before.
+        var isFirst = false
         /// Finishes when the `pre` scripts have run.
         var ready: AsyncStream<Void>.Continuation?
     }
@@ -18,7 +21,16 @@ final class HookRunner: VolumeObserver {
     private enum Work: Sendable {
         case begin([Volume], VolumeFiles)
         case change(Change)
+        case identify(Identity)
     }
+
+    /// The inputs of ``NodeFiles``.
+    private struct Identity: Equatable, Sendable {
+        var peers: [PeerID: Peer]
+        var opVersion: Int?
+    }
+
+    private let identity = Mutex<Identity?>(nil)
 
     private let queue = AsyncStream.makeStream(
         of: Work.self, bufferingPolicy: .bufferingNewest(HookLimits.changesWaiting))
@@ -32,6 +44,12 @@ final class HookRunner: VolumeObserver {
         """
 
     func see(_ update: VolumeUpdate, on node: any NodeTools) async {
+        let latest = Identity(peers: update.peers, opVersion: update.opVersion)
+        let isNew = identity.withLock { known in
+            defer { known = latest }
+            return known != latest
+        }
+        if isNew { queue.continuation.yield(.identify(latest)) }
         let files = VolumeFiles(
             directories: node.directories, peers: update.peers, makesLinks: !update.isUnderGlusterd)
         guard let before = update.old else {
@@ -40,10 +58,12 @@ final class HookRunner: VolumeObserver {
             return
         }
         var waits: [AsyncStream<Void>] = []
+        var isFirst = before.isEmpty && !update.hasVolume { update.new[$0.id] == nil }
         // A new volume may have the name of a deleted one.
         for id in update.touched.sorted(by: { update.new[$0] == nil && update.new[$1] != nil })
         where before[id] != update.new[id] && (before[id] ?? update.new[id])?.head.snapshot == nil {
             var change = Change(old: before[id], new: update.new[id], calls: [], files: files)
+            (change.isFirst, isFirst) = (isFirst, false)
             if !update.isUnderGlusterd {
                 change.calls = HookCall.between(
                     change.old, change.new, workdir: node.directories.gluster
@@ -67,6 +87,15 @@ final class HookRunner: VolumeObserver {
             case .begin(let volumes, let files):
                 try? await NIOThreadPool.singleton.runIfActive { files.replaceAll(with: volumes) }
             case .change(let change): await carryOut(change, node)
+            case .identify(let identity):
+                let files = NodeFiles(directories: node.directories)
+                let contents = NodeFiles.contents(
+                    of: node.peer, peers: identity.peers, opVersion: identity.opVersion)
+                let isImporting = identity.peers[node.peer]?.isImporting == true
+                try? await NIOThreadPool.singleton.runIfActive {
+                    files.write(contents)
+                    if !isImporting { files.makeLinks() }
+                }
             }
         }
     }
@@ -81,6 +110,7 @@ final class HookRunner: VolumeObserver {
                 change.files.remove(old)
             }
         }
+        if change.isFirst { await LocalGlusterd().claimUnit(on: node) }
         guard change.calls.contains(where: { !scripts($0, "post", node).isEmpty }) else { return }
         if let new = change.new,
             change.calls.contains(where: { !["set", "reset"].contains($0.operation) })

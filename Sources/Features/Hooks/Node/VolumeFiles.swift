@@ -17,7 +17,7 @@ struct VolumeFiles: Sendable {
     private var links: String { directories.gluster + "/vols" }
 
     func replaceAll(with volumes: [Volume]) {
-        let kept = Set(volumes.map { "\($0.head.volfileName)" })
+        let kept = Set(volumes.map { "\($0.head.volfileName)" } + [NodeFiles.directoryName])
         for name in names(in: directories.volumeFiles) where !kept.contains(name) {
             clear("\(directories.volumeFiles)/\(name)")
         }
@@ -110,11 +110,14 @@ struct VolumeFiles: Sendable {
         ]
     }
 
-    /// Skips fsync, which would take seconds for a thousand volumes.
     private func put(_ lines: [String], _ path: String) {
+        Self.put(lines, path, via: directories.volumeFiles + "/.next")
+    }
+
+    /// Skips fsync, which would take seconds for a thousand volumes.
+    static func put(_ lines: [String], _ path: String, via next: String) {
         let bytes = Array(lines.map { $0.filter { !$0.isNewline } + "\n" }.joined().utf8)
         guard (try? DurableFile.read(path, atMost: HookLimits.fileBytes)) != bytes else { return }
-        let next = directories.volumeFiles + "/.next"
         let written: Void? = attempt("write", next) {
             try Data(bytes).write(to: URL(filePath: next))
         }

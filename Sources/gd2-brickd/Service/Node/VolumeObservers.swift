@@ -1,11 +1,14 @@
 import Feature
 import GlusterModel
 import StoreMirror
+import VolumeOptions
+import XlatorTables
 
 /// Passes each view of the store to the features before the supervisor receives it.
 struct VolumeObservers: Sendable {
     let all: [any VolumeObserver]
     let node: LocalNode
+    let installedOpVersion = XlatorDirectory.installed()?.opVersion
 
     func run() async {
         await withDiscardingTaskGroup { group in
@@ -16,7 +19,10 @@ struct VolumeObservers: Sendable {
     func show(_ state: ClusterState, changed: Set<VolumeID>?) async {
         let old = await node.supervisor.cluster
         let isFirst = old.identity == nil
-        guard state.identity != nil, isFirst || changed?.isEmpty != true else { return }
+        let isSame =
+            changed?.isEmpty == true && old.peers == state.peers
+            && old.clusterOptions == state.clusterOptions
+        guard state.identity != nil, isFirst || !isSame else { return }
         let ids = (isFirst ? nil : changed) ?? Set(state.volumes.keys).union(old.volumes.keys)
         // Unreadable volumes count as neither deleted nor new.
         let touched = ids.subtracting(state.unreadableVolumes).subtracting(old.unreadableVolumes)
@@ -27,6 +33,7 @@ struct VolumeObservers: Sendable {
             old: isFirst ? nil : volumes(old), new: volumes(state), peers: state.peers
         ) { state.volumes.values.contains(where: $0) }
         update.isUnderGlusterd = [old, state].contains { $0.selfPeer?.isUnderGlusterd == true }
+        update.opVersion = ClusterOptions(state.clusterOptions).opVersion ?? installedOpVersion
         await withTaskGroup(of: Void.self) { [update] group in
             group.addTask { for observer in all { await observer.see(update, on: node) } }
             group.addTask { try? await node.supervisor.host.sleep(for: Limits.observerWait) }

@@ -57,10 +57,23 @@ struct GlusterdDirectory: Sendable {
 
     /// Excludes gd2's own volumes, which appear there as symbolic links.
     func volumes() throws(GD2Error) -> [String] {
-        try names(in: "vols").filter {
-            (try? FileManager.default.destinationOfSymbolicLink(atPath: "\(path)/vols/\($0)"))
-                == nil
-        }
+        try names(in: "vols").filter { !isLink("vols/\($0)") }
+    }
+
+    /// Excludes gd2's own peers in the same way.
+    func peers() throws(GD2Error) -> [String] {
+        try names(in: "peers").filter { !isLink("peers/\($0)") }
+    }
+
+    /// Returns `glusterd.info`, or nil if it is gd2's (``NodeFiles``). A glusterd that was started
+    /// by hand and has created volumes uses gd2's file as its own.
+    func identity() throws(GD2Error) -> GlusterdRecord? {
+        if isLink("glusterd.info"), try volumes().isEmpty { return nil }
+        return try record("glusterd.info")
+    }
+
+    private func isLink(_ name: String) -> Bool {
+        (try? FileManager.default.destinationOfSymbolicLink(atPath: "\(path)/\(name)")) != nil
     }
 
     /// Lists a directory without its hidden entries. A missing directory counts as empty.
@@ -79,7 +92,7 @@ struct GlusterdDirectory: Sendable {
         let files = FileManager.default
         do {
             for (directory, names) in try [
-                ("vols", volumes()), ("snaps", names(in: "snaps")), ("peers", names(in: "peers")),
+                ("vols", volumes()), ("snaps", names(in: "snaps")), ("peers", peers()),
             ] {
                 try files.createDirectory(
                     atPath: "\(path)/imported/\(directory)", withIntermediateDirectories: true)

@@ -7,7 +7,7 @@ import HostSystem
 extension LegacyNode {
     init(in directory: GlusterdDirectory) throws(GD2Error) {
         self.init()
-        let own = try directory.record("glusterd.info")
+        let own = try directory.identity()
         id = own?["UUID"]?.lowercased()
         opVersion = own?.number("operating-version")
         guard id != nil else { return }
@@ -15,7 +15,7 @@ extension LegacyNode {
         options = Dictionary(
             try directory.record("options")?.lines.map { ($0.key, $0.value) } ?? []
         ) { $1 }
-        for name in try directory.names(in: "peers") {
+        for name in try directory.peers() {
             guard let peer = try directory.record("peers/\(name)") else { continue }
             peers.append(
                 LegacyPeer(

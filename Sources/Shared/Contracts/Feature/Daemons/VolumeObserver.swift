@@ -22,6 +22,8 @@ public struct VolumeUpdate: Sendable {
     public var hasVolume: Search
     /// Whether glusterd manages this node in one of the views.
     public var isUnderGlusterd = false
+    /// `cluster.op-version` if it is set, or else the highest one that this node supports.
+    public var opVersion: Int?
 
     public var touched: Set<VolumeID> { Set(new.keys).union((old ?? [:]).keys) }
 
