@@ -60,6 +60,9 @@ struct GlusterCall: Hashable {
                 timeout = min(seconds, 86_400)
             case _ where word.hasPrefix("--remote-host="):
                 remoteHost = String(word.dropFirst("--remote-host=".count))
+            // The value of a geo-replication option can be an rsync flag.
+            case _ where arguments.count > 5 && arguments[1].hasPrefix("geo"):
+                arguments.append(word)
             default: throw GD2Error(.invalid, "unrecognized option \(word)")
             }
         }

@@ -98,7 +98,8 @@ package enum GlusterFront {
         } catch {
             let refusal = verb.refusal(error, argv)
             guard call.isXML else {
-                writeError(refusal.line)
+                if !refusal.line.isEmpty { writeError(refusal.line) }
+                if let summary = verb.failureSummary { try write("\(summary)\n") }
                 return refusal.status
             }
             let reply = Reply(

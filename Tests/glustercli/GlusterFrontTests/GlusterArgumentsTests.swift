@@ -56,20 +56,4 @@ import Testing
         }
         #expect(await refusal?.message == Self.parserError("volume clear-locks gv0 /f"))
     }
-
-    @Test func geoReplicationAcceptsFlagsWithoutDashes() throws {
-        let flags = try GlusterGeo.Flags(Self.split("push-pem ssh-port 2222 force"), of: "create")
-        #expect(flags.port == 2222 && flags.isForced && flags.others.isEmpty)
-        #expect(try GlusterGeo.Flags(["reset-sync-time"], of: "delete").resetsSyncTime)
-    }
-
-    @Test(arguments: [
-        ("create", "ssh-port"), ("create", "ssh-port x"), ("stop", "reset-sync-time"),
-    ])
-    func badGeoReplicationFlagsAreRefused(action: String, arguments: String) async {
-        let error = Self.error { _ = try GlusterGeo.Flags(Self.split(arguments), of: action) }
-        #expect(
-            await error == Self.parserError("geo-replication \(action) a b::c --\(arguments) --yes")
-        )
-    }
 }

@@ -104,10 +104,7 @@ enum OptionSpecials {
     static let readOnly: Set<String> = [ClusterOptions.maxOpVersionKey]
 
     /// Options that have no effect or do harm unless they are off (docs/operators/options.md).
-    static let unsupported: [String: String] = [
-        "config.gfproxyd": "gfproxy",
-        "cluster.enable-shared-storage": "the shared storage volume",
-    ]
+    static let unsupported: [String: String] = ["config.gfproxyd": "gfproxy"]
 
     /// Options that must stay off, with their effect on GlusterFS 10.3.
     static let knownBroken: [String: String] = [

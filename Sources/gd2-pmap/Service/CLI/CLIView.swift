@@ -82,7 +82,7 @@ struct CLIView {
         case .elsewhere(let host, let path)?: entry["thin_arbiter_brick"] = "\(host):\(path)"
         case nil: break
         }
-        let shared = cluster.clusterOptions.filter { $0.key != ClusterOptions.opVersionKey }
+        let shared = cluster.shownClusterOptions.filter { $0.key != ClusterOptions.opVersionKey }
         let options = volume.optionsAsTyped.merging(shared) { $1 }.filter { showsOption($0.key) }
         entry["opt_count"] = "\(options.count)"
         entry.add(options, below: "option")

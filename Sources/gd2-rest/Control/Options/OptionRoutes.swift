@@ -48,27 +48,30 @@ struct OptionRoutes: Sendable {
     private var ofCluster: [RouteHandler] {
         [
             .change(API.setClusterOptions, .inItsTxn) { body, _ in
-                try await options.planSetCluster(clusterSpec(body), cluster.fresh().clusterOptions)
+                try await planCluster(setting: clusterSpec(body))
             } answer: { body, call in
                 _ = try await cluster.fresh()
-                return try await options.setCluster(clusterSpec(body), call.change)
+                return try await changeCluster(setting: clusterSpec(body), call)
             },
             .change(API.resetClusterOptions, .inItsTxn) { body, _ in
                 let (names, _) = try Self.reset(body)
+                try await checkCluster(resetting: names)
                 return try await options.planResetCluster(names, cluster.fresh().clusterOptions)
             } answer: { body, call in
                 let (names, _) = try Self.reset(body)
-                _ = try await cluster.fresh()
-                return try await options.resetCluster(names, call.change)
+                try await checkCluster(resetting: names)
+                let stored = try await options.resetCluster(names, call.change)
+                return cluster.reader.current.showing(stored)
             },
             .read(API.getClusterOption) { call in
-                try await opVersions.completing([
-                    options.show(call["path"], cluster.current().clusterOptions, isGlobal: true)
+                let shown = try cluster.current().shownClusterOptions
+                return try await opVersions.completing([
+                    options.show(call["path"], shown, isGlobal: true)
                 ])[0]
             },
             .read(API.getClusterOptions) { _ in
                 try await opVersions.completing(
-                    options.list(cluster.current().clusterOptions, isGlobal: true))
+                    options.list(cluster.current().shownClusterOptions, isGlobal: true))
             },
             .read(API.opVersion) { _ in try await opVersions.info() },
         ]

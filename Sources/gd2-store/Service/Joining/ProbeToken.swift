@@ -1,4 +1,5 @@
 import Certificates
+import CoreFoundation
 import Crypto
 import Formats
 import FoundationEssentials

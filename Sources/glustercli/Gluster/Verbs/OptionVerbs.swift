@@ -28,8 +28,9 @@ extension GlusterVerb {
                     "'gluster volume set <VOLNAME> \(key)' is invalid command. "
                         + "Use 'gluster volume bitrot <VOLNAME>' instead.")
             }
-            try await OptionChange(setting: options, of: given.name).run(
-                given.common, mayAsk: false)
+            let change = try OptionChange(setting: options, of: given.name)
+            try await change.confirm(options, of: given.name, given.common)
+            try await change.run(given.common, mayAsk: false)
             return Reply(
                 text: "volume set: success\n", operation: "volSet", "Set volume successful")
         },
