@@ -187,6 +187,10 @@ install:
 	sed -i 's|/usr/lib/ssl/|$(SSL_DIRECTORY)/|' $(DESTDIR)$(PREFIX)/lib/systemd/system/gd2-pmap{.service,-certificates.path}
 	install -D -m 644 units/gd2-etcd.conf $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d/gd2.conf
 	install -D -m 644 units/gd2-glustereventsd.conf $(DESTDIR)$(PREFIX)/lib/systemd/system/glustereventsd.service.d/gd2.conf
+	install -m 644 units/glusterd-*.conf $(DESTDIR)$(LIBRARIES)/
+	install -m 755 packaging/glusterd-unit $(DESTDIR)$(LIBRARIES)/
+	# The process that stands in for glusterd takes its name from this link.
+	ln -sfn /bin/sleep $(DESTDIR)$(LIBRARIES)/glusterd
 	install -m 644 units/gd2.sysusers $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf
 	install -m 644 units/gd2.tmpfiles $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/gd2.conf
 	# Versions up to 0.1 installed a rule for the same files as Debian's rule, which makes logrotate fail.
@@ -216,10 +220,12 @@ uninstall:
 	@if [ -z "$(DESTDIR)" ] && systemctl list-units --plain --no-legend --state=active 'gd2-*' 2>/dev/null | grep -q .; then \
 		echo "cannot uninstall while gd2 runs on this host. Stop it first:" >&2; \
 		echo "    systemctl disable gd2.target gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest; systemctl stop 'gd2-*'" >&2; exit 1; fi
+	[ -n "$(DESTDIR)" ] || packaging/glusterd-unit release
 	for p in $(PROGRAMS); do rm -f $(DESTDIR)$(PREFIX)/sbin/$$p; done
 	rm -rf $(DESTDIR)$(PREFIX)/bin/glustercli $(DESTDIR)$(LIBRARIES) $(DESTDIR)$(PREFIX)/share/gd2
 	for u in units/*.service units/*.socket units/*.path units/*.target units/*.slice; do rm -f $(DESTDIR)$(PREFIX)/lib/systemd/system/$${u##*/}; done
-	rm -f $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d/gd2.conf; rmdir --ignore-fail-on-non-empty $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d 2>/dev/null || true
+	for d in $(DESTDIR)$(PREFIX)/lib/systemd/system/{etcd,glustereventsd}.service.d; do \
+		rm -f $$d/gd2.conf; rmdir --ignore-fail-on-non-empty $$d 2>/dev/null || true; done
 	rm -rf $(DESTDIR)$(MAN)/man8/gd2-*.8.gz $(DESTDIR)$(MAN)/man8/glustercli*.8.gz $(DESTDIR)$(MAN)/man7/gd2.7.gz $(DESTDIR)$(MAN)/man5/gd2.toml.5.gz $(DESTDIR)$(DOC)
 	rm -f $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/gd2.conf $(DESTDIR)/etc/logrotate.d/gd2
 	rm -f $(addprefix $(DESTDIR)$(PREFIX)/share/,$(COMPLETIONS))
