@@ -23,4 +23,14 @@ import Testing
             #expect(throws: (any Error).self) { try files.read("file", in: ["a"], atMost: 4) }
         }
     }
+
+    @Test func rejectsExpiredFiles() throws {
+        try TemporaryFolder.with { root in
+            let files = ToolDirectory(root: root)
+            try files.write("text", to: "file")
+            let text = try files.read("file", atMost: 4, sinceMs: 1_000)
+            #expect(text == "text")
+            #expect(throws: (any Error).self) { try files.read("file", atMost: 4, sinceMs: .max) }
+        }
+    }
 }

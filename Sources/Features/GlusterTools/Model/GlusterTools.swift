@@ -41,6 +41,8 @@ package enum ToolLimits {
     package static let callWait = Duration.seconds(4)
     /// Enough calls to outlast a program, within the timeout of a REST request.
     package static let calls = 12
+    /// How long a prepared command can be signed. An interrupted `gluster` leaves its file behind.
+    package static let preparedMs: Int64 = 5 * 60_000
     /// How far a signature's time may be from the node's clock.
     package static let signatureMs: Int64 = 10 * 60_000
     /// Results are kept until their signatures have expired, so that no command runs twice.

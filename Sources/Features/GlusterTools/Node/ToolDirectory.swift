@@ -8,8 +8,11 @@ import HostSystem
 struct ToolDirectory {
     let root: String
 
-    /// Returns the text of a file that only this process's user can have written.
-    func read(_ name: String, in directories: [String] = [], atMost limit: Int) throws -> String {
+    /// Returns the text of a file that only this process's user can have written. Throws if the
+    /// file was last modified before the Unix time `sinceMs`.
+    func read(
+        _ name: String, in directories: [String] = [], atMost limit: Int, sinceMs: Int64 = .min
+    ) throws -> String {
         let path = ([root] + directories + [name]).joined(separator: "/")
         let parent = try descend(directories, creates: false)
         defer { close(parent) }
@@ -21,6 +24,9 @@ struct ToolDirectory {
         guard status.st_mode & S_IFMT == S_IFREG, status.st_uid == geteuid(),
             status.st_mode & 0o022 == 0
         else { throw GD2Error(.invalid, "\(path) must be a regular file that only root can write") }
+        guard Int64(status.st_mtim.tv_sec) >= sinceMs / 1_000 else {
+            throw GD2Error(.invalid, "\(path) has expired; run the command again")
+        }
         guard status.st_size <= limit,
             let bytes = try DurableFile.read("/proc/self/fd/\(file)", atMost: limit),
             let text = String(validating: bytes, as: UTF8.self)

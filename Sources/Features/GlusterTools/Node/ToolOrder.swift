@@ -36,10 +36,12 @@ struct ToolOrder: Sendable, Codable {
     /// Signs the command that root has prepared under `id`.
     static func sign(_ id: String, on node: any NodeTools) async throws -> ToolCalls.Signed {
         guard let id = TransactionID(id) else { throw GD2Error(.invalid, "the ID must be a UUID") }
-        let prepared = try spool.read("\(id)", atMost: ToolLimits.fileBytes)
+        let now = ServiceClock.system.unixMs()
+        // Otherwise, gd2-rest could replay a leftover command after its results have expired.
+        let prepared = try spool.read(
+            "\(id)", atMost: ToolLimits.fileBytes, sinceMs: now - ToolLimits.preparedMs)
         let arguments = try JSONDecoder().decode([String].self, from: Data(prepared.utf8))
-        var order = ToolOrder(
-            id: id, atMs: ServiceClock.system.unixMs(), arguments: arguments, contents: "")
+        var order = ToolOrder(id: id, atMs: now, arguments: arguments, contents: "")
         if let file = try ToolCommand(arguments).file {
             order.contents = try ToolDirectory(root: node.directories.gluster)
                 .read(file.name, in: file.directories, atMost: ToolLimits.fileBytes)
