@@ -116,14 +116,10 @@ struct CLIView {
 
     /// Options that can hold credentials are never shown.
     private func showsOption(_ key: String) -> Bool {
+        if Volume.isCredential(option: key) { return false }
         let parts: [Substring] = key.lowercased().split { !$0.isLetter }
-        if !Self.credentialParts.isDisjoint(with: parts) { return false }
         return showsAccessLists || !(parts.contains { $0 == "auth" } || parts.first == "user")
     }
-
-    private static let credentialParts: Set<Substring> = [
-        "keyid", "login", "password", "seckey", "secret", "token", "username",
-    ]
 }
 
 extension [String: String] {

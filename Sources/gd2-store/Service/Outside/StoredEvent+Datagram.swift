@@ -1,3 +1,4 @@
+import GlusterModel
 import StoreAPI
 
 extension StoredEvent {
@@ -48,7 +49,12 @@ extension StoredEvent {
         }
         if gluster == "VOLUME_SET" {
             let options = data.filter { !$0.key.hasPrefix("volume.") }.sorted { $0.key < $1.key }
-            fields["options"] = options.map { ",\($0.key),\($0.value)" }.joined()
+            // Any local user can bind the port while glustereventsd is not running.
+            let texts: [String] = options.map { key, value in
+                let shown = Volume.isCredential(option: key) ? "REDACTED" : value
+                return ",\(key),\(shown)"
+            }
+            fields["options"] = texts.joined()
         }
         // glustereventsd drops an event with a separator in a value.
         let pairs = fields.map { key, value in key + "=" + value.filter { !"=;".contains($0) } }

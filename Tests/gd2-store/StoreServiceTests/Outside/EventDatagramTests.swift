@@ -10,6 +10,12 @@ import Testing
         #expect(StoredEvent(.peerAdded, ["peer.name": "h2"]).datagram(atMs: 0) == "0 0 host=h2")
     }
 
+    @Test func credentialsAreRedacted() {
+        let set = StoredEvent(.optionsSet, ["volume.name": "gv0", "features.s3plugin-seckey": "x"])
+        let expected = "0 6 name=gv0;options=,features.s3plugin-seckey,REDACTED"
+        #expect(set.datagram(atMs: 0) == expected)
+    }
+
     @Test func relayedEventsAreNeverStoredAgain() {
         for name in EventName.allCases {
             let text = StoredEvent(name, ["volume.name": "gv0"]).datagram(atMs: 0) ?? ""
