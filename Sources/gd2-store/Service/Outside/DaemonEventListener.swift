@@ -37,9 +37,10 @@ struct DaemonEventListener: Service {
     /// Listens while the port is free, and relays events while glustereventsd has it.
     private func alternate(_ sink: AsyncStream<DaemonEvent>.Continuation) async {
         let relay = EventRelay(store: store)
+        guard listens else { return await relay.run() }
         var hasLogged = false
         while !Task.isCancelled {
-            do { if listens, !Self.isPortRequested { try await listen(sink) } } catch {
+            do { if !Self.isPortRequested { try await listen(sink) } } catch {
                 if !hasLogged, !Task.isCancelled {
                     node.log.notice(
                         "failed to listen for GlusterFS events", metadata: ["error": "\(error)"])

@@ -13,13 +13,16 @@ final class EventRelay: Sendable {
 
     init(store: any KeyValueStore) { self.store = store }
 
+    /// Returns when the task is cancelled.
+    func run() async {
+        repeat {
+            try? await follow()
+        } while (try? await ServiceClock.system.sleep(Limits.daemonEventRetry)) != nil
+    }
+
     func run(for period: Duration) async {
         await withTaskGroup(of: Void.self) { group in
-            group.addTask {
-                repeat {
-                    try? await self.follow()
-                } while (try? await ServiceClock.system.sleep(Limits.daemonEventRetry)) != nil
-            }
+            group.addTask { await self.run() }
             try? await ServiceClock.system.sleep(period)
             group.cancelAll()
         }
