@@ -65,7 +65,8 @@ struct CopyAdmission: Admission {
             "cannot add replicas to volume \(volume.name): "
                 + CopyRisk.text(of: defect, names, survey.reports)
                 + "; wait for the heal to finish (glustercli wait volume \(volume.name) --for "
-                + "healed)")
+                + "healed)",
+            fields: SelfHealDaemon.isOn(volume) ? ["waiting-for": "heal"] : [:])
     }
 
     /// A planned stop can wait, so it requires full redundancy and not just one complete copy.

@@ -102,6 +102,7 @@ import Testing
                 try await CopyAdmission().review(.moreCopies(core.volume), core)
             }
             #expect(error?.message.hasPrefix("cannot add replicas") == true)
+            #expect(error?.fields["waiting-for"] == "heal")
         }
         core.rounds.withLock { $0 = [[0: Self.sound, 1: Self.sound]] }
         #expect(try await CopyAdmission().review(.moreCopies(core.volume), core).isEmpty)
