@@ -48,6 +48,7 @@ extension QuietCore {
         _ task: VolumeTask, for kind: String, of volume: Volume, events: [FeatureEvent],
         for call: RouteCall
     ) async throws(GD2Error) {}
+    public func hasFinished(_ task: VolumeTask) -> Bool { false }
     public func markHealed(_ bricks: Set<Int>, of volume: Volume) async throws(GD2Error) {}
     public func carryOut(
         _ change: FeatureChange, _ feature: String, of volume: Volume, for call: RouteCall

@@ -91,6 +91,8 @@ public protocol VolumeCore: Sendable {
         _ task: VolumeTask, for kind: String, of volume: Volume, events: [FeatureEvent],
         for call: RouteCall
     ) async throws(GD2Error)
+    /// True if the task's job recorded that all nodes finished. False once the job has expired.
+    func hasFinished(_ task: VolumeTask) -> Bool
     /// Removes the bricks from ``VolumeHead/unhealed``. Throws `conflict` if `volume` is outdated.
     func markHealed(_ bricks: Set<Int>, of volume: Volume) async throws(GD2Error)
     /// Creates a job that tracks work already in progress. `object` is, for example, `peer/h1`.

@@ -268,6 +268,10 @@ struct FeatureCore: VolumeCore {
         }
     }
 
+    func hasFinished(_ task: VolumeTask) -> Bool {
+        JobID(task.id).flatMap { JobReader.record($0, cluster.mirror.view) }?.task?.percent == 100
+    }
+
     func markHealed(_ bricks: Set<Int>, of volume: Volume) async throws(GD2Error) {
         try await Self.failing { try await states.markHealed(bricks, of: volume) }
     }

@@ -81,6 +81,15 @@ enum RebalanceRoutes {
         var status = RebalanceStatus(
             volume: "\(volume.name)", id: task.id, command: task.command,
             nodes: nodes.sorted { $0.name < $1.name })
+        // A node that went down after a rebalance does not reopen it. A removal is different,
+        // because its commit depends on every node's counters.
+        let states = Set(nodes.map(\.status))
+        if task.leaving == nil, states.contains(RebalanceNode.unknown),
+            states.isSubset(of: [RebalanceStatus.completed, RebalanceNode.unknown]),
+            core.hasFinished(task)
+        {
+            status.state = RebalanceStatus.completed
+        }
         status.bricks = task.leaving.map { leaving in
             volume.topology.bricks.filter { leaving.contains($0.index) }.map {
                 core.place(of: $0)

@@ -13,6 +13,8 @@ import Testing
 private struct Core: QuietCore {
     var known: Volume
     var report = RebalanceReport(["status": "1"])
+    var isDown = false
+    var isJobDone = false
     /// Nil if the node is unreachable during the search.
     var left: [LeftFiles]?
     let version: String
@@ -42,6 +44,7 @@ private struct Core: QuietCore {
     func bricks(_ places: [BrickReq], of volume: Volume) async throws(GD2Error) -> [Brick] {
         Array(volume.topology.bricks.suffix(1))
     }
+    func hasFinished(_ task: VolumeTask) -> Bool { isJobDone }
     func allPeers() async throws(GD2Error) -> Set<PeerID> { [] }
     func peerName(_ peer: PeerID) -> String { "h1" }
     func place(of brick: Brick) -> String { "h1:\(brick.path)" }
@@ -55,6 +58,7 @@ private struct Core: QuietCore {
     func send<Kind, Argument, Answer>(
         _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
+        if isDown { return [:] }
         let answer = report as? Answer ?? version as? Answer ?? left.flatMap { $0 as? Answer }
         return peers.reduce(into: [:]) { answers, peer in
             answers[peer] = answer.map { .success($0) } ?? .failure(GD2Error(.unavailable, "down"))
@@ -130,6 +134,15 @@ private struct Core: QuietCore {
         let call = RouteCall(caller: "test", parameters: [:], query: query)
         let report = try await RebalanceRoutes.report(call, core)
         #expect(report.resetBy == (includesReset && status == "3" ? "reset-brick" : nil))
+    }
+
+    @Test(arguments: [false, true], [false, true])
+    func onlyARebalanceStaysCompletedWhileANodeIsDown(isDone: Bool, isRemoval: Bool) async throws {
+        var core = try Core(hasTask: true, leaving: isRemoval ? [1] : nil)
+        (core.isDown, core.isJobDone) = (true, isDone)
+        let call = RouteCall(caller: "test", parameters: [:], query: [:])
+        let report = try await RebalanceRoutes.report(call, core)
+        #expect(report.isOver == (isDone && !isRemoval))
     }
 
     @Test func aStoppedRemovalIsNotReportedAsATask() async throws {
