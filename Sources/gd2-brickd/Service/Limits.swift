@@ -100,8 +100,6 @@ enum Limits {
     /// without it (glusterd's `ping-timeout`).
     static let quorumEvery = Duration.seconds(2)
     static let quorumGrace = Duration.seconds(30)
-    /// Matches gd2-store's `peersProbedByAll`. In a larger cluster, a node probes only the voters.
-    static let serversCounted = 9
     /// How long features may delay a change to a volume.
     static let observerWait = Duration.seconds(5)
     /// A brick keeps 256 directories open (posix_init in GlusterFS's posix-common.c), and needs

@@ -14,6 +14,8 @@ struct GlusterPeers {
     private static let timeout = Duration.seconds(20)
     private static let pause = Duration.milliseconds(200)
     private static let loopback: Set<String> = ["localhost", "127.0.0.1", "::1"]
+    private static let noQuorum =
+        "Cluster quorum is not met. Changing peers is not allowed in this state"
 
     // MARK: Probe
 
@@ -56,6 +58,7 @@ struct GlusterPeers {
             return Self.alreadyListed(host)
         }
         try await waitUntilConnected(added.id, host: host)
+        try await waitForVoters()
         return Self.outcome("success")
     }
 
@@ -100,6 +103,21 @@ struct GlusterPeers {
         writeError("warning: \(host) was added but is not connected yet; see gluster peer status")
     }
 
+    /// Until the new voters are promoted, the store does not survive the loss of a node.
+    private func waitForVoters() async throws {
+        let end = ContinuousClock.now + Self.timeout
+        while ContinuousClock.now < end {
+            if let info = try? await cluster.get(API.getCluster()) {
+                // No voter is added while another voter is down.
+                guard let quorum = info.quorum, let wanted = quorum.votersWanted,
+                    quorum.voters.count < wanted, quorum.votersSilent?.isEmpty != false
+                else { return }
+            }
+            try await Task.sleep(for: Self.pause)
+        }
+        writeError("warning: the store is still adding voters; see glustercli cluster status")
+    }
+
     static func probeRefusal(_ error: GD2Error, host: String) -> Refusal {
         switch error.peerRefusal {
         case .inUse:
@@ -107,6 +125,7 @@ struct GlusterPeers {
                 "\(host) is either already part of another cluster or having volumes configured", 3)
         // ENOTCONN
         case .unreachable: refusal("Probe returned with Transport endpoint is not connected", 107)
+        case .quorum: refusal(noQuorum, 8)
         default: refusal(error.message, 7)
         }
     }
@@ -130,7 +149,8 @@ struct GlusterPeers {
             try await cluster.common.changeCluster(removal.request)
         } catch let error as GD2Error {
             let reason = error.peerRefusal
-            guard reason == .unreachable || (force && reason == nil && error.code == .conflict)
+            let isForcible = reason == .quorum || (reason == nil && error.code == .conflict)
+            guard reason == .unreachable || (force && isForcible)
             else { throw Self.detachRefusal(error, host: host) }
             let forced = try PeerOperations.remove(peer.id, force: true)
             try await cluster.common.changeCluster(forced.request)
@@ -146,6 +166,7 @@ struct GlusterPeers {
                     + "remove-brick, or delete their volumes, then try again.", 3)
         case .snapshots:
             refusal("\(host) is part of existing snapshot. Delete the snapshots first.", 7)
+        case .quorum: refusal(noQuorum, 5)
         default: Refusal(error.message)
         }
     }

@@ -11,6 +11,8 @@ public enum PeerRefusal: String, Sendable {
     case token
     case bricks
     case snapshots
+    /// Server quorum is enforced and not met. Changes to a volume can have this reason too.
+    case quorum = "server-quorum"
 }
 
 extension GD2Error {

@@ -25,9 +25,7 @@ struct ServerCount {
     }
 
     static func isMet(_ peers: [PeerState], _ options: ClusterOptions) -> Bool {
-        let counted =
-            peers.count <= Limits.serversCounted ? peers : peers.filter { $0.role == .voter }
-        return counted.isEmpty
-            || counted.count(where: \.isReachable) >= options.serverQuorum(of: counted.count)
+        options.hasServerQuorum(
+            peers.map { (isVoter: $0.role == .voter, isReachable: $0.isReachable) })
     }
 }

@@ -60,6 +60,7 @@ struct PeerChanges: Sendable {
                 .conflict, "address \(address) already belongs to node \(owner.name) (\(owner.id))",
                 because: .member, fields: ["peer-id": "\(owner.id)"])
         }
+        try await cluster.requireServerQuorum(to: "add node \(addresses[0])", state)
         return (addresses, metadata)
     }
 
@@ -203,6 +204,8 @@ struct PeerChanges: Sendable {
             guard error.code == .conflict else { throw error }
             throw GD2Error(error.code, error.message, because: .snapshots)
         }
+        // This check is last, because `gluster peer detach force` overrides only this refusal.
+        if !force { try await cluster.requireServerQuorum(to: "remove node \(peer.name)", state) }
         _ = try await local.require()
         return peer
     }

@@ -50,6 +50,7 @@ package struct RouteRunner: Sendable {
     package func change(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
         if route.plan != nil { try Self.checkQuery(of: call, route.description) }
         try route.description.checkNotFrozen(cluster.reader.current)
+        try await cluster.checkServerQuorum(route.description, call)
         guard try call.flag(dryRunParameter) else { return try await audited(route, call) }
         guard let plan = route.plan else { throw Self.unsupported("dry-run=true", route, call) }
         _ = try await tags.require(route.description, call)

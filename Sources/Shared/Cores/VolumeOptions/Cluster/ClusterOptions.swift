@@ -4,6 +4,7 @@ public import GlusterModel
 public struct ClusterOptions: Hashable, Sendable {
     public static let multiplexKey = "cluster.brick-multiplex"
     public static let quorumActionKey = "cluster.server-quorum-action"
+    public static let quorumTypeKey = "cluster.server-quorum-type"
     public static let opVersionKey = "cluster.op-version"
     public static let maxOpVersionKey = "cluster.max-op-version"
 
@@ -37,9 +38,18 @@ public struct ClusterOptions: Hashable, Sendable {
         return Int((Double(servers) * ratio / 100).rounded(.up))
     }
 
+    /// Matches gd2-store's `peersProbedByAll`. In a larger cluster, a node probes only the voters.
+    private static let serversCounted = 9
+
+    public func hasServerQuorum(_ nodes: [(isVoter: Bool, isReachable: Bool)]) -> Bool {
+        let counted = nodes.count <= Self.serversCounted ? nodes : nodes.filter { $0.isVoter }
+        let reachable = counted.count { $0.isReachable }
+        return counted.isEmpty || reachable >= serverQuorum(of: counted.count)
+    }
+
     /// Whether the volume's bricks stop on a node that has lost server quorum.
     public func needsServerQuorum(_ volume: Volume) -> Bool {
-        enforcesServerQuorum && volume.options["cluster.server-quorum-type"] == "server"
+        enforcesServerQuorum && volume.options[Self.quorumTypeKey] == "server"
     }
 
     private func isOn(_ key: String) -> Bool { set[key].flatMap(OptionKind.bool) == true }

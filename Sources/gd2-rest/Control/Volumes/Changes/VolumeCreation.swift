@@ -231,9 +231,13 @@ struct VolumeCreation: Sendable {
         }
         var spec = VolumeSpec(subvolumes: subvolumes, force: request.force ?? false)
         spec.thinArbiter = try thinArbiter(of: request, state)
-        let topology = try validating { () throws(PlacementError) in
-            var generator = SystemRandomNumberGenerator()
-            return try Placement.topology(for: spec, using: &generator)
+        var generator = SystemRandomNumberGenerator()
+        let topology: Topology
+        do throws(PlacementError) {
+            topology = try Placement.topology(for: spec, using: &generator)
+        } catch {
+            let isDisperse = subvolumes.first?.type.lowercased() == "disperse"
+            throw GD2Error(.invalid, "\(error)", fields: error.fields(isDisperse: isDisperse))
         }
         try state.checkOtherVolumes(topology)
         return topology

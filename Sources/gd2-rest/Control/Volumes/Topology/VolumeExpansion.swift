@@ -89,7 +89,7 @@ struct VolumeExpansion: Sendable {
         try state.checkNoWitness(Set(places.map(\.peer)))
         var generator = SystemRandomNumberGenerator()
         let expansion: Expansion
-        do {
+        do throws(PlacementError) {
             let (old, start) = (volume.topology, volume.nextIndex)
             let force = request.force ?? false
             expansion =
@@ -98,7 +98,11 @@ struct VolumeExpansion: Sendable {
                 : try Expansion(
                     of: old, from: start, by: places, layout: layout, force: force,
                     using: &generator)
-        } catch { throw GD2Error(.invalid, "\(refusal): \(error)") }
+        } catch {
+            let isDisperse = if case .disperse = layout { true } else { false }
+            throw GD2Error(
+                .invalid, "\(refusal): \(error)", fields: error.fields(isDisperse: isDisperse))
+        }
         try state.checkLengths(of: expansion.added, named: volume.name)
         try state.checkOtherVolumes(
             Topology(layout: .distribute, bricks: expansion.added), but: volume.id)
@@ -180,5 +184,13 @@ struct VolumeExpansion: Sendable {
         }
         return DryRunInfo(
             changes: changes + plan.fences, notes: notes + plan.notes)
+    }
+}
+
+extension PlacementError {
+    /// The error field `same-node` has the type of a set with several bricks on one node.
+    func fields(isDisperse: Bool) -> [String: String] {
+        guard case .sameHost = self else { return [:] }
+        return ["same-node": isDisperse ? "disperse" : "replicate"]
     }
 }
