@@ -43,6 +43,7 @@ prints deleted glusterfind delete s1 gv0
 
 say "geo-replication keys"
 prints "h2.*UP.*OK\|10.9.0.2.*UP.*OK" gluster-georep-sshkey generate
+[ "$(on 1 grep -c ^command= $W/geo-replication/common_secret.pem.pub)" = 4 ] || fail "expected two verified keys for each node"
 prints "Common secret pub file" gluster system:: execute gsec_create
 [ "$(on 1 grep -c ^command= $W/geo-replication/common_secret.pem.pub)" = 4 ] || fail "expected two keys for each node"
 prints Successfully gluster system:: copy file /geo-replication/common_secret.pem.pub

@@ -1,3 +1,4 @@
+import FeatureAPI
 import FeatureModel
 import GD2Error
 import Seeded
@@ -28,7 +29,7 @@ import Testing
         "execute eventsapi.py sync", "execute mountbroker.py node-setup /a/../etc geo",
         "execute mountbroker.py node-add gv0 -x", "execute add_secret_pub root events/config.json",
         "copy glusterd.info", "copy events/../events/config.json", "copy events/config.json x",
-        "copy geo-replication/secret.pem",
+        "copy geo-replication/secret.pem", "output",
     ])
     func rejectsEverythingElse(text: String) {
         #expect(throws: GD2Error.self) { try Self.command(text) }
@@ -51,6 +52,13 @@ import Testing
     @Test func geoReplicationKeysNeedEveryNode() throws {
         let strict = try Self.accepted.filter { try !Self.command($0).skipsUnreachableNodes }
         #expect(strict == [Self.accepted[3], "execute gsec_create"])
+    }
+
+    @Test func onlyKeyGeneratorsSignTheirOutput() {
+        let signed = Self.accepted.filter {
+            ToolRunReq.printsKeys($0.split(separator: " ").map(String.init))
+        }
+        #expect(signed == ["execute gsec_create", "execute georep-sshkey.py node-generate ."])
     }
 
     @Test func mountbrokerChangesTheUsersOfMatchingVolumes() throws {

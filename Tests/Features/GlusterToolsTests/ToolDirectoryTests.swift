@@ -24,6 +24,18 @@ import Testing
         }
     }
 
+    @Test func refusesACommandThatStartedBeforeAReboot() throws {
+        try TemporaryFolder.with { root in
+            let durable = ToolDirectory(root: root + "/state")
+            let before = ToolDirectory(root: root + "/first-boot")
+            let after = ToolDirectory(root: root + "/second-boot")
+            try before.recordStart(of: "a", durable: durable)
+            try before.recordStart(of: "a", durable: durable)
+            #expect(throws: (any Error).self) { try after.recordStart(of: "a", durable: durable) }
+            try after.recordStart(of: "b", durable: durable)
+        }
+    }
+
     @Test func rejectsExpiredFiles() throws {
         try TemporaryFolder.with { root in
             let files = ToolDirectory(root: root)

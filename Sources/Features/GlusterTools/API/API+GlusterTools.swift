@@ -16,13 +16,24 @@ public struct ToolRunReq: Hashable, Sendable, Codable {
     public var id: String
 
     public init(id: String) { self.id = id }
+
+    /// Whether the command prints SSH keys. Each node signs such output, so that gd2-rest cannot
+    /// add a key of its own.
+    public static func printsKeys(_ line: [String]) -> Bool {
+        ["gsec_create", "georep-sshkey.py"].contains { line.starts(with: ["execute", $0]) }
+    }
+
+    /// gd2-brickd writes each node's verified output to ``directory``, in a file that is named
+    /// with this prefix and the node's ID.
+    public var verifiedPrefix: String { id + ".verified." }
 }
 
 /// One node's result of a `gluster system::` command.
 public struct ToolOutput: Hashable, Sendable, Codable {
     /// Name of the node.
     public var node: String
-    /// The program's standard output. Absent if the node was skipped because it is unreachable.
+    /// The program's standard output, as a signed CMS message if it has SSH keys. Absent if the
+    /// node was skipped because it is unreachable.
     public var output: String?
 
     public init(node: String, output: String?) {

@@ -37,6 +37,12 @@ enum ToolRoute {
         let outputs = results.map { peer, result in
             ToolOutput(node: core.peerName(peer), output: try? result.get())
         }
+        if ToolRunReq.printsKeys(signed.arguments) {
+            for message in outputs.compactMap(\.output) {
+                let collected = await core.perform(ToolCalls.collect, message, on: [own])
+                try core.requireAll(collected, or: "cannot verify a node's keys")
+            }
+        }
         // The tool's program exits with 0 even if it fails (cliutils.py, `node_output_notok`).
         if outputs.contains(where: { $0.output?.contains(#""ok": true"#) == true }) {
             try await change?.apply(call, core)

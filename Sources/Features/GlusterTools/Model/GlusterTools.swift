@@ -30,6 +30,8 @@ package enum ToolCalls {
     /// Takes a signed message, and runs its command at most once. Never throws `unavailable` or
     /// `timedOut`, so that those codes identify an unreachable node.
     package static let run = NodeAction<String, Progress>("gluster-tools.run")
+    /// Takes one node's signed output, verifies it and saves it for root's `gluster`.
+    package static let collect = NodeAction<String, Bool>("gluster-tools.collect", from: .ownNode)
 }
 
 package enum ToolLimits {

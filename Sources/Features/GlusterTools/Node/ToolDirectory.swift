@@ -50,6 +50,18 @@ struct ToolDirectory {
         }
     }
 
+    /// Records in this directory and in `durable` that a command has started. Throws if only
+    /// `durable` has the record, because a reboot has then erased the command's result.
+    func recordStart(of id: String, durable: ToolDirectory) throws {
+        let name = id + ".started"
+        if FileStatus("\(durable.root)/\(name)") == nil {
+            try write("", to: name)
+            try durable.write("", to: name)
+        } else if FileStatus("\(root)/\(name)") == nil {
+            throw GD2Error(.conflict, "the command already started before this node rebooted")
+        }
+    }
+
     private func descend(_ directories: [String], creates: Bool) throws -> Int32 {
         if creates { mkdir(root, 0o700) }
         var path = root

@@ -1,5 +1,6 @@
 import EventLoops
 import Feature
+import FeatureAPI
 import FeatureModel
 import Formats
 import GD2Error
@@ -18,17 +19,22 @@ enum ToolHandlers {
         NodeHandler(ToolCalls.run) { message, node throws(GD2Error) in
             try await converting { try await run(message, node) }
         },
+        NodeHandler(ToolCalls.collect) { message, node throws(GD2Error) in
+            try await converting { try await ToolOrder.collect(message, on: node) }
+            return true
+        },
     ]
 
     /// Runs a program once, and repeats its result to later calls. `$1` is the prefix of its files,
-    /// `$2` glusterd's working directory and `$3` the log directory. The programs expect two
-    /// directories that glusterd creates at startup.
+    /// `$2` glusterd's working directory, `$3` the log directory and `$4` the durable records.
+    /// The programs expect two directories that glusterd creates at startup.
     private static let script = """
-        base=$1; export GLUSTERD_WORKDIR="$2"; umask 022
-        mkdir -p "$2/geo-replication" "$3/geo-replication-secondaries"; shift 3
+        base=$1; records=$4; export GLUSTERD_WORKDIR="$2"; umask 022
+        mkdir -p "$2/geo-replication" "$3/geo-replication-secondaries"; shift 4
         exec 9>>"$base.lock"; flock 9
         if [ ! -e "$base.status" ]; then
-            find "${base%/*}" -type f -mmin +\(ToolLimits.resultMinutes) -delete 2>/dev/null
+            find "${base%/*}" "$records" -type f \
+        -mmin +\(ToolLimits.resultMinutes) -delete 2>/dev/null
             timeout -k 2 \(ToolLimits.programSeconds) "$@" \
         <"$base.input" >"$base.output" 2>"$base.errors" 9>&-
             echo $? >"$base.status"
@@ -41,12 +47,18 @@ enum ToolHandlers {
         command -v setfacl >/dev/null || { echo "setfacl is missing; install acl"; exit 1; }
         """
 
+    private static func records(_ node: any NodeTools) -> ToolDirectory {
+        ToolDirectory(root: node.directories.state + "/gluster-tools")
+    }
+
     private static func run(_ message: String, _ node: any NodeTools) async throws
         -> ToolCalls.Progress
     {
         let (order, origin) = try await ToolOrder.verify(message, on: node)
         let programs = node.directories.programs
-        switch try ToolCommand(order.arguments) {
+        let command = try ToolCommand(order.arguments)
+        try ToolOrder.spool.recordStart(of: "\(order.id)", durable: records(node))
+        switch command {
         case .copy(let file):
             let receipt = "\(order.id).status"
             if origin != node.peer, FileStatus("\(ToolOrder.spool.root)/\(receipt)") == nil {
@@ -76,7 +88,10 @@ enum ToolHandlers {
     ) async throws -> ToolCalls.Progress {
         try ToolOrder.spool.write(order.contents, to: "\(order.id).input", isPublic: true)
         let base = "\(ToolOrder.spool.root)/\(order.id)"
-        let arguments = ["-c", script, "sh", base, node.directories.gluster, node.directories.logs]
+        let arguments = [
+            "-c", script, "sh", base, node.directories.gluster, node.directories.logs,
+            records(node).root,
+        ]
         guard let run = try await runBriefly(arguments + line, node) else { return .running }
         // Without sshd_config, add_secret_pub uses the default location.
         let hasErrors = run.errors.nonEmptyLines.contains { !$0.contains("sshd_config") }
@@ -85,7 +100,8 @@ enum ToolHandlers {
             let detail = run.transcript.nonEmptyLines.last.map { " (\($0.prefix(500)))" } ?? ""
             throw GD2Error(.conflict, "\(order.arguments[1]) \(cause)\(detail)")
         }
-        return .done(output: run.output)
+        guard ToolRunReq.printsKeys(order.arguments) else { return .done(output: run.output) }
+        return .done(output: try await order.signOutput(run.output, on: node))
     }
 
     /// Returns nil if the program is still running.

@@ -12,10 +12,12 @@ struct ToolOrder: Sendable, Codable {
     var id: TransactionID
     var atMs: Int64
     var arguments: [String]
-    /// The text of the command's file on the signing node.
+    /// The text of the command's file on the signing node, or that node's output.
     var contents: String
 
     static let spool = ToolDirectory(root: ToolRunReq.directory)
+    /// Marks a message as output. This is not a valid command, so output can never be run.
+    private static let outputArguments = ["output"]
 
     /// `$1` is gd2-store's state directory, `$2` the input file and `$3` the output file.
     private static let preamble = #"""
@@ -46,9 +48,29 @@ struct ToolOrder: Sendable, Codable {
             order.contents = try ToolDirectory(root: node.directories.gluster)
                 .read(file.name, in: file.directories, atMost: ToolLimits.fileBytes)
         }
-        let json = try String(decoding: JSONEncoder().encode(order), as: UTF8.self)
-        let signed = try await openSSL(signing, json, node)
-        return ToolCalls.Signed(arguments: arguments, message: signed.result)
+        return ToolCalls.Signed(arguments: arguments, message: try await order.signed(on: node))
+    }
+
+    /// Signs this node's output together with the command's ID.
+    func signOutput(_ output: String, on node: any NodeTools) async throws -> String {
+        let now = ServiceClock.system.unixMs()
+        let reply = ToolOrder(id: id, atMs: now, arguments: Self.outputArguments, contents: output)
+        return try await reply.signed(on: node)
+    }
+
+    /// Verifies a message from ``signOutput(_:on:)``, and saves the output under its signed ID.
+    static func collect(_ message: String, on node: any NodeTools) async throws {
+        let (reply, signer) = try await verify(message, on: node)
+        guard reply.arguments == outputArguments else {
+            throw GD2Error(.invalid, "the message is not a command's output")
+        }
+        let prefix = ToolRunReq(id: "\(reply.id)").verifiedPrefix
+        try spool.write(reply.contents, to: "\(prefix)\(signer)")
+    }
+
+    private func signed(on node: any NodeTools) async throws -> String {
+        let json = try String(decoding: JSONEncoder().encode(self), as: UTF8.self)
+        return try await Self.openSSL(Self.signing, json, node).result
     }
 
     /// Returns the order in a recent message from a node of this cluster, and that node.

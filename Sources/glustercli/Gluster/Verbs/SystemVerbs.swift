@@ -116,6 +116,21 @@ extension GlusterVerb {
             }
             if !output.isEmpty { text += output + "\n" }
         }
+        // The response is not trusted for keys, whatever it contains.
+        return try ToolRunReq.printsKeys(line) ? verifiedOutput(of: ToolRunReq(id: id)) : text
+    }
+
+    /// Returns the output whose signatures gd2-brickd has verified.
+    private static func verifiedOutput(of request: ToolRunReq) throws -> String {
+        let names = try FileManager.default.contentsOfDirectory(atPath: ToolRunReq.directory)
+            .filter { $0.hasPrefix(request.verifiedPrefix) }
+        guard !names.isEmpty else { throw Refusal("no node has returned signed keys") }
+        var text = ""
+        for name in names.sorted() {
+            let path = "\(ToolRunReq.directory)/\(name)"
+            text += try String(contentsOfFile: path, encoding: .utf8) + "\n"
+            unlink(path)
+        }
         return text
     }
 
