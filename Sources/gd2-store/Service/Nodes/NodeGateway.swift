@@ -34,6 +34,7 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
     func invite(
         request: Gd2_Node_V1_InviteRequest, context: ServerContext
     ) async throws -> Gd2_Node_V1_InviteReply {
+        if context.nodeCaller == .prober { try await LeftoverData.checkNone(bricks) }
         let (_, peer) = try await joins.join(
             JoinSecret(request.token), metadata: request.metadata)
         pairing.end()
@@ -51,6 +52,7 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
         request: Gd2_Node_V1_CheckInviteRequest, context: ServerContext
     ) async throws -> Gd2_Node_V1_JoinRequest {
         var reply = try await joins.request()
+        if context.nodeCaller == .prober { try await LeftoverData.checkNone(bricks) }
         // Any other caller could use the proof to guess the token offline.
         if context.nodeCaller == .prober, let token = try node.probeToken.read(),
             let root = try node.certificates.ownRoot()

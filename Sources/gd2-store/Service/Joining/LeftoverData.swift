@@ -1,0 +1,56 @@
+import BrickAPI
+import FoundationEssentials
+import GD2Error
+import SwiftProtobuf
+
+/// Data on this node that its store does not describe. A probe token is standing consent to join a
+/// cluster, so it must not give away a node that has such data. Only gd2-brickd can see the data.
+enum LeftoverData {
+    /// The part of `FormerVolume` that matters here.
+    private struct Former: Decodable { var name: String }
+    /// The part of `LegacyNode` that matters here.
+    private struct Glusterd: Decodable { var volumes: [String: VolumeCopy] }
+    /// `digest` is nil for a directory that does not define a volume.
+    private struct VolumeCopy: Decodable { var digest: String? }
+
+    static func checkNone(_ bricks: BrickRelay) async throws {
+        try checkNone(
+            former: await ask("former.list", bricks),
+            glusterd: await ask("glusterd-import.node", bricks))
+    }
+
+    /// Takes gd2-brickd's responses, in JSON.
+    static func checkNone(former: Data, glusterd: Data) throws {
+        let copies = try JSONDecoder().decode(Glusterd.self, from: glusterd).volumes.values
+        let hasGlusterdVolumes = copies.contains { $0.digest != nil }
+        let hasFormerBricks = try !JSONDecoder().decode([Former].self, from: former).isEmpty
+        guard hasGlusterdVolumes || hasFormerBricks else { return }
+        let data = hasGlusterdVolumes ? "glusterd's volumes" : "bricks of former volumes"
+        throw GD2Error(
+            .conflict,
+            "this node has \(data), so a probe token cannot add it; use a pairing code or a join "
+                + "token",
+            because: .inUse)
+    }
+
+    private static func ask(_ query: String, _ bricks: BrickRelay) async throws -> Data {
+        var request = Gd2_Brick_V1_AskRequest()
+        request.question = query
+        request.argument = Data("true".utf8)
+        let cause: String
+        do {
+            // Both queries must fit into the caller's timeout.
+            let bytes = try await bricks.callOwn(
+                BrickMethod.ask, request.serializedBytes(), timeout: Limits.nodeCall / 3)
+            let reply = try Gd2_Brick_V1_AskReply(serializedBytes: bytes)
+            if !reply.unknown, reply.error.isEmpty { return reply.answer }
+            cause = reply.unknown ? "gd2-brickd is too old" : reply.error
+        } catch {
+            cause = "\(error)"
+        }
+        throw GD2Error(
+            .unavailable,
+            "cannot check this node for bricks (see systemctl status gd2-brickd): \(cause)",
+            because: .busy)
+    }
+}
