@@ -23,4 +23,26 @@ import Testing
             #expect(throws: (any Error).self) { try files.read("file", in: ["a"], atMost: 4) }
         }
     }
+
+    @Test func refusesACommandThatStartedBeforeAReboot() throws {
+        try TemporaryFolder.with { root in
+            let durable = ToolDirectory(root: root + "/state")
+            let before = ToolDirectory(root: root + "/first-boot")
+            let after = ToolDirectory(root: root + "/second-boot")
+            try before.recordStart(of: "a", durable: durable)
+            try before.recordStart(of: "a", durable: durable)
+            #expect(throws: (any Error).self) { try after.recordStart(of: "a", durable: durable) }
+            try after.recordStart(of: "b", durable: durable)
+        }
+    }
+
+    @Test func rejectsExpiredFiles() throws {
+        try TemporaryFolder.with { root in
+            let files = ToolDirectory(root: root)
+            try files.write("text", to: "file")
+            let text = try files.read("file", atMost: 4, sinceMs: 1_000)
+            #expect(text == "text")
+            #expect(throws: (any Error).self) { try files.read("file", atMost: 4, sinceMs: .max) }
+        }
+    }
 }
