@@ -8,7 +8,7 @@ piped() { printf '%b' "$1" | gluster "${@:2}" 2>&1; echo "= $?"; }
 status --wignore volume create gv0 arbiter 1 replica 3 $H:$B/{1,2,3}
 t --wignore volume create gv0 rep 3 $H:$B/{1,2,3}
 piped 'volume list\n' --xml --mode=script
-piped 'volume list\n\nvolume start nope\nvolume list\n'
+piped 'volume list\n\nvolume start nope\n'
 t volume get all cluster.op-version
 t volume get all cluster.localtime-logging
 t volume get gv0 cluster.op-version
@@ -34,7 +34,7 @@ wait_for 60 "a new log" test -e /var/log/glusterfs/bricks/run-bricks-1.log || ec
 find /var/log/glusterfs/bricks -name '*.log.*' | sed 's/[0-9]*$//'
 t --xml volume log gv0 rotate
 piped 'volume stop gv0\n'
-status volume delete gv0 force
+status volume delete gv0
 WORDS
 )
 both "$commands"

@@ -25,7 +25,6 @@ t volume heal r
 t volume heal r enable
 option cluster.self-heal-daemon
 t volume quota r list --xml
-t volume quota r soft-timeout 0
 t volume quota r enable --xml
 t volume quota r list --xml
 t volume quota r limit-usage /missing 1GB

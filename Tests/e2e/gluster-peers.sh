@@ -22,7 +22,7 @@ token 2 "0$secret"
 refuses "does not have this node's probe token" 1 peer probe h2
 refuses "is an invalid address" 1 peer probe a..b
 refuses "Usage:" 1 peer probe h2 h3
-refuses "Usage:" 1 peer status force
+refuses "Usage:" 1 peer status h2
 
 say "two nodes probe each other at once"
 token 2 "\xef\xbb\xbf $secret \r\n"

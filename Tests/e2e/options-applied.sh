@@ -42,7 +42,6 @@ end_if_short
 say "feature commands wait for their daemons"
 cli volume bitrot gv0 enable && pgrep -f bitd >/dev/null || fail "the signer is not running yet"
 cli volume bitrot gv0 disable && ! pgrep -f bitd >/dev/null || fail "the signer is still running"
-warns 'is not a directory' server.statedump-path /nowhere || fail "a missing statedump directory was accepted"
 
 say "a brick that hangs"
 pid=$(pgrep -f -- '[-]-brick-name /run/bricks/b ')

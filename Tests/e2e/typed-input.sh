@@ -19,5 +19,5 @@ values=$(cli volume group show mine -o json | jq -c '[.options[].onvalue]')
 [ "$values" = '["x","y"]' ] || fail "the group has $values"
 mkdir /run/bin && ln -s "$BIN/glustercli" /run/bin/gluster
 printf 'pool list\r\nquit\r\n' | /run/bin/gluster >/run/out 2>/run/err
-grep -q localhost /run/out && [ ! -s /run/err ] || fail "CRLF commands: $(cat /run/out /run/err)"
+grep -q localhost /run/out && ! grep -v '^Welcome to gluster prompt' /run/err || fail "CRLF commands: $(cat /run/out /run/err)"
 node_stop

@@ -11,8 +11,7 @@ struct GlusterVerb: Sendable {
     var summary: String
     /// The minimum number of arguments after the name.
     var least = 0
-    /// The maximum number of arguments after the name, not counting a final `force` that
-    /// `usage` allows.
+    /// The maximum number of arguments after the name, not counting a final `force`.
     var most = Int.max
     /// The prefix of error messages, as in `volume start: gv0: failed: …`. Nil for no prefix.
     var title: String?
@@ -69,7 +68,7 @@ struct GlusterVerb: Sendable {
             throw unknown(arguments, 1)
         }
         let count = arguments.count - 2
-        let isForced = arguments.last == "force" && verb.usage.contains("force")
+        let isForced = arguments.last == "force"
         guard count >= verb.least, count - (isForced ? 1 : 0) <= verb.most else {
             throw Refusal(verb.usageText)
         }

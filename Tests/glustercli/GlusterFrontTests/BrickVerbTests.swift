@@ -18,7 +18,7 @@ struct BrickVerbTests {
 
     private func text(_ xml: [XML]) -> String { xml.map { $0.written(0) }.joined() }
 
-    @Test(arguments: [["replica", "1"], ["replica", "2", "arbiter", "1"]])
+    @Test(arguments: [["replica", "2", "arbiter", "1"], ["replica", "4", "arbiter", "1"]])
     func addBrickRejectsInvalidCounts(counts: [String]) {
         #expect(throws: GD2Error.self) {
             _ = try GlusterVerb.expansion(counts + ["h1:/b"], force: false)

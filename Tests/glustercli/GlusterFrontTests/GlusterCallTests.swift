@@ -64,7 +64,7 @@ import Testing
     @Test(arguments: [
         ("peer detach h2 force", true), ("peer detach h2 h3", false), ("volume info a", true),
         ("volume info a b", false), ("volume delete a b", false),
-        ("volume delete a force", false),
+        ("volume delete a force", true),
     ])
     func aSecondNameIsRefused(_ line: String, _ isAccepted: Bool) {
         let fields = line.split(separator: " ").map(String.init)

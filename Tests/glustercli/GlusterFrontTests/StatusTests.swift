@@ -17,10 +17,12 @@ import Testing
         #expect(try StatusRequest(Self.split("gv0 shd mem")).daemon == .shd)
         #expect(try StatusRequest(Self.split("gv0 nfs")).brick == nil)
         #expect(try StatusRequest(Self.split("all tasks")).volume == nil)
+        #expect(try StatusRequest(Self.split("all shd")).daemon == .shd)
+        #expect(try StatusRequest(Self.split("gv0 MEM")).part == .mem)
     }
 
     @Test(arguments: [
-        "all shd", "all shd mem", "gv0 shd detail", "gv0 quotad inode", "gv0 h1:/b tasks",
+        "all all", "all shd mem", "gv0 shd detail", "gv0 quotad inode", "gv0 h1:/b tasks",
         "gv0 h1:/b client", "gv0 shd mem fd",
     ])
     func invalidCombinationsAreRefused(line: String) {
@@ -65,7 +67,7 @@ import Testing
             if let status = try? StatusRequest(line) {
                 #expect(status.brick == nil || status.daemon == nil, "\(line)")
                 #expect(
-                    status.isWhole || (status.volume != nil && status.part != .tasks), "\(line)")
+                    status.isWhole || status.part != .tasks, "\(line)")
             }
             if let state = try? GlusterState(line), let form = state.form {
                 #expect(form == line.last, "\(line)")

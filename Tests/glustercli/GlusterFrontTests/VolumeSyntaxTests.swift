@@ -20,7 +20,7 @@ import Testing
     @Test(arguments: [
         ("rep 3 transport TCP", true), ("replica 2 arbiter 1", true),
         ("arbiter 1 replica 3", false), ("replica 3 arbiter 2", false),
-        ("h:/a h:/b h:/c replica 3", false),
+        ("replica 3 transport tcp arbiter 1", true),
     ])
     func createChecksKeywords(_ line: String, _ isAccepted: Bool) {
         #expect(((try? Self.create(line, bricks: 3)) != nil) == isAccepted)

@@ -33,6 +33,7 @@ import Testing
                 try BitrotAction(action, value), on: "v", options: options)
         }
         #expect(try conflict("enable", nil, scrub: nil) == nil)
+        #expect(try conflict("scrub-throttle", "lazy", scrub: nil) == nil)
         #expect(try conflict("enable", nil, scrub: "Active") == "Bitrot is already enabled")
         #expect(try conflict("scrub", "pause", scrub: nil) == "Bitrot is not enabled on volume v")
         #expect(try conflict("scrub", "pause", scrub: "Active") == nil)

@@ -3,6 +3,5 @@ import FeatureModel
 
 extension ControlPart {
     static let statedump = ControlPart(
-        .statedump, routes: [StatedumpRoute.route, LogRotateRoute.route],
-        admission: StatedumpPathAdmission())
+        .statedump, routes: [StatedumpRoute.route, LogRotateRoute.route])
 }

@@ -8,7 +8,7 @@ extension GlusterVerb {
         name: "volume profile", usage: GlusterProfile.usage, summary: "volume profile operations",
         least: 2
     ) { arguments, cluster in
-        let request = try GlusterProfile(Array(arguments.dropFirst()))
+        let request = try GlusterProfile(arguments.dropFirst().map { $0.lowercased() })
         return try await request.run(on: cluster.volume(arguments[0]), cluster)
     }
 }

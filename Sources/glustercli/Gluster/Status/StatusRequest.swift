@@ -39,8 +39,10 @@ struct StatusRequest: Equatable {
             throw SyntaxRefusal("Cannot specify brick/nfs for \"all\"")
         }
         let names = Set(Part.allCases.map(\.rawValue))
-        part = GlusterVerb.match(last, names).flatMap(Part.init(rawValue:))
-        if part == nil, volume == nil || arguments.count == 3 {
+        part = GlusterVerb.match(last.lowercased(), names).flatMap(Part.init(rawValue:))
+        let isTarget =
+            arguments.count == 2 && (volume != nil || StatusDaemon(rawValue: last) != nil)
+        if part == nil, !isTarget {
             throw SyntaxRefusal("\(last) is not a valid status option")
         }
         guard part == nil || arguments.count == 3 else { return }

@@ -1,5 +1,6 @@
 import CLIClient
 import FeatureAPI
+import FeatureCommands
 import GD2Error
 import RESTAPI
 
@@ -25,6 +26,14 @@ struct GlusterStatus {
         name: "volume status", usage: StatusRequest.usage,
         summary: "display status of all or specified volume(s)/brick", operation: ("volStatus", nil)
     ) { arguments, cluster in
+        // These reports exist only in glustercli, and have no XML.
+        if arguments.count == 2, !cluster.call.isXML, let part = StatusPart(argument: arguments[1]),
+            part == .sets || part == .connections
+        {
+            _ = try await cluster.volumes(arguments[0])
+            try await part.show(arguments[0], cluster.common)
+            return nil
+        }
         let request = try StatusRequest(arguments)
         let volumes = try await cluster.volumes(request.volume)
         if volumes.isEmpty, !cluster.call.isXML { throw Nothing("No volumes present") }
@@ -38,6 +47,7 @@ struct GlusterStatus {
                 text += " \n"
                 continue
             }
+            if request.volume == nil, request.daemon?.absence(from: volume) != nil { continue }
             var status = GlusterStatus(name: volume.name, request: request)
             try await status.load(volume, hosts, cluster)
             if cluster.call.isXML { xml.append(status.xml) } else { text += status.text }

@@ -1,5 +1,6 @@
 import CLIClient
 import CLICommands
+import Glibc
 import RESTAPI
 
 extension GlusterVerb {
@@ -18,15 +19,8 @@ extension GlusterVerb {
             }
             let given = try GlusterArguments(arguments, cluster.call, accepting: .hyphens)
             let options = try GlusterOptions.pairs(given.arguments(from: 1))
-            if given.name != "all" { _ = try await cluster.volume(given.name) }
-            // glusterd-op-sm.c, `glusterd_check_bitrot_cmd`.
-            let scrubKeys = ["scrub", "scrub-freq", "scrub-throttle"].flatMap {
-                [$0, "features.\($0)"]
-            }
-            if let key = scrubKeys.first(where: { options[$0] != nil }) {
-                throw Refusal(
-                    "'gluster volume set <VOLNAME> \(key)' is invalid command. "
-                        + "Use 'gluster volume bitrot <VOLNAME>' instead.")
+            if given.name != "all" {
+                try await requireSettable(options, of: cluster.volume(given.name), cluster)
             }
             try await OptionChange(setting: options, of: given.name).run(
                 given.common, mayAsk: false)
@@ -41,9 +35,6 @@ extension GlusterVerb {
             if arguments[0] != "all" { _ = try await cluster.volume(arguments[0]) }
             let given = try GlusterArguments(arguments, cluster.call, accepting: .force)
             let options = given.arguments(from: 1)
-            guard options.count < 2 || options.dropFirst() == ["force"] else {
-                throw SyntaxRefusal()
-            }
             try await OptionChange(
                 resetting: options.filter { $0 != "force" }, of: given.name,
                 force: options.contains("force") || given.isForced
@@ -77,6 +68,33 @@ extension GlusterVerb {
                 xml: [XML("volGetopts", [XML("count", pairs.count)] + elements)])
         },
     ]
+
+    /// Rejects settings that glusterd rejects, but that glustercli and the REST API accept.
+    private static func requireSettable(
+        _ options: [String: String], of volume: VolumeInfo, _ cluster: GlusterCluster
+    ) async throws {
+        // glusterd-op-sm.c, `glusterd_check_bitrot_cmd`. The full names are accepted.
+        if let key = ["scrub", "scrub-throttle"].first(where: { options[$0] != nil }) {
+            throw Refusal(
+                "'gluster volume set <VOLNAME> \(key)' is invalid command. "
+                    + "Use 'gluster volume bitrot <VOLNAME>' instead.")
+        }
+        // glusterd-volgen.c, `client_graph_set_rda_options`.
+        if (options["performance.rda-cache-limit"] ?? options["rda-cache-limit"]) == "0",
+            volume.options["performance.parallel-readdir"] == "on", volume.subvols.count > 1
+        {
+            throw Refusal(
+                "performance.rda-cache-limit cannot be 0 while performance.parallel-readdir is on")
+        }
+        // glusterd-volume-set.c, `validate_statedump_path`. Only this node is checked.
+        guard let path = options["server.statedump-path"] ?? options["statedump-path"],
+            access("\(path)/.", F_OK) != 0, errno != EACCES
+        else { return }
+        let own = try await cluster.peers().first { $0.isSelf == true }?.id
+        if volume.subvols.flatMap(\.bricks).contains(where: { $0.peerID == own }) {
+            throw Refusal("\(path) is not a directory; create it first")
+        }
+    }
 }
 
 extension Reply {

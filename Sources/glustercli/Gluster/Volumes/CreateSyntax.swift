@@ -4,7 +4,7 @@ import GD2Error
 import GlusterModel
 
 /// The arguments after the name in `gluster volume create`. Unlike in glustercli, keywords can be
-/// abbreviated and have a fixed order (GlusterFS cli/src/cli-cmd-parser.c,
+/// abbreviated and `arbiter` follows `replica` (GlusterFS cli/src/cli-cmd-parser.c,
 /// cli_cmd_volume_create_parse).
 struct CreateSyntax {
     private static let keywords: Set<String> = [
@@ -37,11 +37,8 @@ struct CreateSyntax {
                 tokens.append(word)
                 continue
             }
-            if keyword.hasSuffix("arbiter"), tokens.dropLast().last != "replica" {
+            if keyword.hasSuffix("arbiter"), !tokens.contains("replica") {
                 throw SyntaxRefusal("\(keyword) must follow the replica count")
-            }
-            guard !tokens.contains(where: { $0.contains(":/") }) else {
-                throw SyntaxRefusal("\(keyword) must come before the bricks")
             }
             tokens.append(keyword)
         }

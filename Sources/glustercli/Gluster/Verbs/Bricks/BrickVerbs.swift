@@ -38,9 +38,6 @@ extension GlusterVerb {
     /// gluster counts the arbiter as a replica (cli/src/cli-cmd-parser.c).
     static func expansion(_ arguments: [String], force: Bool) throws -> VolExpandReq {
         let body = try VolExpandReq(arguments: arguments, force: force, flags: newBrickFlags)
-        guard body.replica != 1 else {
-            throw GD2Error(.invalid, "replica count should be greater than 1")
-        }
         guard body.arbiter == nil || body.replica == 3 else {
             throw GD2Error(.invalid, "to add an arbiter, specify \"replica 3 arbiter 1\"")
         }

@@ -3,7 +3,7 @@ import FeatureAPI
 import FeatureCommands
 import RESTAPI
 
-/// `volume bitrot`. glusterd has no XML for it, so `--xml` prints the same text.
+/// `volume bitrot`. glusterd has no XML for it; with `--xml`, gd2 prints only the result.
 enum GlusterBitrot {
     static let verb = GlusterVerb(
         name: "volume bitrot",
@@ -17,23 +17,27 @@ enum GlusterBitrot {
             arguments, cluster.call, required: ["<name>", "<action>"], most: 3)
         return try await Refusal.prefixing("Bitrot command failed : ") {
             try await run(given, cluster)
-            return nil
         }
     }
 
-    private static func run(_ given: GlusterArguments, _ cluster: GlusterCluster) async throws {
+    private static func run(_ given: GlusterArguments, _ cluster: GlusterCluster) async throws
+        -> Reply?
+    {
         let action = try BitrotAction(given.arguments[1], given.arguments(from: 2).first)
         let volume = try await cluster.volume(given.name)
-        guard volume.state == .started else {
+        guard volume.state == .started || action != .enable else {
             throw Refusal("Volume is stopped, start volume before executing bit rot command.")
         }
         if let conflict = conflict(action, on: volume.name, options: volume.options) {
             throw Refusal(conflict)
         }
-        guard action != .status else { return try await showStatus(given, cluster) }
+        guard action != .status else {
+            try await showStatus(given, cluster)
+            return nil
+        }
         try await given.run(action.operation(on: given.name))
         let command = given.arguments(from: 1).map { $0.lowercased() }
-        try write("volume bitrot: \(outcome(of: command, on: volume.name))\n")
+        return Reply(text: "volume bitrot: \(outcome(of: command, on: volume.name))\n", xml: [])
     }
 
     /// Returns why the volume's options do not allow `action` (GlusterFS glusterd-bitrot.c,
@@ -43,6 +47,8 @@ enum GlusterBitrot {
     {
         let isEnabled = options["features.bitrot"] == "on"
         if action == .enable { return isEnabled ? "Bitrot is already enabled" : nil }
+        // Settings such as the throttle can be changed in advance.
+        if case .option(let key, _, _) = action, key != "features.scrub" { return nil }
         guard isEnabled else { return "Bitrot is not enabled on volume \(name)" }
         guard case .option(let key, let value, _) = action, key == "features.scrub",
             options[key] == value

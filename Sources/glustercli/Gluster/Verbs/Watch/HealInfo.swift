@@ -13,7 +13,7 @@ enum GlusterHealInfo {
         _ view: HealReport.View, _ action: HealAction, _ given: GlusterArguments,
         _ cluster: GlusterCluster
     ) async throws -> Reply? {
-        let volume = try await volume(given.name, allowsDisperse: view != .splitBrain, cluster)
+        let volume = try await volume(given.name, allowsDisperse: true, cluster)
         let isXML = cluster.call.isXML
         let request = try API.healReport(volume.id).query("view", view.rawValue)
             .query("format", isXML ? "xml" : nil)

@@ -4,8 +4,8 @@ import GD2Error
 import RESTAPI
 
 /// `volume heal`, with the phrases of GlusterFS's cli-rpc-ops.c (`gf_cli_heal_volume_cbk`) and
-/// glusterd-volume-ops.c (`glusterd_op_stage_heal_volume`). Only `info` has XML; the other forms
-/// print text even with `--xml`.
+/// glusterd-volume-ops.c (`glusterd_op_stage_heal_volume`). With `--xml`, statistics print
+/// text, as in glusterd. Changes print an XML result, which vdsm expects.
 enum GlusterHeal {
     private static let usage =
         "<VOLNAME> [enable | disable | full |statistics [heal-count [replica "
@@ -38,8 +38,7 @@ enum GlusterHeal {
             return nil
         case .file: return try await given.show(action.operation(on: given.name))
         case .statistics:
-            return try await announce("Gathering crawl statistics", on: given.name) {
-                try await requireDaemon(of: given.name, allowsDisperse: false, cluster)
+            return try await gather("crawl statistics", on: given.name, cluster) {
                 let crawls = try await cluster.get(API.healStatistics(given.name))
                 return HealAction.text(of: crawls)
             }
@@ -51,15 +50,30 @@ enum GlusterHeal {
         }
     }
 
-    /// Runs `body`, and prints the line for its outcome followed by the text that it returns.
+    /// Prints statistics. glusterd's checks only explain a failure, because gd2 can also count the
+    /// entries of a dispersed volume, and without the self-heal daemon.
+    private static func gather(
+        _ subject: String, on name: String, _ cluster: GlusterCluster,
+        _ body: () async throws -> String
+    ) async throws -> Reply? {
+        let reply = try await announce("Gathering \(subject)", on: name) {
+            do { return try await body() } catch {
+                try await requireDaemon(of: name, allowsDisperse: false, cluster)
+                throw error
+            }
+        }
+        try write(reply?.text ?? "")
+        return nil
+    }
+
+    /// Runs `body`, and returns the line for its outcome followed by the text that it returns.
     private static func announce(
         _ operation: String, on name: String, _ body: () async throws -> String
     ) async throws -> Reply? {
         let start = "\(operation) on volume \(name) has been"
         return try await Refusal.prefixing("\(start) unsuccessful:\n") {
             let text = try await body()
-            try write("\(start) successful \n\(text)")
-            return nil
+            return Reply(text: "\(start) successful \n\(text)", xml: [])
         }
     }
 
@@ -115,8 +129,7 @@ enum GlusterHeal {
         async throws -> Reply?
     {
         let scope = brick == nil ? "" : " per replica"
-        return try await announce("Gathering count of entries to be healed\(scope)", on: name) {
-            try await requireDaemon(of: name, allowsDisperse: false, cluster)
+        return try await gather("count of entries to be healed\(scope)", on: name, cluster) {
             let request = try API.selfHealInfoSummary(name).query("set-of", brick)
             return counts(try await cluster.get(request))
         }

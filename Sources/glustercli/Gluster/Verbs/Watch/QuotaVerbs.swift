@@ -80,19 +80,25 @@ enum GlusterQuota {
     private static func run(
         _ action: QuotaAction, _ given: GlusterArguments, _ cluster: GlusterCluster
     ) async throws -> Reply? {
-        let isEnabled = try await started(given.name, cluster).options["features.quota"] == "on"
+        let isEnabled = try await cluster.volume(given.name).options["features.quota"] == "on"
         switch action {
         case .status: return try await given.show(action.operation(on: given.name))
-        case .enable:
-            guard !isEnabled else { throw Refusal("Quota is already enabled") }
-            try await waitForCleanup(of: given.name, cluster)
         case .list(let paths, let kind):
+            _ = try await started(given.name, cluster)
             guard isEnabled else { throw Refusal(disabled) }
             if !paths.isEmpty { return try await list(paths, kind, of: given.name, cluster) }
             if cluster.call.isXML { return try await listAllAsXML(kind, of: given.name, cluster) }
             return try await given.show(action.operation(on: given.name))
-        case .disable, .limit, .remove, .option:
+        case .enable:
+            guard !isEnabled else { throw Refusal("Quota is already enabled") }
+            _ = try await started(given.name, cluster)
+            try await waitForCleanup(of: given.name, cluster)
+        case .limit, .remove:
+            _ = try await started(given.name, cluster)
             guard isEnabled else { throw Refusal(disabled) }
+        case .disable: guard isEnabled else { throw Refusal(disabled) }
+        // Settings such as the timeouts can be changed in advance.
+        case .option: break
         }
         try await given.run(action.operation(on: given.name))
         return Reply(text: "volume quota : success\n", xml: [cliOp])

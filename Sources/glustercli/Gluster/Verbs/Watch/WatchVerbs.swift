@@ -40,8 +40,8 @@ extension GlusterVerb {
             guard try await cluster.volume(given.name).state == .started else {
                 throw Refusal("Volume \(given.name) is not started")
             }
-            return try await given.show(
-                .barrier(on: given.name, action: given.arguments[1], isExclusive: true))
+            return try await given.showUnlessXML(
+                .barrier(on: given.name, action: given.arguments[1], isExclusive: true), cluster)
         }
     }
 
@@ -57,10 +57,22 @@ extension GlusterVerb {
             guard try await cluster.volume(given.name).state == .started else {
                 throw Refusal("Volume \(given.name) is not started")
             }
-            return try await given.show(
+            return try await given.showUnlessXML(
                 .clearLocks(
-                    on: given.name, path: given.arguments[1], arguments: given.arguments(from: 2)))
+                    on: given.name, path: given.arguments[1], arguments: given.arguments(from: 2)),
+                cluster)
         }
+    }
+}
+
+extension GlusterArguments {
+    /// glusterd has no XML for these operations. With `--xml`, gd2 prints only the result.
+    fileprivate func showUnlessXML(_ operation: ReportOperation, _ cluster: GlusterCluster)
+        async throws -> Reply?
+    {
+        guard cluster.call.isXML else { return try await show(operation) }
+        try await run(operation)
+        return Reply(text: "", xml: [])
     }
 }
 
