@@ -59,6 +59,7 @@ enum StatedumpHandlers {
             target = volume.options[StatedumpCalls.pathOption] ?? directory
         case .daemon(let kind): info.process = kind
         }
+        target = overridingPath(in: directory) ?? target
         guard directoryEntries(target) != nil else {
             info.message = "\(target) is not a directory; create it or reset server.statedump-path"
             return info
@@ -89,6 +90,17 @@ enum StatedumpHandlers {
         return info
     }
 
+    /// A `path` in glusterdump.options applies to all processes (statedump.c,
+    /// gf_proc_dump_options_init).
+    private static func overridingPath(in directory: String) -> String? {
+        let file = directory + "/glusterdump.options"
+        guard let bytes = try? DurableFile.read(file, atMost: StatedumpLimits.optionsBytes) else {
+            return nil
+        }
+        let settings = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isWhitespace)
+        return settings.last { $0.hasPrefix("path=") }.map { String($0.dropFirst("path=".count)) }
+    }
+
     private static func files(of pid: Int32, in directory: String) -> Set<String> {
         let names = directoryEntries(directory) ?? []
         return Set(names.filter { $0.contains(".\(pid).dump.") })
@@ -99,4 +111,5 @@ private enum StatedumpLimits {
     /// The total wait is shorter than gd2-rest's timeout for a node call.
     static let polls = 80
     static let poll = Duration.milliseconds(100)
+    static let optionsBytes = 64 << 10
 }
