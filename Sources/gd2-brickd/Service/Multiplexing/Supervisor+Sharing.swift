@@ -46,7 +46,7 @@ extension Supervisor {
         slots[role]?.port = process.place.port
         let id = VolfileID.text(of: brick, in: volume, group: group)
         var spec = startCommand.shared(process.place, first: brick, volfileID: id)
-        spec.arguments += logArguments(of: slot.desired)
+        spec.arguments += optionArguments(of: slot.desired)
         for await outcome in process.add(
             SharedProcess.Start(path: brick.path, volfileID: id, spec: spec))
         {

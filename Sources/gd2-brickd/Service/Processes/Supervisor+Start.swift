@@ -55,19 +55,26 @@ extension Supervisor {
     private func launch(_ role: ProcessRole) async throws -> any AttachedProcess {
         if let brick = try await startShared(role) { return brick }
         var spec = try prepareStart(role)
-        if let slot = slots[role] { spec.arguments += logArguments(of: slot.desired) }
+        if let slot = slots[role] { spec.arguments += optionArguments(of: slot.desired) }
         guard let process = host.attach(to: try await host.launch(spec)) else {
             throw ProcessError.noProcess
         }
         return process
     }
 
-    /// Passes the cluster's logging options as glusterd does (glusterd-svc-mgmt.c).
-    func logArguments(of process: DesiredProcess) -> [String] {
+    /// The options that glusterd passes on the command line (glusterd-svc-mgmt.c; glusterd-utils.c,
+    /// `glusterd_volume_start_glusterfs`).
+    func optionArguments(of process: DesiredProcess) -> [String] {
         guard process.isGlusterFS else { return [] }
         let level = process.brick == nil ? options.daemonLogLevel : nil
-        return (options.logsLocalTime ? ["--localtime-logging"] : [])
-            + (level.map { ["--log-level=\($0)"] } ?? [])
+        var arguments: [String] = options.logsLocalTime ? ["--localtime-logging"] : []
+        if let level { arguments.append("--log-level=\(level)") }
+        if case .brick(_, let volume) = process.program,
+            volume.options["config.global-threading"] == "on"
+        {
+            arguments.append("--global-threading")
+        }
+        return arguments
     }
 
     /// Throws if the brick cannot run in its directory.
