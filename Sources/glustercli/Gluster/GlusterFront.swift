@@ -87,7 +87,9 @@ package enum GlusterFront {
         let call = cluster.call
         let argv = verb.arguments(call.arguments)
         do {
-            guard let reply = try await verb.run(argv, cluster) else { return 0 }
+            let reply = try await verb.run(argv, cluster)
+            CommandHistory.append(verb, argv)
+            guard let reply else { return 0 }
             return try printed(call.isXML ? reply.xmlText() : reply.text)
         } catch let empty as Nothing {
             writeError(empty.line)
@@ -97,6 +99,7 @@ package enum GlusterFront {
             return failed(verb.usageText)
         } catch {
             let refusal = verb.refusal(error, argv)
+            CommandHistory.append(verb, argv, failure: refusal.message)
             guard call.isXML else {
                 writeError(refusal.line)
                 return refusal.status

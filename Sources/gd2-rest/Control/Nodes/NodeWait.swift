@@ -61,10 +61,14 @@ struct NodeWait: Sendable {
     func failure(_ view: MirrorView) -> GD2Error? {
         let missing = missing(view)
         guard !missing.isEmpty else { return nil }
+        let bricks = peers.compactMap { report($0, view) }.filter { $0.headRevision >= revision }
+            .flatMap(\.bricks)
+        let hasFailed = bricks.contains { $0.index >= 0 && $0.phase == .failed }
         return GD2Error(
             .timedOut,
             "volume \(volume.name) is \(verb), but not on all nodes: "
-                + missing.sorted().joined(separator: "; "))
+                + missing.sorted().joined(separator: "; "),
+            fields: hasFailed ? ["reason": "brick-failed"] : [:])
     }
 
     var verb: String { volume.head.state == .started ? "started" : "stopped" }

@@ -1,5 +1,6 @@
 import CLIClient
 import CLICommands
+import GD2Error
 import Glibc
 import RESTAPI
 
@@ -44,7 +45,17 @@ extension GlusterVerb {
             }
             let given = try GlusterArguments(arguments, cluster.call, accepting: .force)
             let force = try VolumeOperations.force(given.arguments(from: 1)) || given.isForced
-            try await given.common.perform(VolumeOperations.start(given.name, force: force))
+            let start = try VolumeOperations.start(given.name, force: force)
+            do { _ = try await given.common.change(start.request) } catch let error
+                as GD2Error where !force && error.fields["reason"] == "brick-failed"
+            {
+                // With glusterd, the volume stays stopped, and scripts repeat the command.
+                let stop = try VolumeOperations.stop(given.name, force: false)
+                _ = try await given.common.change(stop.request)
+                throw Refusal(
+                    "\(error.message); the volume was stopped again, use force to start it without "
+                        + "that brick")
+            }
             return try await done("Start", arguments[0], cluster)
         },
         GlusterVerb(
