@@ -45,8 +45,11 @@ final class VolfileCheck: Sendable {
     {
         let deadline = ContinuousClock.now + subject.settleLimit
         while true {
+            let cluster = await supervisor.cluster
+            let revision = cluster.volumeRevisions[volume] ?? 0
             let hasChange =
-                await supervisor.cluster.volumeRevisions[volume] ?? 0 >= subject.revision
+                subject.isDeleted == true
+                ? cluster.volumes[volume] == nil : revision >= subject.revision
             if hasChange, await supervisor.isSettled(volume) { return }
             guard ContinuousClock.now < deadline,
                 (try? await supervisor.host.sleep(for: Limits.confirmationPoll)) != nil
@@ -60,7 +63,12 @@ final class VolfileCheck: Sendable {
     private func problems(_ subject: VolfileCalls.Subject) async throws(GD2Error)
         -> [VolfileProblem]
     {
-        if let volume = subject.volume { try await settle(volume, subject) }
+        if let volume = subject.volume {
+            try await settle(volume, subject)
+            guard await supervisor.cluster.volumes[volume]?.head.state == .started else {
+                return []
+            }
+        }
         let deadline = ContinuousClock.now + subject.timeLimit
         let (cluster, processes) = await (supervisor.cluster, supervisor.processesWithVolfiles)
         let offline = await supervisor.offlineProblems(of: subject.volume)

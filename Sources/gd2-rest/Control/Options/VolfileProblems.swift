@@ -62,7 +62,10 @@ struct VolfileProblems: Sendable {
     func problems(of name: String) async throws -> [VolfileProblem] {
         let state = try cluster.current()
         let volume = try cluster.volume(name, in: state)
-        guard volume.head.state == .started else { return [] }
+        guard volume.head.state == .started else {
+            await waitForHooks(of: volume)
+            return []
+        }
         let subject = VolfileCalls.Subject(
             volume: volume.id, revision: state.volumeRevisions[volume.id] ?? 0)
         let bricks = Dictionary(grouping: volume.topology.allBricks.filter(volume.isUp), by: \.peer)
@@ -81,6 +84,16 @@ struct VolfileProblems: Sendable {
             }
         }
         return problems.sorted { $0.message < $1.message }
+    }
+
+    /// Waits until the nodes with bricks have applied the latest change to a volume that is not
+    /// started. A node runs its `pre` hook scripts first. An unreachable node runs them later.
+    func waitForHooks(of volume: Volume, isDeleted: Bool = false) async {
+        let state = cluster.reader.current
+        var subject = VolfileCalls.Subject(
+            volume: volume.id, revision: state.volumeRevisions[volume.id] ?? 1)
+        subject.isDeleted = isDeleted
+        _ = await ask(subject, of: Set(volume.topology.bricks.map(\.peer)))
     }
 
     private func ask(_ subject: VolfileCalls.Subject, of peers: Set<PeerID>) async

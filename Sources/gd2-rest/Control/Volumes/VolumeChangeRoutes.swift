@@ -18,6 +18,7 @@ struct VolumeChangeRoutes: Sendable {
             let changeRequest = call.change
             let volume = try await core.creation.create(body, changeRequest)
             if changeRequest.isAsync { return try await accepted(changeRequest) }
+            await problems.waitForHooks(of: volume)
             return try Reply(info(volume), location: "/v1/volumes/\(volume.name)")
         }
     }
@@ -27,8 +28,11 @@ struct VolumeChangeRoutes: Sendable {
             try await core.deletion.plan(call.volume)
         } reply: { _, call in
             let changeRequest = call.change
+            let volume = try? core.cluster.volume(call.volume, in: core.cluster.current())
             try await core.deletion.delete(call.volume, changeRequest)
-            return changeRequest.isAsync ? try await accepted(changeRequest) : Reply()
+            if changeRequest.isAsync { return try await accepted(changeRequest) }
+            if let volume { await problems.waitForHooks(of: volume, isDeleted: true) }
+            return Reply()
         }
     }
 
@@ -125,6 +129,10 @@ struct VolumeChangeRoutes: Sendable {
                 }
                 return reply
             })
+    }
+
+    private var problems: VolfileProblems {
+        VolfileProblems(cluster: core.cluster, nodes: core.nodes)
     }
 
     private func info(_ volume: Volume) throws -> VolumeInfo {

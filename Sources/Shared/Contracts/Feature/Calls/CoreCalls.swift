@@ -109,6 +109,8 @@ public enum VolfileCalls {
         public var volume: VolumeID?
         /// The node first waits for this revision of the volume.
         public var revision: Int64
+        /// If true, the node instead waits until the volume is gone from its view.
+        public var isDeleted: Bool?
 
         public init(volume: VolumeID? = nil, revision: Int64 = 0) {
             self.volume = volume
@@ -123,4 +125,6 @@ public enum VolfileCalls {
     }
 
     public static let problems = NodeQuery<Subject, [VolfileProblem]>("volfiles.problems")
+    /// Whether the node has the library of an xlator type, such as `user/audit`.
+    public static let hasXlator = NodeQuery<String, Bool>("volfiles.has-xlator")
 }
