@@ -43,6 +43,8 @@ public struct FeatureGate: Hashable, Sendable {
     public static let zfs = FeatureGate("zfs", schema: 4)
     /// The volume options of GlusterFS 11: an older gd2-pmap would leave them out of volfiles.
     public static let gluster11Options = FeatureGate("glusterfs-11-options", schema: 4)
+    /// gfproxy and user xlators: an older gd2-pmap would leave them out of volfiles.
+    public static let extendedGraphs = FeatureGate("extended-graphs", schema: 4)
 }
 
 /// A build of gd2: the store schemas that it supports, and the schema that each feature requires. A
@@ -65,6 +67,7 @@ public struct SuiteBuild: Hashable, Sendable {
         gates: [
             .thinArbiter, .caRotation, .replaceBrick, .jointLock, .featureKeys, .resetBrick,
             .networks, .events, .clusterOptions, .rename, .moveBrick, .zfs, .gluster11Options,
+            .extendedGraphs,
         ])
 
     public var newest: Int { max(lowest, gates.map(\.schema).max() ?? SchemaPlan.first) }

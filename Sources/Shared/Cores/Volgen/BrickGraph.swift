@@ -1,5 +1,6 @@
 import Formats
 import GlusterModel
+import VolumeOptions
 
 extension GraphBuilder {
     /// The graph of one brick process: storage at the bottom, the server on top.
@@ -36,7 +37,25 @@ extension GraphBuilder {
             $0["volume-id"] = $1.volume.id.description
             $1.applyLogging("brick", to: &$0)
         }
+        for xlator in UserXlator.all(in: volume.options) { insert(xlator) }
         addServer(brick)
+    }
+
+    /// Unlike glusterd, keeps io-stats on top, because it has the name by which the server and
+    /// gd2-brickd find the brick.
+    private mutating func insert(_ user: UserXlator) {
+        let higher = UserXlator.positions.drop { $0 != user.position }.dropFirst()
+        let next = xlators.firstIndex { xlator in
+            !xlator.type.hasPrefix("user/") && higher.contains { xlator.type.hasSuffix("/" + $0) }
+        }
+        let index = next ?? xlators.count - 1
+        var xlator = Xlator(
+            "\(name)-user-\(user.name)", user.type, subvolumes: xlators[index].subvolumes)
+        for (option, value) in user.options.sorted(by: { $0.key < $1.key }) {
+            xlator[option] = value
+        }
+        xlators[index].subvolumes = [xlator.name]
+        xlators.insert(xlator, at: index)
     }
 
     private mutating func addStorage(_ brick: Brick) {

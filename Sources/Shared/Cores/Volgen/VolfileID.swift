@@ -15,6 +15,8 @@ public enum VolfileID: Hashable, Sendable {
 
     /// GD1 refuses longer keys.
     public static let bytesMax = 255
+    /// `glusterfs --thin-client` adds this to the volume's name (GlusterFS glusterfsd.c).
+    public static let thinClientPrefix = "gfproxy-client/"
 
     public init(_ key: String) {
         let text = key.hasPrefix("/") ? String(key.dropFirst()) : key
@@ -24,6 +26,10 @@ public enum VolfileID: Hashable, Sendable {
         }
         if let slash = text.firstIndex(of: "/") {
             let volume = text[text.index(after: slash)...]
+            if key.hasPrefix(Self.thinClientPrefix) {
+                self = .client(volume: String(volume.drop { $0 == "/" }.prefix { $0 != "." }))
+                return
+            }
             // Mounts request `snaps/NAME/VOL`, and snapd requests `snaps/NAME/ID/ID`.
             if text.hasPrefix(ServedSnapshot.prefix) {
                 self = .client(

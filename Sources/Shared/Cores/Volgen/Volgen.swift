@@ -29,7 +29,7 @@ public struct Volgen: Sendable {
             graph.addThinArbiter(brick)
         case .rebalance: try graph.addRebalance()
         case .gfproxyd: try graph.addGfproxyServer()
-        case .gfproxyClient: graph.addGfproxyClient()
+        case .gfproxyClient: graph.addGfproxyClient(isTrusted: audience.isTrusted)
         case .snapd: graph.addSnapd()
         case .quotaCrawl(let index): try graph.addQuotaCrawl(of: brick(index, of: volume))
         }

@@ -34,7 +34,7 @@ enum OptionSpecials {
         "performance.io-cache", "performance.open-behind", "performance.quick-read",
         "performance.nl-cache", "performance.stat-prefetch", "performance.client-io-threads",
         "features.ctime", "features.uss", "features.acl", "features.sdfs", "nfs.disable",
-        "cluster.nufa", "features.cloudsync",
+        "cluster.nufa", "features.cloudsync", "config.gfproxyd",
         "cluster.switch", "network.compression", "geo-replication.indexing",
         "config.memory-accounting", "cluster.brick-graceful-cleanup", ClusterOptions.multiplexKey,
         // The map allows one more value, but clients fail to mount with it.
@@ -105,8 +105,7 @@ enum OptionSpecials {
 
     /// Options that have no effect or do harm unless they are off (docs/operators/options.md).
     static let unsupported: [String: String] = [
-        "config.gfproxyd": "gfproxy",
-        "cluster.enable-shared-storage": "the shared storage volume",
+        "cluster.enable-shared-storage": "the shared storage volume"
     ]
 
     /// Options that must stay off, with their effect on GlusterFS 10.3.
@@ -148,7 +147,7 @@ extension OptionKind {
         self.init(name: type, minimum: minimum, maximum: maximum, range: range, allowed: [])
     }
 
-    fileprivate init(form: String) {
+    init(form: String) {
         self.init(type: "str")
         self.form = form
     }

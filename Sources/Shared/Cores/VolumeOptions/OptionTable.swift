@@ -152,8 +152,8 @@ public struct OptionTable: Sendable {
         }
         guard let entry = entry(key) else {
             guard !isGlobal else { throw .notGlobal(key: key) }
-            guard !key.hasPrefix("user.xlator.") else {
-                throw .unsupported(key: key, feature: "third-party xlators")
+            if key.hasPrefix(UserXlator.prefix) {
+                return (key, try UserXlator.validate(key, value))
             }
             guard !value.utf8.contains(where: { $0 < 0x20 || $0 == 0x7f }) else {
                 throw .badValue(key: key, value: value, expected: "a single line of text")
@@ -190,7 +190,12 @@ public struct OptionTable: Sendable {
     /// Whether a new value needs a brick restart, because it changes the brick's graph or is only
     /// read at startup.
     public func needsBrickRestart(_ key: String) -> Bool {
-        OptionSpecials.restartKeys.contains(key)
+        OptionSpecials.restartKeys.contains(key) || UserXlator.isPosition(key)
+    }
+
+    /// Whether `options` turn on gfproxy or have a user xlator, which older versions of gd2 ignore.
+    public static func extendsGraphs(_ options: [String: String]) -> Bool {
+        options["config.gfproxyd"] == "on" || options.keys.contains(where: UserXlator.isPosition)
     }
 
     /// The value that is written into volfiles even if the option is not set; nil for none.

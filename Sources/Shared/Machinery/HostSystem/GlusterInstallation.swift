@@ -32,6 +32,11 @@ public struct GlusterInstallation: Hashable, Sendable {
             .map { String(decoding: $0.dropLast(suffix.count), as: UTF8.self) }
     }
 
+    /// Whether the library of an xlator type, such as `user/audit`, is installed.
+    public func hasXlator(_ type: String) -> Bool {
+        !type.contains(".") && Self.exists("\(modules)/xlator/\(type).so")
+    }
+
     private var numbers: [Int] { version.split { !$0.isNumber }.map { Int($0) ?? 0 } }
 
     private static func all(below prefix: String) -> [Self] {

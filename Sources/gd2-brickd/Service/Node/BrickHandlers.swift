@@ -44,6 +44,9 @@ struct BrickHandlers {
                 }
                 return opVersion
             },
+            NodeHandler(VolfileCalls.hasXlator) { type, _ throws(GD2Error) in
+                GlusterInstallation.find()?.hasXlator(type) == true
+            },
             NodeHandler(OpVersionCalls.version) { _, _ throws(GD2Error) in
                 guard let version = GlusterInstallation.find()?.version else {
                     throw GD2Error(.unavailable, "GlusterFS is not installed on this node")

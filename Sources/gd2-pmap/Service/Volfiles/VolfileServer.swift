@@ -258,7 +258,8 @@ final class VolfileServer: Sendable {
             if let known = state.cache[key], known.opVersion <= opVersion { return known }
             guard
                 let source = VolfileSource.find(
-                    VolfileID(requested), isTrusted, state.cluster, daemons)
+                    VolfileID(requested), isTrusted, state.cluster, daemons)?.forClient(
+                        of: requested)
             else {
                 return nil
             }
@@ -288,7 +289,9 @@ final class VolfileServer: Sendable {
                 context.apply(key.origin, toClientOf: volume, certificates: certificates)
             }
             let volfile = try volgen.volfile(
-                of: volume, for: role, audience: audience, context: context)
+                of: volume.withoutMissingXlators(for: role, log: log), for: role,
+                audience: audience,
+                context: context)
             let servers = role == .client ? Self.otherServers(of: volume, cluster, hosts) : []
             return Rendered(
                 volfile, volume: volume.name, isBrick: role != .client,

@@ -44,6 +44,13 @@ enum VolfileSource {
         }
     }
 
+    /// Returns the source for a thin client if `key` is its volfile ID, or nil if gfproxy is off.
+    func forClient(of key: String) -> Self? {
+        guard key.hasPrefix(VolfileID.thinClientPrefix), case .role(.client, let volume) = self
+        else { return self }
+        return volume.options["config.gfproxyd"] == "on" ? .role(.gfproxyClient, volume) : nil
+    }
+
     /// The volumes of a daemon that serves the whole node.
     private static func served(by daemon: any ManagedDaemon, _ cluster: ClusterState) -> [Volume] {
         guard let peer = cluster.identity?.peer else { return [] }

@@ -220,7 +220,7 @@ struct OptionChanges: Sendable {
     func setCluster(
         _ changes: [String: String], _ changeRequest: ChangeRequest
     ) async throws -> [String: String] {
-        try await updateCluster(changeRequest, settingCluster(changes))
+        try await updateCluster(changeRequest, typed: table.typed(changes), settingCluster(changes))
     }
 
     /// Resets cluster options, or all of them if `names` is nil. Returns the options that remain
@@ -270,7 +270,8 @@ struct OptionChanges: Sendable {
     }
 
     private func updateCluster(
-        _ changeRequest: ChangeRequest, _ change: ([String: String]) -> [String: String]
+        _ changeRequest: ChangeRequest, typed: [String: String] = [:],
+        _ change: ([String: String]) -> [String: String]
     ) async throws -> [String: String] {
         let keys = try await mirror.identity(of: store).keys
         let key = keys.clusterOptions
@@ -285,6 +286,8 @@ struct OptionChanges: Sendable {
             var stored = try RecordCoding.decode(StoredOptions.self, from: known.value)
             let old = stored.options
             stored.options = change(old)
+            let spellings = (stored.spellings ?? [:]).noting(typed, of: stored.options)
+            stored.spellings = spellings.isEmpty ? nil : spellings
             let value = try RecordCoding.encode(stored, updating: known.value)
             let result = try await cluster.local.write(
                 value, at: key,
@@ -300,6 +303,24 @@ struct OptionChanges: Sendable {
             try await changeRequest.checkConditions(keys, store)
         }
         throw GD2Error(.conflict, "another request is changing the cluster options; try again")
+    }
+
+    /// Returns cluster options with their values as they were typed.
+    func addingSpellings(to infos: [VolumeOptionInfo]) -> [VolumeOptionInfo] {
+        let view = mirror.view
+        guard let known = view.identity.flatMap({ view.values[$0.keys.clusterOptions] }) else {
+            return infos
+        }
+        // An unreadable record has its own finding, and the last readable values stay in effect.
+        guard let stored = try? RecordCoding.decode(StoredOptions.self, from: known.value) else {
+            return infos
+        }
+        let typed = stored.spellings?.typedValues(of: stored.options) ?? [:]
+        return infos.map { info in
+            var info = info
+            info.typedValue = typed[info.name]
+            return info
+        }
     }
 
     /// Returns the header that lists the options that need a brick restart.

@@ -62,13 +62,15 @@ struct OptionRoutes: Sendable {
                 return try await options.resetCluster(names, call.change)
             },
             .read(API.getClusterOption) { call in
-                try await opVersions.completing([
-                    options.show(call["path"], cluster.current().clusterOptions, isGlobal: true)
-                ])[0]
+                try await opVersions.completing(
+                    options.addingSpellings(to: [
+                        options.show(call["path"], cluster.current().clusterOptions, isGlobal: true)
+                    ]))[0]
             },
             .read(API.getClusterOptions) { _ in
                 try await opVersions.completing(
-                    options.list(cluster.current().clusterOptions, isGlobal: true))
+                    options.addingSpellings(
+                        to: options.list(cluster.current().clusterOptions, isGlobal: true)))
             },
             .read(API.opVersion) { _ in try await opVersions.info() },
         ]
@@ -139,6 +141,8 @@ struct OptionRoutes: Sendable {
         let volume = try await fresh(call)
         let after = try options.setting(changes, of: volume)(volume).options
         try await opVersions.check(after, of: volume, options.table)
+        if OptionTable.extendsGraphs(after) { try await cluster.gates.require(.extendedGraphs) }
+        try await UserXlatorCheck(nodes: opVersions.nodes).requireInstalled(after, of: volume)
         try await admissions.review(.options(volume, after: after))
         return volume
     }

@@ -114,7 +114,7 @@ enum GlusterOptions {
     /// A value in `volume get VOLUME`, where only an xlator's own default is marked (GlusterFS
     /// glusterd-utils.c, glusterd_get_default_val_for_volopt).
     static func value(_ option: VolumeOptionInfo, copies: Int) -> String {
-        let text = shown(option.value)
+        let text = shown(option.typedValue ?? option.value)
         if option.modified || opVersionKeys.contains(option.name) { return text }
         if option.name == "config.transport" { return "tcp" }
         if option.name == "cluster.quorum-type", copies > 1, !copies.isMultiple(of: 2) {
@@ -125,7 +125,7 @@ enum GlusterOptions {
 
     /// A value in `volume get all` (GlusterFS glusterd-op-sm.c, valid_all_vol_opts).
     static func clusterValue(_ option: VolumeOptionInfo) -> String {
-        let text = shown(option.value)
+        let text = shown(option.typedValue ?? option.value)
         if option.modified || opVersionKeys.contains(option.name) { return text }
         return (option.name == "cluster.localtime-logging" ? "disable" : text) + " (DEFAULT)"
     }

@@ -276,7 +276,8 @@ import VolumeOptions
 
     @Test(arguments: [
         ("cluster.switch", "on"), ("network.compression", "on"),
-        ("config.gfproxyd", "on"), ("features.quota", "on"),
+        ("features.quota", "on"), ("user.xlator.audit", "nowhere"), ("user.xlator.a/b", "posix"),
+        ("user.xlator.audit.level", "`id`"), ("user.xlator.audit.option", "1"),
         ("debug.trace", "on"),
     ])
     func rejectsUnsupportedOrHarmfulOptions(key: String, value: String) {

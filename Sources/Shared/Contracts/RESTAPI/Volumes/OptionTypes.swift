@@ -42,6 +42,8 @@ public struct VolumeOptionInfo: Hashable, Sendable, Codable {
     public var name: String
     /// The value in effect.
     public var value: String
+    /// The value of a cluster option as it was typed, if that differs: `enable` for `on`.
+    public var typedValue: String?
     /// True if the option is set explicitly.
     public var modified: Bool
     /// The default value. Empty if there is none.
@@ -71,6 +73,7 @@ public struct VolumeOptionInfo: Hashable, Sendable, Codable {
 
     enum CodingKeys: String, CodingKey {
         case name, value, modified, description
+        case typedValue = "typed-value"
         case defaultValue = "default-value"
         case optionLevel = "option-level"
         case accepts, choices

@@ -14,9 +14,28 @@ extension GraphBuilder {
         stack("protocol/server") { $1.applyServedName(top, to: &$0) }
     }
 
+    /// Adds the graph of gfproxyd with the volume's access rules. The bricks trust gfproxyd, so
+    /// they cannot apply these rules to its clients.
+    public mutating func addRestrictedGfproxyServer() throws(VolgenError) {
+        try addGfproxyServer()
+        var server = xlators.removeLast()
+        let top = "gfproxyd-\(name)"
+        var allow = value("auth.allow") ?? "*"
+        if let limit = context.limit { allow = ClientAddresses.limited(allow, to: limit.ranges) }
+        // It has no second port, so networks that require TLS are kept out.
+        if !isOn("server.ssl"), let ranges = context.tls.plaintextSubnets {
+            allow = ClientAddresses.limited(allow, to: ranges)
+        }
+        applyTLS(to: &server)
+        server["auth.login.\(top).ssl-allow"] = set("auth.ssl-allow")
+        server["auth.addr.\(top).allow"] = ClientAddresses.withoutNetworks(allow)
+        server["auth.addr.\(top).reject"] = set("auth.reject").map(ClientAddresses.withoutNetworks)
+        xlators.append(server)
+    }
+
     /// The graph of a mount that connects to gfproxyd instead of the bricks.
-    mutating func addGfproxyClient() {
-        let connection = Connection(hasCredentials: true, sendsGroups: true)
+    mutating func addGfproxyClient(isTrusted: Bool) {
+        let connection = Connection(hasCredentials: isTrusted, sendsGroups: true)
         add(
             protocolClient(
                 "\(name)-gfproxy-client", to: nil, "gfproxyd-\(name)", connection))

@@ -34,5 +34,7 @@ public struct ProcessGroup: Hashable, Sendable, CustomStringConvertible {
         description = String(text)
     }
 
-    public static func depends(on key: String) -> Bool { keys.contains(key) }
+    public static func depends(on key: String) -> Bool {
+        keys.contains(key) || UserXlator.isPosition(key)
+    }
 }

@@ -9,20 +9,31 @@ public struct OptionSpelling: Hashable, Sendable, Codable {
 
 extension Volume {
     /// The typed values of the options whose spelling differs from the stored value.
-    public var typedOptions: [String: String] {
-        spellings.filter { options[$0.key] == $0.value.value }.mapValues(\.typed)
-    }
+    public var typedOptions: [String: String] { spellings.typedValues(of: options) }
 
     /// All options, as glusterd shows them.
     public var optionsAsTyped: [String: String] { options.merging(typedOptions) { $1 } }
 
     /// Records the spellings in `typed` for the current option values.
     public mutating func noteSpellings(_ typed: [String: String]) {
+        spellings = spellings.noting(typed, of: options)
+    }
+}
+
+extension [String: OptionSpelling] {
+    /// The typed values that still apply to `options`.
+    public func typedValues(of options: [String: String]) -> [String: String] {
+        filter { options[$0.key] == $0.value.value }.mapValues(\.typed)
+    }
+
+    /// Returns the spellings that apply to `options`, including those in `typed`.
+    public func noting(_ typed: [String: String], of options: [String: String]) -> Self {
+        var spellings = self
         for (key, text) in typed {
             spellings[key] = options[key].flatMap {
                 $0 == text ? nil : OptionSpelling(value: $0, typed: text)
             }
         }
-        spellings = spellings.filter { options[$0.key] == $0.value.value }
+        return spellings.filter { options[$0.key] == $0.value.value }
     }
 }
