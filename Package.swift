@@ -53,7 +53,8 @@ let x509 = product("X509", of: "swift-certificates")
 /// The directories of Sources/Features, each with the parts that it does not have.
 let features: KeyValuePairs<String, [String]> = [
     "Bitrot": [], "BlockVolumes": [], "BrickDetails": [], "Devices": [], "GeoReplication": [],
-    "GlusterdImport": [], "GlusterTools": ["Commands"], "Hooks": ["API", "Control", "Commands"],
+    "Gfproxy": ["API", "Control", "Node", "Commands"], "GlusterdImport": [],
+    "GlusterTools": ["Commands"], "Hooks": ["API", "Control", "Commands"],
     "Locks": [], "Profile": [], "Quota": [], "Reattach": ["Node"], "Rollout": [],
     "SharedStorage": ["API", "Commands"], "Snapshots": [], "Statedump": [],
 ]

@@ -56,6 +56,7 @@ if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
     systemctl disable --quiet gd2.target gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest || true
     systemctl stop gd2.target 'gd2-*' || true
 fi
+if [ "$1" = 0 ]; then sh /usr/lib/gd2/glusterd-unit release || true; fi
 
 %postun
 if [ -d /run/systemd/system ]; then systemctl daemon-reload || true; fi

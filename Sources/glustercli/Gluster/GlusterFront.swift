@@ -44,7 +44,8 @@ package enum GlusterFront {
             guard let line = StandardStreams.line() else { return 0 }
             let fields = line.split { $0 == " " || $0 == "\t" }.map(String.init)
             if GlusterVerb.isQuit(fields) { return 0 }
-            guard !fields.isEmpty else { continue }
+            // A script may contain the answer to a prompt, which is skipped.
+            guard !fields.isEmpty, fields != ["y"], fields != ["yes"] else { continue }
             let status = await once(options + fields)
             if status != 0, !isTerminal { return status }
         }
@@ -87,7 +88,11 @@ package enum GlusterFront {
         let call = cluster.call
         let argv = verb.arguments(call.arguments)
         do {
-            guard let reply = try await verb.run(argv, cluster) else { return 0 }
+            let reply = try await MergedStreams.withoutWarnings(if: call.isXML) {
+                try await verb.run(argv, cluster)
+            }
+            CommandHistory.append(verb, argv)
+            guard let reply else { return 0 }
             return try printed(call.isXML ? reply.xmlText() : reply.text)
         } catch let empty as Nothing {
             writeError(empty.line)
@@ -97,6 +102,7 @@ package enum GlusterFront {
             return failed(verb.usageText)
         } catch {
             let refusal = verb.refusal(error, argv)
+            CommandHistory.append(verb, argv, failure: refusal.message)
             guard call.isXML else {
                 if !refusal.line.isEmpty { writeError(refusal.line) }
                 if let summary = verb.failureSummary { try write("\(summary)\n") }

@@ -34,7 +34,7 @@ enum OptionSpecials {
         "performance.io-cache", "performance.open-behind", "performance.quick-read",
         "performance.nl-cache", "performance.stat-prefetch", "performance.client-io-threads",
         "features.ctime", "features.uss", "features.acl", "features.sdfs", "nfs.disable",
-        "cluster.nufa", "features.cloudsync",
+        "cluster.nufa", "features.cloudsync", "config.gfproxyd",
         "cluster.switch", "network.compression", "geo-replication.indexing",
         "config.memory-accounting", "cluster.brick-graceful-cleanup", ClusterOptions.multiplexKey,
         // The map allows one more value, but clients fail to mount with it.
@@ -103,9 +103,6 @@ enum OptionSpecials {
 
     static let readOnly: Set<String> = [ClusterOptions.maxOpVersionKey]
 
-    /// Options that have no effect or do harm unless they are off (docs/operators/options.md).
-    static let unsupported: [String: String] = ["config.gfproxyd": "gfproxy"]
-
     /// Options that must stay off, with their effect on GlusterFS 10.3.
     static let knownBroken: [String: String] = [
         // It reads the pattern after freeing it.
@@ -145,7 +142,7 @@ extension OptionKind {
         self.init(name: type, minimum: minimum, maximum: maximum, range: range, allowed: [])
     }
 
-    fileprivate init(form: String) {
+    init(form: String) {
         self.init(type: "str")
         self.form = form
     }

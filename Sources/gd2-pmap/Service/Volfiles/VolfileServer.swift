@@ -258,7 +258,8 @@ final class VolfileServer: Sendable {
             if let known = state.cache[key], known.opVersion <= opVersion { return known }
             guard
                 let source = VolfileSource.find(
-                    VolfileID(requested), isTrusted, state.cluster, daemons)
+                    VolfileID(requested), isTrusted, state.cluster, daemons)?.forClient(
+                        of: requested)
             else {
                 return nil
             }

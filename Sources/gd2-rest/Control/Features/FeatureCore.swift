@@ -269,7 +269,8 @@ struct FeatureCore: VolumeCore {
     }
 
     func hasFinished(_ task: VolumeTask) -> Bool {
-        JobID(task.id).flatMap { JobReader.record($0, cluster.mirror.view) }?.task?.percent == 100
+        let job = JobID(task.id).flatMap { JobPresenter.record($0, cluster.mirror.view) }
+        return job?.task?.percent == 100
     }
 
     func markHealed(_ bricks: Set<Int>, of volume: Volume) async throws(GD2Error) {

@@ -65,13 +65,13 @@ struct OptionRoutes: Sendable {
             },
             .read(API.getClusterOption) { call in
                 let shown = try cluster.current().shownClusterOptions
-                return try await opVersions.completing([
-                    options.show(call["path"], shown, isGlobal: true)
-                ])[0]
+                let option = try options.show(call["path"], shown, isGlobal: true)
+                return try await opVersions.completing(options.addingSpellings(to: [option]))[0]
             },
             .read(API.getClusterOptions) { _ in
                 try await opVersions.completing(
-                    options.list(cluster.current().shownClusterOptions, isGlobal: true))
+                    options.addingSpellings(
+                        to: options.list(cluster.current().shownClusterOptions, isGlobal: true)))
             },
             .read(API.opVersion) { _ in try await opVersions.info() },
         ]
@@ -142,6 +142,8 @@ struct OptionRoutes: Sendable {
         let volume = try await fresh(call)
         let after = try options.setting(changes, of: volume)(volume).options
         try await opVersions.check(after, of: volume, options.table)
+        if OptionTable.extendsGraphs(after) { try await cluster.gates.require(.extendedGraphs) }
+        try await UserXlatorCheck(nodes: opVersions.nodes).requireInstalled(after, of: volume)
         try await admissions.review(.options(volume, after: after))
         return volume
     }

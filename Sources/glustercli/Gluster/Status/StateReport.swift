@@ -44,7 +44,7 @@ struct StateReport {
         var lines = [
             "[Global]", "MYUUID: \(own)", "op-version: \(opVersion)", "", "[Global options]",
         ]
-        lines += options.filter { $0.modified }.map { "\($0.name): \($0.value)" }
+        lines += options.filter { $0.modified }.map { "\($0.name): \($0.typedValue ?? $0.value)" }
         lines += ["", "[Peers]"]
         for (index, peer) in peers.dropFirst().enumerated() {
             let values: Values = [

@@ -1,5 +1,6 @@
 import CLIClient
 import CLICommands
+import GD2Error
 import Glibc
 import RESTAPI
 
@@ -44,7 +45,17 @@ extension GlusterVerb {
             }
             let given = try GlusterArguments(arguments, cluster.call, accepting: .force)
             let force = try VolumeOperations.force(given.arguments(from: 1)) || given.isForced
-            try await given.common.perform(VolumeOperations.start(given.name, force: force))
+            let start = try VolumeOperations.start(given.name, force: force)
+            do { _ = try await given.common.change(start.request) } catch let error
+                as GD2Error where !force && error.fields["reason"] == "brick-failed"
+            {
+                // With glusterd, the volume stays stopped, and scripts repeat the command.
+                let stop = try VolumeOperations.stop(given.name, force: false)
+                _ = try await given.common.change(stop.request)
+                throw Refusal(
+                    "\(error.message); the volume was stopped again, use force to start it without "
+                        + "that brick")
+            }
             return try await done("Start", arguments[0], cluster)
         },
         GlusterVerb(
@@ -71,6 +82,10 @@ extension GlusterVerb {
                 throw Refusal(
                     "Volume \(volume.name) has been started.Volume needs to be stopped before "
                         + "deletion.")
+            }
+            // glusterd-volume-ops.c, `glusterd_op_stage_delete_volume`.
+            guard try await cluster.peers().allSatisfy(\.isConnected) else {
+                throw Refusal("Some of the peers are down")
             }
             try await cluster.common.perform(VolumeOperations.delete(arguments[0]))
             return reply("Delete", volume)

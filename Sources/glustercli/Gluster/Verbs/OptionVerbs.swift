@@ -18,19 +18,14 @@ extension GlusterVerb {
             }
             let given = try GlusterArguments(arguments, cluster.call, accepting: .hyphens)
             let options = try GlusterOptions.pairs(given.arguments(from: 1))
-            if given.name != "all" { _ = try await cluster.volume(given.name) }
-            // glusterd-op-sm.c, `glusterd_check_bitrot_cmd`.
-            let scrubKeys = ["scrub", "scrub-freq", "scrub-throttle"].flatMap {
-                [$0, "features.\($0)"]
-            }
-            if let key = scrubKeys.first(where: { options[$0] != nil }) {
-                throw Refusal(
-                    "'gluster volume set <VOLNAME> \(key)' is invalid command. "
-                        + "Use 'gluster volume bitrot <VOLNAME>' instead.")
+            if given.name != "all" {
+                _ = try await cluster.volume(given.name)
+                try requireSettable(options)
             }
             let change = try OptionChange(setting: options, of: given.name)
             try await change.confirm(options, of: given.name, given.common)
             try await change.run(given.common, mayAsk: false)
+            await cluster.enforceServerQuorum(ifSetBy: options, of: given.name)
             return Reply(
                 text: "volume set: success\n", operation: "volSet", "Set volume successful")
         },
@@ -42,9 +37,6 @@ extension GlusterVerb {
             if arguments[0] != "all" { _ = try await cluster.volume(arguments[0]) }
             let given = try GlusterArguments(arguments, cluster.call, accepting: .force)
             let options = given.arguments(from: 1)
-            guard options.count < 2 || options.dropFirst() == ["force"] else {
-                throw SyntaxRefusal()
-            }
             try await OptionChange(
                 resetting: options.filter { $0 != "force" }, of: given.name,
                 force: options.contains("force") || given.isForced
@@ -78,17 +70,14 @@ extension GlusterVerb {
                 xml: [XML("volGetopts", [XML("count", pairs.count)] + elements)])
         },
     ]
-}
 
-extension Reply {
-    /// The XML reply that most changes use.
-    init(text: String, operation: String, _ output: String) {
-        self.init(text: text, xml: [XML("cliOp", operation), XML("output", output)])
-    }
-}
-
-extension String {
-    func padded(_ width: Int) -> String {
-        self + String(repeating: " ", count: max(0, width - count))
+    /// Rejects settings that glusterd rejects, but that glustercli and the REST API accept.
+    private static func requireSettable(_ options: [String: String]) throws {
+        // glusterd-op-sm.c, `glusterd_check_bitrot_cmd`. The full names are accepted.
+        if let key = ["scrub", "scrub-throttle"].first(where: { options[$0] != nil }) {
+            throw Refusal(
+                "'gluster volume set <VOLNAME> \(key)' is invalid command. "
+                    + "Use 'gluster volume bitrot <VOLNAME>' instead.")
+        }
     }
 }

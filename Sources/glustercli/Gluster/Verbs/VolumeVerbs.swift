@@ -53,7 +53,7 @@ extension GlusterCluster {
         var shared: [String: String] = [:]
         let options = try? await get(API.getClusterOptions())
         for option in options ?? [] where option.modified && option.name != "cluster.op-version" {
-            shared[option.name] = option.value
+            shared[option.name] = option.typedValue ?? option.value
         }
         guard let config = try? await get(API.snapshotConfigGet()) else {
             return shared

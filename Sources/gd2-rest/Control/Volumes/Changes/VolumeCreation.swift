@@ -166,6 +166,9 @@ struct VolumeCreation: Sendable {
     /// Refuses features that older daemons in the cluster would misread.
     private func checkGates(_ volume: Volume) async throws {
         if volume.topology.thinArbiter != nil { try await cluster.gates.require(.thinArbiter) }
+        if OptionTable.extendsGraphs(volume.options) {
+            try await cluster.gates.require(.extendedGraphs)
+        }
         let entries = volume.options.keys.compactMap(options.current.entry)
         if entries.contains(where: { $0.opVersion > GlusterRelease.v10.opVersion }) {
             try await cluster.gates.require(.gluster11Options)
