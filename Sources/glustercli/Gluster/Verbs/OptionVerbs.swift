@@ -81,3 +81,16 @@ extension GlusterVerb {
         }
     }
 }
+
+extension Reply {
+    /// The XML reply that most changes use.
+    init(text: String, operation: String, _ output: String) {
+        self.init(text: text, xml: [XML("cliOp", operation), XML("output", output)])
+    }
+}
+
+extension String {
+    func padded(_ width: Int) -> String {
+        self + String(repeating: " ", count: max(0, width - count))
+    }
+}
