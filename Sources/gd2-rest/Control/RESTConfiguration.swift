@@ -29,7 +29,7 @@ public struct RESTConfiguration: DaemonConfiguration {
         "pmap-socket": "Path of gd2-pmap's socket, used to list a volume's clients.",
         "rest-socket": "Socket on which gd2-rest serves glustercli and other local callers.",
         "handover-socket": "Socket on which gd2-rest receives HTTP connections from gd2-pmap.",
-        "tasks-socket": "The socket on which gd2-brickd lists and starts gd2-rest's tasks.",
+        "tasks-socket": "Socket on which gd2-rest accepts requests to list and run its tasks.",
         "admin-group":
             "Unix group whose members have full access through rest-socket. Root and the user "
             + "that runs gd2-rest always have full access.",

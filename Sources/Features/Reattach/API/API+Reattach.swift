@@ -7,6 +7,6 @@ extension API {
         defaultBody: AttachReq())
     public static let volumeAbandon = APIRoute<String, AttachReq, Void>(
         "VolumeAbandon", .post, "/v1/former-volumes/{name}/abandon",
-        "Keep the restored store's state of a volume and discard the newer one on its nodes.",
+        "Discard the changes made to a volume's configuration after the restored backup.",
         defaultBody: AttachReq())
 }

@@ -378,7 +378,7 @@ enum VolfileServerError: Error, CustomStringConvertible {
             "volume credentials have not been loaded from the store; check that gd2-store is "
                 + "running"
         case .unknownNetworks:
-            "cannot read the networks and their TLS settings in the store; see glustercli doctor"
+            "cannot load the network configuration from the store; run glustercli doctor"
         }
     }
 }

@@ -104,9 +104,9 @@ extension TopologyChanges {
                 .map(\.name).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
-                "cannot fence \(names): a node must be disconnected from the store, "
-                    + "not just unreachable from this node; "
-                    + "run glustercli peer status on other nodes"
+                "cannot fence \(names): unreachable from this node, "
+                    + "but still connected to the rest of the cluster; "
+                    + "check this node's network"
             )
         }
     }
