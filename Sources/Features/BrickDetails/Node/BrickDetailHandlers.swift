@@ -68,9 +68,10 @@ enum BrickDetailHandlers {
         return detail
     }
 
-    /// Daemons answer the bricks' status request if it names an xlator below the top one (GlusterFS
-    /// glusterfsd/src/glusterfsd-mgmt.c, `glusterfs_handle_brick_status`). Any part other than
-    /// memory and calls needs a protocol/server xlator, and would crash the daemon.
+    /// A daemon accepts the same status request as a brick, if the request names an xlator below
+    /// the top one (GlusterFS glusterfsd/src/glusterfsd-mgmt.c, `glusterfs_handle_brick_status`).
+    /// Any part other than memory and calls needs a protocol/server xlator, and would crash the
+    /// daemon.
     private static func daemonDetail(
         _ request: BrickDetailCalls.DaemonRequest, _ node: any NodeTools
     ) async throws(GD2Error) -> BrickDetail {

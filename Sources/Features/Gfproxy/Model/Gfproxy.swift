@@ -24,7 +24,7 @@ struct GfproxyDaemon: ManagedDaemon {
     let title = "gfproxy daemon"
     let logName = "gfproxyd"
     let scope = DaemonScope.volume
-    /// It writes to the bricks, like a client.
+    /// gfproxyd writes to the bricks, like a client.
     let needsConfirmedTopology = true
     var variant = ""
 

@@ -41,7 +41,8 @@ package enum ToolLimits {
     package static let programSeconds = 40
     /// Shorter than the timeout of a node call.
     package static let callWait = Duration.seconds(4)
-    /// Enough calls to outlast a program, within the timeout of a REST request.
+    /// How many times a node is polled. The total wait exceeds a program's time limit, but not the
+    /// timeout of a REST request.
     package static let calls = 12
     /// How long a prepared command can be signed. An interrupted `gluster` leaves its file behind.
     package static let preparedMs: Int64 = 5 * 60_000

@@ -58,7 +58,8 @@ struct ToolDirectory {
             try write("", to: name)
             try durable.write("", to: name)
         } else if FileStatus("\(root)/\(name)") == nil {
-            throw GD2Error(.conflict, "the command already started before this node rebooted")
+            throw GD2Error(
+                .conflict, "this node rebooted after the command started; its result is lost")
         }
     }
 

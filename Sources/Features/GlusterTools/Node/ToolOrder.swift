@@ -73,7 +73,8 @@ struct ToolOrder: Sendable, Codable {
         return try await Self.openSSL(Self.signing, json, node).result
     }
 
-    /// Returns the order in a recent message from a node of this cluster, and that node.
+    /// Verifies that a node of this cluster signed the message recently. Returns the message's
+    /// contents and the signer.
     static func verify(_ message: String, on node: any NodeTools) async throws
         -> (order: ToolOrder, origin: PeerID)
     {

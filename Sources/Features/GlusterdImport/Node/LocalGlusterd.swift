@@ -112,7 +112,7 @@ struct LocalGlusterd: Sendable {
         // With SIGTERM, glusterd would resume, lose quorum and stop its bricks.
         if let pid { send(pid, SIGKILL) }
         for daemon in daemons() { send(daemon, SIGTERM) }
-        // When the order is repeated, stopping the stand-in would stop gd2.
+        // A repeated request finds the stand-in installed, and stopping that unit would stop gd2.
         if !hasStandIn {
             try await systemd { () throws(ProcessError) in
                 try SystemdUnits.retire("glusterd.service")

@@ -65,7 +65,7 @@ struct NodeFiles: Sendable {
         return !peers.isEmpty || volumes.contains { access(place("vols/\($0)/info"), F_OK) == 0 }
     }
 
-    /// A glusterd that ran here before has left its own ID. The first such file is kept.
+    /// A glusterd that ran here before has left its own ID. Only the first such file is archived.
     private func archiveUnusedID() {
         let (path, copy) = (place(Self.info), place("imported/" + Self.info))
         guard target(of: Self.info) == nil, access(path, F_OK) == 0 else { return }

@@ -69,7 +69,7 @@ package struct SharedStorageChange: Sendable {
         }
     }
 
-    /// Returns the volume of an attempt that was interrupted before the start, or nil if the name
+    /// Returns the volume that an interrupted attempt created but did not start, or nil if the name
     /// is free.
     private func unfinished() async throws(GD2Error) -> Volume? {
         if let gate = Feature.sharedStorage.gate { try await core.require(gate) }

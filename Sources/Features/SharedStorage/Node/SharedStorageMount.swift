@@ -59,8 +59,8 @@ struct SharedStorageMount: VolumeObserver {
         arguments.contains { $0.hasSuffix(path) || $0.hasSuffix(path + "/") }
     }
 
-    /// Only an observed change counts, because a missing volume may just be unreadable. A rollback
-    /// of the import removes the volume from gd2, but glusterd still needs the mount.
+    /// Only an observed change causes an unmount, because a missing volume may just be unreadable.
+    /// A rollback of the import removes the volume from gd2, but glusterd still needs the mount.
     static func isDisabled(by update: VolumeUpdate) -> Bool {
         guard !update.isUnderGlusterd, let old = update.old else { return false }
         return old.values.contains {

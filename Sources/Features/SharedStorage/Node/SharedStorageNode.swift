@@ -17,7 +17,7 @@ extension NodePart {
 enum SharedStorageHandlers {
     static let all = [brickPath, prepare, mount]
 
-    /// A node without bricks may see the start slightly later than the nodes with bricks.
+    /// A node without bricks may see the volume start slightly later than the nodes with bricks.
     private static let (polls, poll) = (60, Duration.milliseconds(50))
 
     private static let brickPath = NodeHandler(SharedStorageCalls.brickPath) {
@@ -50,7 +50,7 @@ enum SharedStorageHandlers {
             }
             try? await Task.sleep(for: poll)
         }
-        throw GD2Error(.unavailable, "this node has not seen the volume start yet")
+        throw GD2Error(.unavailable, "the volume is not yet started on this node")
     }
 
     /// glusterd erases the directory (glusterd-op-sm.c, `glusterd_set_shared_storage`). This keeps

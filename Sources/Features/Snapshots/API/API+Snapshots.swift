@@ -54,7 +54,7 @@ extension API {
         "BarrierEnable", .post, "/v1/volumes/{volume}/barrier/enable",
         "Enable the write barrier on a volume's bricks.",
         query: [
-            .text("exclusive", "If `true`, fail if it is enabled instead of restarting its timer.")
+            .text("exclusive", "If `true`, fail instead of renewing an already enabled barrier.")
         ], access: RouteAccess(.operator))
     public static let barrierDisable = APIRoute<String, Void, Void>(
         "BarrierDisable", .post, "/v1/volumes/{volume}/barrier/disable",

@@ -16,7 +16,7 @@ public struct RotatedLogInfo: Hashable, Sendable, Codable {
     public var brick: String
     /// New path of the old log on the brick's node. Absent if the log was not rotated.
     public var path: String?
-    /// Why there is no `path`.
+    /// Why the log was not rotated. Absent on success.
     public var message: String?
 
     public init(brick: String, path: String? = nil, message: String? = nil) {

@@ -34,7 +34,7 @@ enum LogRotator {
     }
 
     private static func rename(_ log: String?, suffix: Int) -> LogRotation.Outcome {
-        guard let log else { return .failed(cause: "its command line names no log file") }
+        guard let log else { return .failed(cause: "the brick's command line has no log file") }
         let target = "\(log).\(suffix)"
         if FileManager.default.fileExists(atPath: target) { return .renamed(path: target) }
         do { try FileManager.default.moveItem(atPath: log, toPath: target) } catch {
@@ -43,7 +43,8 @@ enum LogRotator {
         return .renamed(path: target)
     }
 
-    /// The command line also gives the right file for a brick that glusterd started.
+    /// Reads the log's path from the command line, which also works for bricks that glusterd
+    /// started.
     private static func log(of pid: Int32) -> String? {
         guard let bytes = ProcFile.contents(of: "/proc/\(pid)/cmdline") else { return nil }
         let words = String(decoding: bytes, as: UTF8.self).split(separator: "\0").map(String.init)

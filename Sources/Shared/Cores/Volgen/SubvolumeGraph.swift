@@ -167,7 +167,7 @@ extension GraphBuilder {
         guard children > 1, let text = value("performance.rda-cache-limit"),
             let bytes = OptionKind.size(text)
         else { return nil }
-        // The share must hold one request of the minimum size.
+        // Each subvolume's share of the cache must hold one request of the minimum size.
         return max(UInt64(bytes) / UInt64(children), 4_096)
     }
 }

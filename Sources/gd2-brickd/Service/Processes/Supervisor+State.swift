@@ -18,7 +18,7 @@ extension Supervisor {
 
     /// Notifies watchers that `volumes` have changed. Nil means all volumes.
     func tell(_ volumes: Set<VolumeID>?) {
-        // Scripts read the PID files as soon as a report lets their command return.
+        // A report lets a waiting command return, and scripts then read the PID files at once.
         linkPIDFiles(of: volumes)
         if let volumes { unreportedVolumes?.formUnion(volumes) } else { unreportedVolumes = nil }
         for (id, watcher) in watchers {

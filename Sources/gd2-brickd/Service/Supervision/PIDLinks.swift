@@ -16,7 +16,7 @@ final class PIDLinks: Sendable {
         var target: String?
     }
 
-    /// Node-wide daemons have the key nil.
+    /// Keyed by volume. The key is nil for node-wide daemons.
     typealias Table = [VolumeID?: Set<Link>]
 
     private let directory: String

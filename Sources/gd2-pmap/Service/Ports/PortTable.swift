@@ -11,7 +11,8 @@ struct PortTable: Sendable {
     private var signedIn: [String: (entry: Entry, connection: Int)] = [:]
     /// Whether gd2-brickd is connected and has sent its table.
     private(set) var isComplete = false
-    /// Bricks that have signed in, up to a limit. Such a brick is not one that is still booting.
+    /// Bricks that have signed in at least once, up to a limit. This distinguishes a brick that has
+    /// exited from one that is still starting.
     private var started: Set<String> = []
 
     init() {}

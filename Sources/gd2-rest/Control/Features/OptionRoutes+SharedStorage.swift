@@ -7,7 +7,8 @@ import StoreAPI
 import StoreMirror
 import VolumeOptions
 
-/// Changes of cluster options. Shared storage is not a stored option, but a volume.
+/// Changes to cluster options. The shared storage option is not stored; setting it creates or
+/// deletes a volume.
 extension OptionRoutes {
     func planCluster(setting spec: [String: String]) async throws -> DryRunInfo {
         let state = try await options.cluster.fresh()

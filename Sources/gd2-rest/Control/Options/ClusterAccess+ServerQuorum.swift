@@ -8,7 +8,7 @@ import VolumeOptions
 /// While server quorum is enforced, refuses the changes that glusterd refuses without it (GlusterFS
 /// glusterd-server-quorum.c, `glusterd_validate_quorum`, and glusterd-handler.c).
 extension ClusterAccess {
-    /// Allows changes to the quorum type, because they end an outage.
+    /// Allows changes to the quorum type, because they can end an outage.
     func checkServerQuorum(_ route: RouteDescription, _ call: APICall) async throws {
         let state = reader.current
         let options = ClusterOptions(state.clusterOptions)

@@ -81,7 +81,7 @@ enum RebalanceRoutes {
         var status = RebalanceStatus(
             volume: "\(volume.name)", id: task.id, command: task.command,
             nodes: nodes.sorted { $0.name < $1.name })
-        // A node that went down after a rebalance does not reopen it. A removal is different,
+        // A completed rebalance stays completed if a node goes down. A brick removal is different,
         // because its commit depends on every node's counters.
         let states = Set(nodes.map(\.status))
         if task.leaving == nil, states.contains(RebalanceNode.unknown),

@@ -1,15 +1,15 @@
 import GD2Error
 import Synchronization
 
-/// Keeps a node from joining two clusters, and from admitting nodes to a cluster that it is about
-/// to abandon. Both would happen when all nodes probe each other at once. Callers never wait for
-/// the lock, because two nodes that invite each other would deadlock.
+/// Prevents a node from joining two clusters, and from admitting nodes to a cluster that it is
+/// about to abandon. Both would happen when all nodes probe each other at once. Callers never wait
+/// for the lock, because two nodes that invite each other would deadlock.
 final class JoinLock: Sendable {
     private enum State: Equatable {
         /// The number of nodes that are being admitted.
         case admitting(Int)
         case joining
-        /// Lasts until gd2-store restarts.
+        /// The node has joined another cluster. This state lasts until gd2-store restarts.
         case joined
     }
 

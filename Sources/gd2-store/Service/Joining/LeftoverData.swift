@@ -3,8 +3,9 @@ import FoundationEssentials
 import GD2Error
 import SwiftProtobuf
 
-/// Data on this node that its store does not describe. A probe token is standing consent to join a
-/// cluster, so it must not give away a node that has such data. Only gd2-brickd can see the data.
+/// Data on this node that its store does not describe. A probe token lets other nodes add this node
+/// without confirmation, so the token is refused while such data exists. Only gd2-brickd can read
+/// the data.
 enum LeftoverData {
     /// The part of `FormerVolume` that matters here.
     private struct Former: Decodable { var name: String }

@@ -32,7 +32,7 @@ extension PeerChanges {
                 guard isRetried, ContinuousClock.now - began < limit
                 else { throw error }
             }
-            // The random delay decides between two nodes that invite each other.
+            // The random delay breaks the tie between two nodes that invite each other.
             try await Task.sleep(for: .milliseconds(Int.random(in: Limits.addRetryMs)))
         }
     }
@@ -191,7 +191,7 @@ extension PeerChanges {
         return peer
     }
 
-    /// Calls a node that has not joined a cluster. Trusts any server if `authority` is nil.
+    /// Calls a node that has not joined a cluster. Trusts any server if no CA is given.
     private func call<Reply: Sendable>(
         _ address: HostPort, _ key: Certificate.PrivateKey?, _ authority: String?,
         seen: SeenAuthorities? = nil,
@@ -217,7 +217,7 @@ extension PeerChanges {
         if known.fields["cluster"] == node.state.identity.cluster.description {
             return GD2Error(known.code, known.message, because: .busy)
         }
-        // The server may be unauthenticated, so it must not be able to pass for a member.
+        // The server may be unauthenticated, so it must not be able to impersonate a member.
         if known.peerRefusal == .member { return GD2Error(known.code, known.message) }
         let isConnectionFailure = [ErrorCode.unavailable, .timedOut, .internal].contains(known.code)
         guard isConnectionFailure, known.peerRefusal == nil else { return known }

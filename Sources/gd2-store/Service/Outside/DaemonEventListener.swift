@@ -7,9 +7,9 @@ import NIOPosix
 import ServiceLifecycle
 import StoreAPI
 
-/// Takes the place of glustereventsd: stores the events of this node's GlusterFS processes. They
-/// are not authenticated, so it listens on loopback only. When glustereventsd starts, it gives up
-/// the port and sends gd2's own events there instead.
+/// Takes the place of glustereventsd: stores the events of this node's GlusterFS processes. The
+/// events are not authenticated, so the listener binds to loopback only. When glustereventsd
+/// starts, the listener releases the port and relays gd2's own events to glustereventsd instead.
 struct DaemonEventListener: Service {
     let node: NodeParts
     let store: any KeyValueStore

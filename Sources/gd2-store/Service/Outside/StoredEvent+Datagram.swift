@@ -4,7 +4,7 @@ import StoreAPI
 extension StoredEvent {
     /// Each event's index in GlusterFS's events/eventskeygen.py, and its fields as GlusterFS names
     /// them (the `gf_event` calls in cli/src and glusterd-handler.c), with their keys in ``data``.
-    /// No index is one that ``DaemonEvent`` accepts, so a relayed event is never stored again.
+    /// ``DaemonEvent`` accepts none of these indices, so a relayed event is never stored again.
     private static let formats: [String: (number: Int, fields: [String: String])] = {
         let (name, volume) = (["name": "volume.name"], ["volume": "volume.name"])
         let peer = ["host": "peer.name"]

@@ -42,7 +42,7 @@ extension GlusterStatus {
         return "\(title) \(name)\n\(sections)\(Self.shortLine)"
     }
 
-    /// A process has one connection to each brick, so takes the maximum across bricks.
+    /// A client has one connection to each brick, so the count is the maximum across bricks.
     private var clientList: String {
         var counts: [String: Int] = [:]
         for process in processes {

@@ -53,7 +53,7 @@ extension GlusterVerb {
                 let stop = try VolumeOperations.stop(given.name, force: false)
                 _ = try await given.common.change(stop.request)
                 throw Refusal(
-                    "\(error.message); the volume was stopped again, use force to start it without "
+                    "\(error.message); the volume was stopped again; use force to start it without "
                         + "that brick")
             }
             return try await done("Start", arguments[0], cluster)

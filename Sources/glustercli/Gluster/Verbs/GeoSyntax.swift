@@ -61,7 +61,7 @@ struct GeoSyntax {
 
     // MARK: Session state
 
-    /// Whether a session in `state` already is what the action would make it.
+    /// Whether `state` is already the state that the action would produce.
     func isDone(in state: GeorepSession.State?) -> Bool {
         switch action {
         case .start, .resume: state == .started
@@ -104,7 +104,7 @@ struct GeoSyntax {
         return String(decoding: buffer.prefix(count).map { UInt8(bitPattern: $0) }, as: UTF8.self)
     }
 
-    /// Converts the local time of a checkpoint to seconds since 1970.
+    /// Converts the local time of a checkpoint to Unix time, in seconds.
     private static func setting(_ arguments: [String]) throws(SyntaxRefusal) -> [String] {
         let label = arguments.dropFirst().joined(separator: " ")
         guard arguments.first == "checkpoint", arguments.count > 1, label.lowercased() != "now",

@@ -6,7 +6,7 @@ extension GlusterVerb {
     static let optionVerbs = [
         GlusterVerb(
             name: "volume set", usage: "<VOLNAME> <KEY> <VALUE>",
-            summary: "set options; use the key group for a group of options, or run volume set "
+            summary: "set options; use group as <KEY> to apply an option group, or run volume set "
                 + "help to list the options",
             least: 1, title: "volume set", namesVolume: false,
             operation: ("volSet", "Set volume unsuccessful")
@@ -47,7 +47,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "volume get", usage: "<VOLNAME|all> <key|all>",
-            summary: "show options of a volume, or of the cluster for the name all",
+            summary: "show a volume's options, or the cluster's if <VOLNAME> is all",
             least: 2, most: 2, title: "volume get option", namesVolume: false,
             operation: ("volGetopts", nil), outputsErrorLine: true, failsUnderXML: true
         ) { arguments, cluster in

@@ -36,7 +36,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "system:: copy", usage: "file <filename>",
-            summary: "copy a file of GlusterFS's tools to all nodes", least: 2, most: 2
+            summary: "copy a file to all nodes (for GlusterFS's tools)", least: 2, most: 2
         ) { arguments, cluster in
             guard arguments[0] == "file" else {
                 throw Refusal("unrecognized word: \(arguments[0]) (position 2)")
@@ -46,7 +46,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "system:: execute", usage: "<command> <args>",
-            summary: "run a helper of GlusterFS's tools on all nodes", least: 1
+            summary: "run a helper program on all nodes (for GlusterFS's tools)", least: 1
         ) { arguments, cluster in try await execute(arguments, cluster) },
         GlusterVerb(
             name: "system:: mount", usage: "<label> <args...>",
@@ -116,7 +116,7 @@ extension GlusterVerb {
             }
             if !output.isEmpty { text += output + "\n" }
         }
-        // The response is not trusted for keys, whatever it contains.
+        // Keys are never taken from the response, because gd2-rest could have changed them.
         return try ToolRunReq.printsKeys(line) ? verifiedOutput(of: ToolRunReq(id: id)) : text
     }
 

@@ -13,7 +13,8 @@ struct CreateSyntax {
     ]
 
     let parsed: CreateArguments
-    /// The question to confirm on a terminal, if the layout is risky or was partly derived.
+    /// The confirmation prompt for a layout that is risky, or whose redundancy was chosen
+    /// automatically.
     let prompt: String?
 
     init(_ given: [String], force: Bool) throws(SyntaxRefusal) {

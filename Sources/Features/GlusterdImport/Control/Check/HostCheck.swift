@@ -5,7 +5,8 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// Warns about everything besides the volumes that stops working when gd2 replaces glusterd.
+/// Warns about settings and scripts that stop working when gd2 replaces glusterd. Volumes are
+/// checked separately.
 struct HostCheck {
     let cluster: ClusterCheck
     let volumes: [ClusterCheck.Found]
@@ -127,7 +128,7 @@ struct HostCheck {
         case .group:
             return warning(
                 .groupLeft, "option group \(detail) is not imported",
-                "create the group in gd2, unless you already have",
+                "create the group in gd2 if it does not exist yet",
                 "glustercli volume group create \(detail) --file \(path)")
         case .encryption:
             return warning(
@@ -142,7 +143,7 @@ struct HostCheck {
         case .unreadable:
             return warning(
                 .hostUnchecked, "cannot check \(path): \(detail)",
-                "check by hand whether it depends on glusterd", "ls -ld \(path)")
+                "check manually whether this path depends on glusterd", "ls -ld \(path)")
         }
     }
 

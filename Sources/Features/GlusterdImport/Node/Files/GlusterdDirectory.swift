@@ -60,7 +60,7 @@ struct GlusterdDirectory: Sendable {
         try names(in: "vols").filter { !isLink("vols/\($0)") }
     }
 
-    /// Excludes gd2's own peers in the same way.
+    /// Returns glusterd's peers, without the symbolic links that gd2 creates for its own.
     func peers() throws(GD2Error) -> [String] {
         try names(in: "peers").filter { !isLink("peers/\($0)") }
     }

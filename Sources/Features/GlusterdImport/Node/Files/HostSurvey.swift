@@ -48,7 +48,7 @@ struct HostSurvey {
         "nrpe.d", "nagios/nrpe.d", "rsyslog.d", "zabbix/zabbix_agentd.d",
         "zabbix/zabbix_agentd.conf.d", "zabbix/zabbix_agent2.d",
     ]
-    /// What gd2 does not provide, and the fragments that a line must have to refer to it.
+    /// The things that gd2 does not provide. A line refers to one if it contains all its fragments.
     private static let missing: [(name: String, fragments: [String])] = [
         ("glusterd's volfiles", ["vols/", ".vol"]),
         ("glusterd.log", ["glusterd.log"]),

@@ -22,7 +22,7 @@ extension GraphBuilder {
         let top = "gfproxyd-\(name)"
         var allow = value("auth.allow") ?? "*"
         if let limit = context.limit { allow = ClientAddresses.limited(allow, to: limit.ranges) }
-        // It has no second port, so networks that require TLS are kept out.
+        // gfproxyd has no separate TLS port, so networks that require TLS are denied access.
         if !isOn("server.ssl"), let ranges = context.tls.plaintextSubnets {
             allow = ClientAddresses.limited(allow, to: ranges)
         }

@@ -4,7 +4,7 @@ public enum SharedStorage {
     /// This cluster option is not stored. It is enabled while ``Volume/isSharedStorage`` is true
     /// for a volume, so the two cannot disagree.
     public static let optionKey = "cluster.enable-shared-storage"
-    /// The metadata that distinguishes the option's volume from one that was created by hand.
+    /// The metadata that marks the volume as created by this option, and not by hand.
     public static let metadataKey = "shared-storage"
 }
 

@@ -50,8 +50,8 @@ enum GlusterHeal {
         }
     }
 
-    /// Prints statistics. glusterd's checks only explain a failure, because gd2 can also count the
-    /// entries of a dispersed volume, and without the self-heal daemon.
+    /// Prints statistics. glusterd's checks run only to explain a failure, because gd2 can also
+    /// count entries on a dispersed volume, or while the self-heal daemon is off.
     private static func gather(
         _ subject: String, on name: String, _ cluster: GlusterCluster,
         _ body: () async throws -> String
