@@ -47,7 +47,7 @@ enum LogRotator {
     /// started.
     private static func log(of pid: Int32) -> String? {
         guard let bytes = ProcFile.contents(of: "/proc/\(pid)/cmdline") else { return nil }
-        let words = String(decoding: bytes, as: UTF8.self).split(separator: "\0").map(String.init)
-        return words.drop { $0 != "-l" }.dropFirst().first
+        let arguments = String(decoding: bytes, as: UTF8.self).split(separator: "\0").map(String.init)
+        return arguments.drop { $0 != "-l" }.dropFirst().first
     }
 }
