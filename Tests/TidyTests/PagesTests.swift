@@ -40,6 +40,8 @@ import Testing
     private static func messages(in text: String) -> [Substring] {
         let call = /\w\.(?:info|notice|warning|error|critical)\(\s*([^\n]*)/
         let general = /\.log\(\s*level: [^\n]*?,\s+("[^\n]*)/
+        // `Self.warning` creates a finding.
+        let text = text.replacing("Self.warning(", with: "")
         let rests = text.matches(of: call).map(\.1) + text.matches(of: general).map(\.1)
         return rests.flatMap { rest -> [Substring] in
             let end = rest.firstRange(of: ", metadata")?.lowerBound ?? rest.endIndex

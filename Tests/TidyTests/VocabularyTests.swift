@@ -27,7 +27,7 @@ import Testing
             "RolloutInfo", "RolloutRecord",
         ],
         "pulse": ["EventStream", "EventsList", "NodeCalls", "NodeGateway"],
-        "question": ["BrickGateway", "NodeHandlers", "Wire"],
+        "question": ["BrickGateway", "LeftoverData", "NodeHandlers", "Wire"],
     ]
 
     @Test func namesUseTechnicalTerms() throws {

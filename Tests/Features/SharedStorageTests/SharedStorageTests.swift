@@ -29,6 +29,13 @@ import Testing
             return present
         }
 
+        func storedRecords(
+            _ feature: String, of volume: Volume
+        ) async throws(GD2Error) -> [String: [UInt8]] { [:] }
+        func storeRecords(
+            _ changes: [String: [UInt8]?], _ feature: String, of volume: Volume
+        ) async throws(GD2Error) {}
+
         func send<Kind, Argument, Answer>(
             _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
         ) async -> [PeerID: Result<Answer, GD2Error>] {
