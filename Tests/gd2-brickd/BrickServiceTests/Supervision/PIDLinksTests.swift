@@ -6,7 +6,8 @@ import Testing
 @testable import BrickService
 
 @Suite struct PIDLinksTests {
-    private let (one, two) = (VolumeID(high: 0, low: 1), VolumeID(high: 0, low: 2))
+    private let one = VolumeID(high: 0, low: 1)
+    private let two = VolumeID(high: 0, low: 2)
 
     private func links(_ volume: String, in run: String) -> Set<PIDLinks.Link> {
         [PIDLinks.Link(path: "vols/\(volume)/h1-b.pid", target: "\(run)/gd2-\(volume).pid")]
