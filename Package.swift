@@ -414,3 +414,26 @@ let package = Package(
             ], path: "Tests/Features", swiftSettings: strict),
     ]
 )
+
+// SwiftPM rebuilds a module only when one of its direct dependencies has changed. A module that uses
+// a type from an indirect dependency would keep the type's old layout, and crash.
+func localDependencies(of target: Target) -> Set<String> {
+    Set(
+        target.dependencies.compactMap { dependency in
+            switch dependency {
+            case .targetItem(let name, _), .byNameItem(let name, _): name
+            default: nil
+            }
+        })
+}
+
+let direct = Dictionary(
+    uniqueKeysWithValues: package.targets.map { ($0.name, localDependencies(of: $0)) })
+for target in package.targets {
+    var (all, next) = (Set<String>(), localDependencies(of: target))
+    while !next.isEmpty {
+        all.formUnion(next)
+        next = Set(next.flatMap { direct[$0] ?? [] }).subtracting(all)
+    }
+    target.dependencies += all.subtracting(localDependencies(of: target)).sorted().map(named)
+}
