@@ -4,7 +4,7 @@
 commands=$(cat <<'WORDS'
 t() { echo "\$ $*"; gluster --mode=script "$@" 2>&1 </dev/null | sed 's/^Warning: .*/Warning/'; echo "= ${PIPESTATUS[0]}"; }
 status() { gluster --mode=script "$@" >/dev/null 2>&1 </dev/null; echo "$* = $?"; }
-piped() { printf '%b' "$1" | gluster "${@:2}" 2>&1; echo "= $?"; }
+piped() { printf '%b' "$1" | gluster "${@:2}" 2>/run/err; echo "= $?"; cat /run/err; }
 status --wignore volume create gv0 arbiter 1 replica 3 $H:$B/{1,2,3}
 t --wignore volume create gv0 rep 3 $H:$B/{1,2,3}
 piped 'volume list\n' --xml --mode=script

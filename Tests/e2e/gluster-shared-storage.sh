@@ -12,7 +12,7 @@ say "enable"
 nodes_join 2
 must volume set all $key enable
 on 1 touch $place/file && has_file 2 || fail "the volume is not mounted when the command returns"
-cli_on 2 volume get all $key | grep -w enable | grep -vw disable || fail "the option is not shown"
+cli_on 2 volume get all $key -o json | grep '"value" *: *"enable"' || fail "the option is not shown"
 must_not "already exists" volume set all $key enable
 must_not "cannot reset" volume reset all $key
 
