@@ -1,4 +1,5 @@
-# The features that need a second host or glusterd work under the shipped units: import, geo-replication and roll-out.
+# The features that need a second host or glusterd work under the shipped units: import, geo-replication, roll-out,
+# GlusterFS's tools and shared storage. h2 is the second site, and h3 joins h1's cluster.
 . Tests/hosts/library
 . Tests/hosts/sandboxed
 
@@ -6,7 +7,7 @@ feature GlusterdImport
 boot start 2 || fail boot
 check glusterd 'printf "UUID=%s\noperating-version=100000\n" $(cat /proc/sys/kernel/random/uuid) >/var/lib/glusterd/glusterd.info &&
     systemctl start glusterd && gluster --mode=script volume create gv0 h1:/data/gv0 force && systemctl stop glusterd'
-sandboxed_start 2
+sandboxed_start 3
 await "glusterd's volume is not ready" 'glustercli import check | grep "^gv0 .* yes"'
 gd2 import volumes
 gd2 volume start gv0
@@ -36,6 +37,22 @@ check program 'printf "#!/bin/sh\ntouch /usr/upgraded\n" >/etc/gd2/upgrade-glust
 gd2 rollout start
 gd2 rollout status --wait
 check "the upgrade program cannot write to /usr" 'test -e /usr/upgraded'
+
+feature GlusterTools
+cluster_join h3
+settle h1 h3
+keys=/geo-replication/common_secret.pem.pub
+check gsec_create '/usr/lib/gd2/gluster system:: execute gsec_create'
+check "copy file" "/usr/lib/gd2/gluster system:: copy file $keys"
+HOST=h3 check "h3 does not have two keys for each node" "[ \$(grep -c ^command= /var/lib/glusterd$keys) = 4 ]"
+
+feature SharedStorage
+shared=/run/gluster/shared_storage
+gd2 volume set all cluster.enable-shared-storage enable
+check write "echo shared >$shared/file"
+HOST=h3 await "h3 does not see the file" "grep shared $shared/file"
+gd2 volume set all cluster.enable-shared-storage disable
+for host in h1 h3; do HOST=$host await "the volume is still mounted on $host" "! grep ' $shared ' /proc/self/mounts"; done
 
 nothing_denied
 say "done"

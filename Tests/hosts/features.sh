@@ -33,6 +33,14 @@ serve rep; serve dist
 await "the hook has not run" 'grep -x -- --volname=rep /data/hooked && grep -x status=1 /var/lib/glusterd/vols/rep/info'
 await "the webhook has no event" 'grep volume.started /data/events'
 
+feature Gfproxy
+gd2 volume set dist config.gfproxyd on
+await "the thin client does not mount" 'mountpoint -q /mnt/copy || glusterfs --thin-client -s h1 --volfile-id dist /mnt/copy; ls /mnt/copy && mountpoint -q /mnt/copy'
+await "the thin client cannot write" 'echo proxied >/mnt/copy/thin && sync /mnt/copy/thin && grep proxied /data/dist1/thin'
+check "the thin client cannot read" 'echo direct >/mnt/dist/thick && grep direct /mnt/copy/thick'
+check umount 'rm /mnt/copy/{thin,thick} && umount /mnt/copy'
+gd2 volume set dist config.gfproxyd off
+
 feature Quota
 check write 'mkdir -p /mnt/dist/home/{ann,bob} && ln -s home /mnt/dist/link'
 gd2 volume quota dist enable

@@ -11,8 +11,7 @@ struct GlusterPeers {
     let cluster: GlusterCluster
 
     /// How long a probe waits for this node to finish a join, and for the new node to connect.
-    private static let timeout = Duration.seconds(20)
-    private static let pause = Duration.milliseconds(200)
+    private static let polling = Polling(limit: .seconds(20), pause: .milliseconds(200))
     private static let loopback: Set<String> = ["localhost", "127.0.0.1", "::1"]
     private static let noQuorum =
         "Cluster quorum is not met. Changing peers is not allowed in this state"
@@ -21,19 +20,18 @@ struct GlusterPeers {
 
     /// Retries while this node is switching clusters, because another node may probe it meanwhile.
     func probe(_ host: String) async throws -> Reply {
-        let end = ContinuousClock.now + Self.timeout
-        while true {
-            do { return try await probeOnce(host) } catch let error as GD2Error {
-                let reason = error.peerRefusal
-                // A restart of gd2-store causes either code.
-                let isRestart = error.code == .unavailable || error.code == .internal
-                let isTransient = reason == .busy || (reason == nil && isRestart)
-                guard isTransient, ContinuousClock.now < end else {
-                    throw Self.probeRefusal(error, host: host)
-                }
-            }
-            try await Task.sleep(for: Self.pause)
+        do {
+            return try await Self.polling.retry(on: Self.isTransient) { try await probeOnce(host) }
+        } catch let error as GD2Error {
+            throw Self.probeRefusal(error, host: host)
         }
+    }
+
+    private static func isTransient(_ error: any Error) -> Bool {
+        guard let error = error as? GD2Error else { return false }
+        // A restart of gd2-store causes either code.
+        let isRestart = error.code == .unavailable || error.code == .internal
+        return error.peerRefusal == .busy || (error.peerRefusal == nil && isRestart)
     }
 
     private func probeOnce(_ host: String) async throws -> Reply {
@@ -95,26 +93,20 @@ struct GlusterPeers {
     }
 
     private func waitUntilConnected(_ id: String, host: String) async throws {
-        let end = ContinuousClock.now + Self.timeout
-        while ContinuousClock.now < end {
-            if await cluster.peer(id)?.online == true { return }
-            try await Task.sleep(for: Self.pause)
-        }
+        let isConnected = try await Self.polling.wait { await cluster.peer(id)?.online == true }
+        if isConnected { return }
         writeError("warning: \(host) was added but is not connected yet; see gluster peer status")
     }
 
     /// Until the new voters are promoted, the store does not survive the loss of a node.
     private func waitForVoters() async throws {
-        let end = ContinuousClock.now + Self.timeout
-        while ContinuousClock.now < end {
-            if let info = try? await cluster.get(API.getCluster()) {
-                // No voter is added while another voter is down.
-                guard let quorum = info.quorum, let wanted = quorum.votersWanted,
-                    quorum.voters.count < wanted, quorum.votersSilent?.isEmpty != false
-                else { return }
-            }
-            try await Task.sleep(for: Self.pause)
+        let isSettled = try await Self.polling.wait {
+            guard let info = try? await cluster.get(API.getCluster()) else { return false }
+            guard let quorum = info.quorum, let wanted = quorum.votersWanted else { return true }
+            // No voter is added while another voter is down.
+            return quorum.voters.count >= wanted || quorum.votersSilent?.isEmpty == false
         }
+        if isSettled { return }
         writeError("warning: the store is still adding voters; see glustercli cluster status")
     }
 

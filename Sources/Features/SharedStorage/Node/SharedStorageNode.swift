@@ -41,14 +41,21 @@ enum SharedStorageHandlers {
     }
 
     private static let mount = NodeHandler(SharedStorageCalls.mount) { id, node throws(GD2Error) in
+        try await waitUntilStarted(id, on: node)
+        try await SharedStorageMount.mount(on: node)
+        return true
+    }
+
+    private static func waitUntilStarted(
+        _ id: VolumeID, on node: any NodeTools, clock: ServiceClock = .system
+    ) async throws(GD2Error) {
         for _ in 0..<polls {
             if let volume = await node.volume(id), volume.isSharedStorage,
                 volume.head.state == .started
             {
-                try await SharedStorageMount.mount(on: node)
-                return true
+                return
             }
-            try? await Task.sleep(for: poll)
+            try? await clock.sleep(poll)
         }
         throw GD2Error(.unavailable, "the volume is not yet started on this node")
     }

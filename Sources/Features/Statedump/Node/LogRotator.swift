@@ -47,7 +47,8 @@ enum LogRotator {
     /// started.
     private static func log(of pid: Int32) -> String? {
         guard let bytes = ProcFile.contents(of: "/proc/\(pid)/cmdline") else { return nil }
-        let arguments = String(decoding: bytes, as: UTF8.self).split(separator: "\0").map(String.init)
+        let line = String(decoding: bytes, as: UTF8.self)
+        let arguments = line.split(separator: "\0").map(String.init)
         return arguments.drop { $0 != "-l" }.dropFirst().first
     }
 }

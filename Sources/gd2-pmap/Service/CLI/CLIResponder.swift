@@ -1,3 +1,4 @@
+import EventLoops
 import GlusterModel
 import GlusterRPC
 import HostSystem
@@ -13,29 +14,31 @@ actor CLIResponder {
     private let refused: RefusedClients
     /// The kind of each daemon, by the title that reports use.
     private let daemonKinds: [String: String]
+    private let clock: ServiceClock
     private var cachedIndex: VolumeIndex?
 
     /// The nodes that hold a lease, or nil if the store was unavailable.
     private var alive: Set<PeerID>?
     /// Whether gd2-brickd responded, for the nodes that were queried since `alive` was read.
     private var responding: [PeerID: Bool] = [:]
-    private var livenessExpires = ContinuousClock.now
+    private var livenessExpires = Duration.zero
 
     private var snapshotCounts: [VolumeID: Int] = [:]
     private var release = GlusterRelease.v10
-    private var infoExpires = ContinuousClock.now
+    private var infoExpires = Duration.zero
     /// True while a query reads from the store or other nodes.
     private var isLookingUp = false
 
     init(
         volfiles: VolfileServer, topologies: TopologyConfirmation, store: StoreClient,
-        refused: RefusedClients, daemonKinds: [String: String]
+        refused: RefusedClients, daemonKinds: [String: String], clock: ServiceClock = .system
     ) {
         self.volfiles = volfiles
         self.topologies = topologies
         self.store = store
         self.refused = refused
         self.daemonKinds = daemonKinds
+        self.clock = clock
     }
 
     func reply(
@@ -92,7 +95,7 @@ actor CLIResponder {
     private func info(
         _ volume: Volume, _ view: CLIView, _ keys: StoreKeys
     ) async throws -> [UInt8] {
-        if ContinuousClock.now >= infoExpires { try await refreshInfo(keys) }
+        if clock.now() >= infoExpires { try await refreshInfo(keys) }
         let count = snapshotCounts[volume.id] ?? 0
         return CLIReply.success(view.info(volume, snapshotsCount: count, release: release))
     }
@@ -102,7 +105,7 @@ actor CLIResponder {
     private func refreshInfo(_ keys: StoreKeys) async throws {
         try await beginLookup()
         defer { isLookingUp = false }
-        guard ContinuousClock.now >= infoExpires else { return }
+        guard clock.now() >= infoExpires else { return }
         if let version = GlusterInstallation.find()?.version,
             let major = Int(version.prefix(while: \.isNumber))
         {
@@ -116,7 +119,7 @@ actor CLIResponder {
             }
             snapshotCounts = Dictionary(grouping: owners) { $0 }.mapValues(\.count)
         }
-        infoExpires = ContinuousClock.now + Limits.lookupsKept
+        infoExpires = clock.now() + Limits.lookupsKept
     }
 
     private func status(
@@ -169,7 +172,7 @@ actor CLIResponder {
     private func liveNodes(_ keys: StoreKeys, of volume: Volume?) async throws -> Set<PeerID> {
         try await beginLookup()
         defer { isLookingUp = false }
-        if ContinuousClock.now >= livenessExpires {
+        if clock.now() >= livenessExpires {
             let prefix = keys.alive
             let leases = try? await store.list(prefix: prefix)
             try Task.checkCancellation()
@@ -177,7 +180,7 @@ actor CLIResponder {
                 Set(leases.values.compactMap { PeerID(String($0.key.dropFirst(prefix.count))) })
             }
             responding = [:]
-            livenessExpires = ContinuousClock.now + Limits.lookupsKept
+            livenessExpires = clock.now() + Limits.lookupsKept
         }
         guard let alive else { throw CLIFailure.unavailable }
         guard let volume else { return alive }
@@ -190,7 +193,7 @@ actor CLIResponder {
     }
 
     private func beginLookup() async throws {
-        while isLookingUp { try await Task.sleep(for: Limits.lookupPoll) }
+        while isLookingUp { try await clock.sleep(Limits.lookupPoll) }
         isLookingUp = true
     }
 }

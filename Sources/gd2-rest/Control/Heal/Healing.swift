@@ -1,3 +1,4 @@
+import EventLoops
 import Feature
 import GD2Error
 import GlusterModel
@@ -37,22 +38,24 @@ enum Healing: String, CaseIterable {
     private static let retryDelay = Duration.milliseconds(500)
 
     /// Retries while all bricks are online, because a daemon or a brick may have just started.
-    private static func start(_ volume: Volume, isFull: Bool, _ core: any VolumeCore) async throws {
+    private static func start(
+        _ volume: Volume, isFull: Bool, _ core: any VolumeCore, clock: ServiceClock = .system
+    ) async throws {
         var request = HealRequest(volume: volume.id, isFull: isFull)
         if isFull { request.spared = try await FullHeal.spared(of: volume, core) }
         let spared = Set(request.spared ?? [])
         var peers = Set(volume.topology.bricks.filter { !spared.contains($0.index) }.map(\.peer))
-        let deadline = ContinuousClock.now + connectTime
+        let deadline = clock.now() + connectTime
         while true {
             let answers = await core.perform(HealCalls.start, request, on: peers)
             peers = Set(answers.filter { (try? $0.value.get()) == nil }.keys)
-            guard !peers.isEmpty, ContinuousClock.now < deadline,
+            guard !peers.isEmpty, clock.now() < deadline,
                 await HealRoutes.info(of: volume, core).allSatisfy(\.isConnected)
             else {
                 return try core.requireAll(
                     answers, or: "cannot start healing volume \(volume.name) on all nodes")
             }
-            try await Task.sleep(for: retryDelay)
+            try await clock.sleep(retryDelay)
         }
     }
 

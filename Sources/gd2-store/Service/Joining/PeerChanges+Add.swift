@@ -1,4 +1,5 @@
 import Certificates
+import EventLoops
 import FoundationEssentials
 import GD2Error
 import GRPCCore
@@ -17,9 +18,9 @@ extension PeerChanges {
 
     /// Retries while the other node is busy or restarting, as it is just after a removal.
     func add(
-        _ text: String, code: String, metadata: [String: String]
+        _ text: String, code: String, metadata: [String: String], clock: ServiceClock = .system
     ) async throws -> PeerID {
-        let began = ContinuousClock.now
+        let began = clock.now()
         while true {
             do {
                 return try await addOnce(text, code: code, metadata: metadata)
@@ -29,15 +30,15 @@ extension PeerChanges {
                 let reason = error.peerRefusal
                 let isRetried = reason == .busy || reason == .unreachable || reason == .token
                 let limit = reason == .busy ? Limits.addWhileBusy : Limits.doubt
-                guard isRetried, ContinuousClock.now - began < limit
+                guard isRetried, clock.now() - began < limit
                 else { throw error }
             }
             // The random delay breaks the tie between two nodes that invite each other.
-            try await Task.sleep(for: .milliseconds(Int.random(in: Limits.addRetryMs)))
+            try await clock.sleep(.milliseconds(Int.random(in: Limits.addRetryMs)))
         }
     }
 
-    /// Throws as ``add(_:code:metadata:)`` would. Returns the name of the node that would be added.
+    /// Throws as ``add(_:code:metadata:clock:)`` would. Returns the name of the node that would be added.
     func checkAdd(_ text: String, code: String) async throws -> String {
         let (address, pairing) = try await addable(text, code: code)
         _ = try tokens.authority()

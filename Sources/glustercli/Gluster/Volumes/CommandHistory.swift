@@ -1,3 +1,4 @@
+import Formats
 import Glibc
 
 /// glusterd's cmd_history.log, which administrators and support tools read to see what was changed
@@ -15,7 +16,7 @@ enum CommandHistory {
         else { return nil }
         let result = failure.map { "FAILED : \($0)" } ?? "SUCCESS"
         let text = "\(command.joined(separator: " ")) : \(result)"
-        return text.split(whereSeparator: \.isNewline).joined(separator: " ")
+        return text.nonEmptyLines.joined(separator: " ")
     }
 
     /// Does nothing if the user may not write to the log.

@@ -9,14 +9,10 @@ enum HealWait {
         for limit: Duration = .seconds(30), pause: Duration = .seconds(1),
         _ change: () async throws -> Void
     ) async throws {
-        let deadline = ContinuousClock.now + limit
-        while true {
-            do {
-                return try await change()
-            } catch let error as GD2Error where error.fields["waiting-for"] == "heal" {
-                guard ContinuousClock.now < deadline else { throw error }
-            }
-            try await Task.sleep(for: pause)
-        }
+        try await Polling(limit: limit, pause: pause).retry(on: isHealing, change)
+    }
+
+    private static func isHealing(_ error: any Error) -> Bool {
+        (error as? GD2Error)?.fields["waiting-for"] == "heal"
     }
 }

@@ -47,7 +47,7 @@ enum GlusterQuota {
     private static let disabled = "Quota is disabled, please enable quota"
     private static let cliOp = XML("cliOp", "volQuota")
     /// How long `enable` waits for the cleanup that follows `disable`.
-    private static let cleanupSeconds = 60
+    private static let cleanup = Polling(limit: .seconds(60), pause: .seconds(1))
 
     /// Converts an error to glusterd's format.
     static func failure(_ error: any Error, of action: QuotaAction) -> any Error {
@@ -106,10 +106,9 @@ enum GlusterQuota {
 
     /// glusterd accepts `enable` right after `disable`, but gd2 first removes the old metadata.
     private static func waitForCleanup(of name: String, _ cluster: GlusterCluster) async throws {
-        for _ in 0..<cleanupSeconds {
+        _ = try await cleanup.wait {
             let crawls = try await cluster.get(API.quotaStatus(name)).bricks
-            guard crawls.contains(where: { $0.state == .running }) else { return }
-            try await Task.sleep(for: .seconds(1))
+            return !crawls.contains { $0.state == .running }
         }
     }
 
