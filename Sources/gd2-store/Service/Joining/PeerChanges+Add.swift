@@ -38,7 +38,7 @@ extension PeerChanges {
         }
     }
 
-    /// Throws as ``add(_:code:metadata:clock:)`` would. Returns the name of the node that would be added.
+    /// Throws as `add` would. Returns the name of the node that would be added.
     func checkAdd(_ text: String, code: String) async throws -> String {
         let (address, pairing) = try await addable(text, code: code)
         _ = try tokens.authority()
