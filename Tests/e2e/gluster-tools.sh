@@ -35,7 +35,8 @@ say glusterfind
 prints "Session s1 created" glusterfind create s1 gv0
 on 1 bash -c 'sleep 5; for n in $(seq 20); do echo $n >/run/mnt/f$n; done' || fail write
 lists() { on 1 glusterfind "$@" --disable-partial && [ "$(on 1 grep -c '^NEW f' /run/found)" = 20 ]; }
-wait_for 90 "the new files" lists pre s1 gv0 /run/found --regenerate-outfile || fail "pre: $(on 1 cat /run/found)"
+wait_for 90 "the new files" lists pre s1 gv0 /run/found --regenerate-outfile ||
+    { lists pre s1 gv0 /run/found --regenerate-outfile; fail "pre: $(on 1 cat /run/found)"; }
 prints updated glusterfind post s1 gv0
 lists query gv0 /run/found --full || fail query
 prints s1 glusterfind list
@@ -70,15 +71,18 @@ class Hook(http.server.BaseHTTPRequestHandler):
         self.send_response(200)
         self.end_headers()
 http.server.HTTPServer(("10.9.0.1", 9000), Hook).serve_forever()' >/dev/null 2>&1 &
-handover=$(sed -n 's/^ExecStartPre=-//p' units/gd2-glustereventsd.conf)
-on 2 bash -c "$handover; exec glustereventsd" >/dev/null 2>&1 &
-running() { on 1 gluster-eventsapi status | grep -q "UP | *UP"; }
-wait_for 60 glustereventsd running || fail "glustereventsd does not start"
 url=http://10.9.0.1:9000/
 for command in "webhook-test $url" "webhook-add $url" "webhook-mod $url -t token" "config-set log-level DEBUG" \
     "config-reset all" sync reload; do
     prints "UP | *OK" gluster-eventsapi $command
 done
+# glustereventsd removes its PID file once it listens (GlusterFS events/src/glustereventsd.py, main). gluster-eventsapi
+# therefore reports it as DOWN and cannot reload it, also with glusterd, so start it after adding the webhook.
+handover=$(sed -n 's/^ExecStartPre=-//p' units/gd2-glustereventsd.conf)
+on 2 bash -c "$handover; exec glustereventsd" >"$E2E_DISK/eventsd" 2>&1 &
+has_port() { on 2 ss -Hulpn4 sport = 55555 | grep -q glustereventsd; }
+wait_for 60 glustereventsd has_port || fail "glustereventsd has not taken the port: $(cat "$E2E_DISK/eventsd")"
+prints "$url" gluster-eventsapi status
 cli_on 2 volume set gv0 performance.write-behind off || fail "volume set"
 wait_for 30 "the event" on 1 grep -qs 'VOLUME_SET.*"name": "gv0"' /run/received || fail "the webhook has received no event"
 prints "UP | *OK" gluster-eventsapi webhook-del $url
