@@ -49,7 +49,7 @@ extension Diagnosis {
         return Finding(
             code: .volumeUnwritable, severity: .error, object: .volume(volume.name),
             why:
-                "a set is read-only or unavailable, because "
+                "a replica or disperse set is read-only or unavailable, because "
                 + "\(away.count) of its \(bricks.count) bricks \(away.count == 1 ? "is" : "are") "
                 + "offline or unreachable from this node (\(names))",
             next:

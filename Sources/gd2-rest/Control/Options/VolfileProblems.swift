@@ -40,7 +40,7 @@ struct VolfileProblems: Sendable {
 
     private static func finding(_ problem: VolfileProblem, others: Int) -> FindingInfo {
         let restart =
-            "stop and start the volume, or put each node into maintenance and back, one at a time"
+            "stop and start the volume, or enter and exit maintenance on one node at a time"
         let next =
             switch problem.kind {
             case .rejected: "fix the cause or undo the last option change; otherwise \(restart)"

@@ -44,7 +44,7 @@ extension TransactionRunner {
         let keys = try await keys()
         let value = try RecordCoding.encode(record)
         guard value.count <= StoreAPI.Limits.valueBytesMax else {
-            throw GD2Error(.tooLarge, "the volume has too many bricks for one transaction")
+            throw GD2Error(.tooLarge, "cannot apply the change: the volume has too many bricks")
         }
         let journalKey = keys.transaction(record.id)
         var operations: [StoreAPI.Operation] = [.put(key: journalKey, value: value)]

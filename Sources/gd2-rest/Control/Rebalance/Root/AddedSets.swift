@@ -12,7 +12,7 @@ import VolumeData
 /// repair source, so its root must already have the correct owner and mode.
 final class AddedSets: Sendable {
     var reconciler: ControlReconciler {
-        .periodic("added-sets", summary: "Prepares the root directory of added sets.") {
+        .periodic("added-sets", summary: "Prepares the root directory of new bricks.") {
             try await self.run(on: $0, $1)
         }
     }

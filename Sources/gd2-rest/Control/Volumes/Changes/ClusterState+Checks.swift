@@ -82,7 +82,8 @@ extension ClusterState {
         else { return }
         throw GD2Error(
             .conflict,
-            "\(refusal): its bricks were changed after the restored store snapshot was taken; "
+            "\(refusal): the store was restored from a snapshot that has an outdated brick "
+                + "list for this volume; "
                 + "run glustercli volume attach \(volume.name) first")
     }
 

@@ -24,7 +24,8 @@ struct VolumeRename: Sendable {
         try await cluster.refuseLocked(volume.name)
         try await core.spaces.admit(volume, as: name)
         let text =
-            "volume \(volume.name) would be renamed to \(name); clients could use either name"
+            "volume \(volume.name) would be renamed to \(name); clients would be able to mount "
+            + "it by either name"
         return DryRunInfo(changes: [
             PendingChange(
                 .set, "volume/\(volume.name)", text, from: "\(volume.name)", to: "\(name)")
