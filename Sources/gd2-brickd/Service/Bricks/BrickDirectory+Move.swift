@@ -23,9 +23,9 @@ extension BrickDirectory {
         guard found != nil || flags.force else {
             throw refusal(
                 .conflict,
-                "\(text) has never run under this version of gd2, so it cannot be distinguished "
-                    + "from the volume's other bricks; use force if you are sure that it is the "
-                    + "right brick"
+                "\(text) has no brick ID (it has never run under this version of gd2), so gd2 "
+                    + "cannot check which of the volume's bricks it is; use force if you are sure "
+                    + "that it is the right brick"
             )
         }
         guard found == nil || ids.contains(where: { $0.bytes == found }) else {

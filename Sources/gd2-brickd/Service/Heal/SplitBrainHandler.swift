@@ -42,7 +42,8 @@ extension SplitBrainSpec {
         if let brick = volume.topology.bricks.first(where: { $0.index == self.brick }) {
             guard let host = await node.host(of: brick.peer) else {
                 throw GD2Error(
-                    .unavailable, "the brick's address is not available on this node yet; try again"
+                    .unavailable,
+                    "this node has not loaded the source brick's address yet; try again"
                 )
             }
             guard !host.contains(":") else {

@@ -106,7 +106,8 @@ extension Supervisor {
             report.phase = .failed
             report.message =
                 (namesakes.contains(volume.id)
-                    ? "a newer volume has this name" : "the store has an outdated topology")
+                    ? "a newer volume has this name"
+                    : "the store has an outdated brick list for this volume")
                 + "; run glustercli volume attach \(volume.name)"
         }
         return report

@@ -57,7 +57,8 @@ enum RootHandlers {
         guard volume.topology.subvolumes.count == 1 else {
             throw GD2Error(
                 .unavailable,
-                "expected the volume to have one set, but this node's configuration has several"
+                "this step applies only to a volume with one replica or disperse set, but this "
+                    + "node's configuration of the volume has several"
             )
         }
         return volume

@@ -33,8 +33,8 @@ struct CLIStatus {
         let all = brickRows + daemonRows
         guard !all.isEmpty || request.isTasksOnly else {
             throw CLIFailure(
-                "no reachable node reports the requested processes of volume \(volume.name); run "
-                    + "glustercli volume status on a node")
+                "no reachable node has status for the requested bricks or daemons of volume "
+                    + "\(volume.name); run glustercli volume status on a node")
         }
         var values = tasks
         values["volname"] = "\(volume.name)"

@@ -54,8 +54,9 @@ struct SchemaSummary {
             node.programs.filter(\.refused).map { program in
                 "\(program.name) \(program.version) on \(node.name) supports "
                     + BuildReport.schemas(program.lowest, program.newest)
-                    + ", but the store uses schema \(info.version); it cannot make changes until "
-                    + "\(node.name) runs the same version as the other nodes"
+                    + ", but the store uses schema \(info.version); \(program.name) "
+                    + "cannot make changes until \(node.name) runs the same version as the "
+                    + "other nodes"
             }
         }
         guard !info.waitingFor.isEmpty else { return refused }

@@ -13,7 +13,8 @@ import VolumeData
 struct DirectoryTimes: Sendable {
     var reconciler: ControlReconciler {
         .periodic(
-            "directory-times", summary: "Aligns directory timestamps that block a dispersed heal."
+            "directory-times",
+            summary: "Fixes mismatched directory timestamps so that dispersed volumes can heal."
         ) {
             try await self.run(on: $0, $1)
         }

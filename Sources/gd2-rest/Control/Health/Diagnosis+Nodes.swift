@@ -159,7 +159,7 @@ extension Diagnosis {
             code: .authorityEnds, severity: .warning, object: .cluster,
             why:
                 "the CA for \(authority.use) \(Self.expiry(inSeconds: authority.expires - now)), "
-                + "along with its certificates",
+                + "along with all certificates that it issued",
             next: "to replace both CAs without downtime, run",
             command: "glustercli cluster ca rotate")
     }
@@ -217,7 +217,7 @@ extension Diagnosis {
             .joined(separator: "; ")
         return Finding(
             code: .leftToClean, severity: .warning, object: .node(node.name),
-            why: "brick cleanup is pending until the node returns: \(text)",
+            why: "gd2 cannot clean up these bricks until the node is back online: \(text)",
             next:
                 "start the node, or remove it if it is permanently lost; to check its status, run",
             command: "glustercli peer status")
@@ -228,8 +228,8 @@ extension Diagnosis {
             code: .clockUnkept, severity: .warning, object: .node(name),
             why: "the clock is not synchronized, so it will drift from the other nodes",
             next:
-                "install chrony or systemd-timesyncd, or check that it can reach a time server; "
-                + "on \(name), run",
+                "install chrony or systemd-timesyncd, or check that the node can reach a time "
+                + "server; on \(name), run",
             command: "timedatectl status")
     }
 
