@@ -58,7 +58,8 @@ struct Crawl: Hashable, Sendable, Codable {
             // killed, so the crawl is done only when the last file has been counted.
             if !isRemoval, !samples.allSatisfy(isCounted) {
                 throw GD2Error(
-                    .unavailable, "the brick has not counted all files; the crawl will be retried")
+                    .unavailable,
+                    "quota has not counted all files on the brick yet; the scan will be retried")
             }
         } catch {
             progress.message = error.message

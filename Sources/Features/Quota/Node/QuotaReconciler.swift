@@ -12,7 +12,7 @@ import Synchronization
 final class QuotaReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
-            "quota", summary: "Starts missing quota crawls and restores limits on bricks.",
+            "quota", summary: "Counts existing files for quota and reapplies missing limits.",
             where: { self.isNeeded(by: $0) },
             run: { try await self.run(for: $0, on: $1) })
     }
@@ -72,7 +72,7 @@ final class QuotaReconciler: Sendable {
         let part = Dictionary(uniqueKeysWithValues: missing.prefix(Self.limitsAtOnce).map(\.self))
         let problems = try await LimitHandlers.apply(part, to: volume, node)
         if let problem = problems.values.min() {
-            throw GD2Error(.unavailable, "cannot restore the limits: \(problem)")
+            throw GD2Error(.unavailable, "cannot reapply quota limits to the bricks: \(problem)")
         }
     }
 }

@@ -33,7 +33,7 @@ struct VolumeAttach: AsyncParsableCommand {
 struct VolumeAbandon: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "abandon",
-        abstract: "Abandon a volume's bricks that are newer than the restored store.",
+        abstract: "Abandon bricks that were added after the restored store snapshot was taken.",
         discussion: """
             Example: glustercli volume abandon gv0 --discard-data
             The volume keeps the topology in the restored store. If the store does not have the \

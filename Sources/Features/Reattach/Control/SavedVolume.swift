@@ -215,8 +215,8 @@ struct SavedVolume: Sendable {
             let places = set.filter(missing.contains).map(core.name(of:)).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
-                "cannot attach volume \(newest.name): too many bricks of a set are unavailable "
-                    + "(\(places)); "
+                "cannot attach volume \(newest.name): too many bricks of a replica or disperse "
+                    + "set are unavailable (\(places)); "
                     + (isDeleted
                         ? "start their nodes (if the trash was emptied, the bricks are gone)"
                         : "start their nodes, or add them to the cluster again"))

@@ -26,9 +26,11 @@ enum UnownedBricks {
                     code: "STORE_BEHIND", isError: true, volume: name,
                     why: (stored == nil
                         ? "it is missing from the restored store"
-                        : "the restored store has an outdated topology, so its bricks are stopped")
+                        : "the restored store has an outdated brick list for this volume, "
+                            + "so the volume's bricks are stopped")
                         + bricks,
-                    next: "attach the volume to restore the definition that its nodes last used",
+                    next: "attach the volume to restore the bricks and options "
+                        + "that its nodes last used",
                     command: "glustercli volume attach \(name)"))
         }
         return findings

@@ -94,7 +94,8 @@ struct SnapshotRestoration {
             restored.formUnion(left.map(\.index))
             if snapshot.isComplete(set, with: left) { continue }
             let reasons = set.compactMap { causes[$0.index] }.joined(separator: ", ")
-            let rest = left.isEmpty ? "" : ", and the rest of the set may not have all files"
+            let rest =
+                left.isEmpty ? "" : ", and the remaining snapshot copies may not have all files"
             throw GD2Error(
                 .conflict,
                 "\(refusal): \(reasons)\(rest); try a clone instead "

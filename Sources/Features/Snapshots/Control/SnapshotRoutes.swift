@@ -146,7 +146,7 @@ struct SnapshotAdmission: Admission {
         let effect =
             removal.kind == .wholeSets
             ? "could no longer be restored, only cloned"
-            : "may lose their copy of the data stored there"
+            : "may lose their copy of the data on the bricks being removed"
         return ["snapshots that include \(places) \(effect)"]
     }
 

@@ -101,7 +101,8 @@ struct HostCheck {
         case .mountBroker:
             let user = detail.drop { $0 != "." }.dropFirst()
             return warning(
-                .mountBroker, "geo-replication as user \(user) into \(value) will stop",
+                .mountBroker,
+                "geo-replication sessions that log in as \(user) to write to \(value) will stop",
                 "after the import, add the user again for each of these volumes",
                 "gluster-mountbroker add \(value.prefix { $0 != "," }) \(user)")
         case .environment:
@@ -111,7 +112,8 @@ struct HostCheck {
         case .unit:
             return warning(
                 .unitLeft, "\(path) does not apply to gd2's services or bricks",
-                "move the settings that you need, such as dependencies on mounts",
+                "copy any settings that you need, such as dependencies on mounts, "
+                    + "to the gd2-brickd unit",
                 "systemctl edit gd2-brickd")
         case .hook:
             return warning(

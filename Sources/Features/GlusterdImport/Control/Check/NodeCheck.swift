@@ -104,7 +104,8 @@ struct NodeCheck: Sendable {
         records.sorted { $0.key < $1.key }.flatMap { name, records in
             records.peers.filter { $0.state != 3 }.map { peer in
                 let state =
-                    peer.state == 6 ? "has rejected it as a peer" : "has not accepted it as a peer"
+                    peer.state == 6
+                    ? "has rejected this node as a peer" : "has not accepted this node as a peer"
                 return .node(
                     .peerRejected, peer.names.first ?? peer.id,
                     "glusterd on \(name) \(state)",

@@ -13,7 +13,9 @@ struct CloneBricks: StepAction {
         let input = try step.input(as: CloneStep.self)
         for brick in step.arguments.bricks where input.missing?.contains(brick.index) != true {
             guard let copy = input.copies[brick.index] else {
-                throw GD2Error(.invalid, "the clone step specifies no source for \(brick.path)")
+                throw GD2Error(
+                    .invalid,
+                    "cannot create brick \(brick.path): no snapshot copy to clone was specified")
             }
             let marks = CloneXattrs(
                 volume: step.arguments.volume, former: "\(input.former)",
