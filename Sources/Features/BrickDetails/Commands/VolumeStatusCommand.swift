@@ -24,7 +24,7 @@ struct VolumeStatusCommand: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var watch: WatchOption
     @Argument(help: "The name of the volume, or all.", completion: .volumes) var name = "all"
-    @Argument(help: "One of the views listed above.") var what: StatusPart?
+    @Argument(help: "The details to show, from the list above.") var what: StatusPart?
 
     func run() async throws {
         try await watch.running(common) {

@@ -32,7 +32,8 @@ enum BrickDetailHandlers {
             let bricks = try await node.knownVolume(request.volume).bricks(of: node.peer)
             let found = bricks.compactMap { exists(request.name, in: "\($0.path)") }
             guard !found.isEmpty else {
-                throw GD2Error(.unavailable, "the node's bricks are unreadable")
+                throw GD2Error(
+                    .unavailable, "cannot read the volume's brick directories on the node")
             }
             return found.contains(true)
         },

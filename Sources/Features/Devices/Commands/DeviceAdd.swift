@@ -22,7 +22,7 @@ struct DeviceAdd: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @OptionGroup var named: DeviceArguments
     @OptionGroup var settings: DeviceSettings
-    @Option(help: "lvm, btrfs, zfs, xfs or loop (default: detected automatically).")
+    @Option(help: "How to create bricks: lvm, btrfs, zfs, xfs or loop (default: auto-detected).")
     var provisioner: String?
     @Option(
         help: ArgumentHelp("Erase the disk first. Repeat its path to confirm.", valueName: "disk"))

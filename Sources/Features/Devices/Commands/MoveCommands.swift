@@ -227,7 +227,8 @@ struct DeviceMoves: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Flag(help: "Do not start any more moves. The devices stay disabled.") var stop = false
+    @Flag(help: "Do not start any more moves. Devices that were being evacuated stay disabled.")
+    var stop = false
 
     func run() async throws {
         try await running {

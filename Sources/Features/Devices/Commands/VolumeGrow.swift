@@ -19,8 +19,9 @@ struct VolumeGrow: AsyncParsableCommand {
     @Argument(help: "The name of the volume.", completion: .volumes) var name: String
     @Argument(help: "The capacity to add, such as 50G.", transform: { try SizeArgument($0) })
     var size: SizeArgument
-    @Option(help: "The new total number of sets.") var distribute: Int?
-    @Flag(help: "Allow new sets that cannot survive the loss of one zone.") var force = false
+    @Option(help: "The new total number of replica or disperse sets.") var distribute: Int?
+    @Flag(help: "Add bricks even if the volume then cannot survive the loss of one zone.")
+    var force = false
 
     func run() async throws {
         try await running {

@@ -41,7 +41,8 @@ package final class DeviceStorage: BrickStorage {
             return true
         }
         guard fits else {
-            throw GD2Error(.conflict, "a concurrent change has used the available space; try again")
+            throw GD2Error(
+                .conflict, "another operation has just used the device's free space; try again")
         }
     }
 

@@ -46,7 +46,8 @@ enum SiteHandlers {
         _ visit: GeoCalls.Visit, _ node: any NodeTools
     ) async throws(GD2Error) -> RemoteVolume {
         guard let volume = await node.volume(visit.volume) else {
-            throw GD2Error(.notFound, "volume \(visit.volume) is not known on this node yet")
+            throw GD2Error(
+                .notFound, "the node has not loaded volume \(visit.volume) yet; try again")
         }
         try await installKey(of: volume, on: node)
         let remote = try RemoteAddress(visit.address)

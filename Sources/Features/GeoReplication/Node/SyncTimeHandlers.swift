@@ -14,7 +14,9 @@ enum SyncTimeHandlers {
             let name = "trusted.glusterfs.\(seed.volume).\(seed.remote).stime"
             let time = (UInt64(clamping: ChangelogIndex.began(on: brick) ?? 0) << 32).bigEndian
             guard time != 0 else {
-                throw GD2Error(.conflict, "brick \(brick.path) has no changelogs")
+                throw GD2Error(
+                    .conflict,
+                    "brick \(brick.path) has no changelogs of the changes since the failover")
             }
             // gsyncd would find no history, and compare directories instead.
             guard !ChangelogIndex(of: brick).isEmpty else {

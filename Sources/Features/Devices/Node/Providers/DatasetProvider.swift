@@ -17,7 +17,7 @@ struct DatasetProvider: DeviceProvider {
     func fit(_ space: DeviceSpace) async throws(GD2Error) {
         let pool = try await device(space.device).pool
         guard let dataset = try await pool.dataset(mountedAt: space.directory), dataset.isMounted
-        else { throw GD2Error(.unavailable, "no dataset is mounted at \(space.directory)") }
+        else { throw GD2Error(.unavailable, "no ZFS dataset is mounted at \(space.directory)") }
         try await pool.limit(dataset.name, to: space.bytes)
     }
 

@@ -123,7 +123,8 @@ struct SessionCreation {
         let changed = try await core.setGeoSessions(sessions, of: current, for: call)
         let all = await SessionReport(changed, core).all()
         guard let made = all.last else {
-            throw GD2Error(.conflict, "the session was just deleted")
+            throw GD2Error(
+                .conflict, "the geo-replication session was deleted while it was being created")
         }
         return made
     }

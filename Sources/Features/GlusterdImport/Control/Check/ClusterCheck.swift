@@ -166,13 +166,14 @@ struct ClusterCheck: Sendable {
                     .snapshotsLeft,
                     "these snapshots stay on their disks, but gd2 will not manage them: "
                         + converted.omitted.joined(separator: ", "),
-                    next: "copy the files that you need from them first",
+                    next: "before you import, copy any files that you need out of these snapshots",
                     "gluster snapshot status volume \(volume.name)", isError: false)
             ]
         } catch {
             return [
                 check.finding(
-                    .notPossible, error.message, next: "check its snapshots and sessions",
+                    .notPossible, error.message,
+                    next: "check the volume's snapshots and geo-replication sessions",
                     "gluster volume info \(volume.name)")
             ]
         }
@@ -182,7 +183,7 @@ struct ClusterCheck: Sendable {
         of name: String, on holders: [String]
     ) async throws(GD2Error) -> LegacyVolume {
         guard let node = holders.first, let peer = nodes.answers[node]?.peer else {
-            throw GD2Error(.notFound, "no node has an intact copy of its configuration")
+            throw GD2Error(.notFound, "no node has an intact copy of the volume's configuration")
         }
         let answers = await core.query(GlusterdCalls.volume, name, on: [peer])
         guard let answer = answers[peer] else {

@@ -70,7 +70,8 @@ struct ConvertedLegacy {
             let group = record.origin.flatMap { groups[brick.peer]?[$0] }
             guard let device = record.device ?? group.map({ "/dev/\($0)/\(name)_\(position)" })
             else {
-                throw ImportBlocker("the volume group of its brick on \(record.host) is unknown")
+                throw ImportBlocker(
+                    "the LVM volume group of its brick on \(record.host) is unknown")
             }
             devices[brick.index] = device
         }
