@@ -39,8 +39,8 @@ public struct StoreConfiguration: DaemonConfiguration {
         "store-socket":
             "Path of the socket that the other daemons and etcdctl connect to. At most 107 bytes.",
         "address":
-            "IP address or host name of this node in volfiles and for clients, without a port or "
-            + "prefix length. If empty, the first non-loopback address is used. Set it "
+            "IP address or host name that clients and volfiles use for this node, without a port "
+            + "or prefix length. If empty, the first non-loopback address is used. Set it "
             + "before you create volumes.",
         "name": "Name of this node. If empty, the host name is used.",
         "client-port":
@@ -87,8 +87,8 @@ public struct StoreConfiguration: DaemonConfiguration {
         "etcd-quota-bytes":
             "Maximum size of the etcd database in bytes. At least 67108864 (64 MiB).",
         "callers":
-            "Table that maps Unix users to programs, in addition to the built-in entries. Each "
-            + "user gets the permissions of its program.",
+            "Table that maps Unix users to gd2 programs, in addition to the built-in entries. "
+            + "Each user gets that program's permissions.",
     ].merging(externalMeanings) { own, _ in own }
 
     public init() {}

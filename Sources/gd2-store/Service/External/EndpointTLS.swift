@@ -64,7 +64,7 @@ struct EndpointTLS: Sendable {
         _ path: String, for name: String, _ parse: () throws -> [Value]
     ) throws(GD2Error) -> [Value] {
         if let found = try? parse(), !found.isEmpty { return found }
-        throw GD2Error(.invalid, "\(path) is not a valid PEM file for \(name)")
+        throw GD2Error(.invalid, "\(path) (\(name)) is not a valid PEM file")
     }
 
     /// Returns the transport security for `url`. If the server certificate is rejected, `refused`

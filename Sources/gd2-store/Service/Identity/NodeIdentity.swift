@@ -148,8 +148,8 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
                 + "the bricks. To start over as a new node, stop gd2-store and gd2-etcd, delete "
                 + "everything in \(directory) and start them again"
         case .invalidMemberURL(let peer, let url):
-            "\(peer) has an invalid member URL \(url.debugDescription); correct address or "
-                + "etcd-peer-address in gd2-store.toml on that node"
+            "\(peer) has an invalid member URL \(url.debugDescription); correct the address "
+                + "or etcd-peer-address setting in gd2-store.toml on that node"
         case .noAuthority: "this node has no CA key to sign member certificates"
         case .otherTrust: "the CAs trusted on this node do not match the requested CAs"
         case .holderChanged(let peer):
@@ -161,7 +161,7 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
             "cannot start etcd on this node: the data of its assigned etcd member is missing; the "
                 + "store leader will retry or add this node as a new member"
         case .discarded: "this node discarded its etcd data and must rejoin as a new etcd member"
-        case .notPrepared: "no store member has been prepared on this node"
+        case .notPrepared: "this node has not been set up to run an etcd member"
         case .unreadableIdentity(let path):
             "cannot read \(path); restore its owner and mode (chown gd2-store, chmod 600)"
         }

@@ -33,7 +33,9 @@ struct JoinAcceptance: Sendable {
         }
         guard let reply else {
             throw GD2Error(
-                .notAllowed, "the invitation has expired or was already used; add the node again")
+                .notAllowed,
+                "the invitation to join the cluster has expired or was already used; add the node "
+                    + "again (glustercli peer add)")
         }
         return reply
     }

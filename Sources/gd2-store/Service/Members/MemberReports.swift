@@ -63,7 +63,7 @@ struct MemberReports: Sendable {
         if let member = stored.first(where: { $0.id == leader }) {
             let reported = polled[member.peer].map(\.message) ?? ""
             why =
-                "no plan received from leader \(peers.name(of: member.peer))"
+                "no membership plan received from leader \(peers.name(of: member.peer))"
                 + (reported.isEmpty ? ", which was just elected" : " (\(reported))")
         } else {
             why = "no reachable node is the leader (see glustercli peer status)"

@@ -13,7 +13,8 @@ struct Quorum: Sendable {
         guard !state.isExternal else {
             let names = peers.otherVoters.map(peers.name)
             return
-                "cannot connect to the external etcd through any directly connected node: "
+                "cannot connect to the external etcd through any of the nodes that have "
+                + "etcd-endpoints set: "
                 + "\(names.sorted().joined(separator: ", "))"
         }
         let isMember = peers.isMember(peers.own)

@@ -104,7 +104,8 @@ final class NodeCallers: Sendable {
     }
 
     private static let joinsOnly = RPCError(
-        code: .permissionDenied, message: "this key may be used only to join the cluster")
+        code: .permissionDenied,
+        message: "the caller's credentials may be used only to join the cluster")
 
     /// Checks whether the caller may call the method at all. The method does any further checks.
     func refusal(of caller: NodeCaller, calling method: MethodDescriptor) -> RPCError? {

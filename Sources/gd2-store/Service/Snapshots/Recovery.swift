@@ -84,8 +84,8 @@ struct Recovery: Sendable {
         guard let record = await node.role.record, record.member != nil else {
             throw GD2Error(
                 .notFound,
-                "cannot recover the store: this node is not a member and has no database; "
-                    + "run the command on a voter, or restore a snapshot"
+                "cannot recover the store: this node is not a member of the store, so it has no "
+                    + "copy of the database; run the command on a voter, or restore a snapshot"
             )
         }
         let database = "\(state)/\(record.dataDirectory)/member/snap/db"

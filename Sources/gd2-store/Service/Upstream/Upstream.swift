@@ -130,8 +130,8 @@ final class Upstream: Service, StoreRoute {
             throw RPCError(
                 code: .unavailable,
                 message:
-                    "waiting for the store at epoch \(wanted); the reachable store is still at "
-                    + "epoch \(found)"
+                    "waiting for the new store (epoch \(wanted)); this node can reach only "
+                    + "the old store, which is still at epoch \(found)"
             )
         }
     }

@@ -4,8 +4,9 @@ package import ArgumentParser
 package struct FenceOption: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Proceed without this unreachable node. You must keep clients from connecting to "
-                + "the node until it has received the change. Can be repeated.", valueName: "host"))
+            "Make the change even though this host is unreachable. You must keep clients from "
+                + "connecting to the host until it has received the change. Can be repeated.",
+            valueName: "host"))
     package var fence: [String] = []
 
     package init() {}

@@ -129,7 +129,7 @@ struct VolumeExpansion: Sendable {
         }
         let why: String? =
             if copies == 0 {
-                "the sets of a disperse volume cannot be resized; omit replica to add more sets"
+                "a disperse volume has no replica count; omit replica to add more disperse sets"
             } else if hasArbiter {
                 "sets that have an arbiter cannot get more replicas; remove the arbiters first "
                     + "(glustercli volume remove-brick \(volume.name) replica 2)"
@@ -156,7 +156,7 @@ struct VolumeExpansion: Sendable {
         guard volume.head.state == .stopped else { return }
         throw GD2Error(
             .conflict,
-            "\(refusal): the new replicas cannot heal while it is stopped; start it first "
+            "\(refusal): the new replicas cannot heal while it is stopped; start the volume "
                 + "(glustercli volume start \(volume.name)), or add force")
     }
 
