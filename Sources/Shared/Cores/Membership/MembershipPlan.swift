@@ -214,7 +214,7 @@ public struct MembershipPlan {
             return learner.isUsable ? .nothing : waitFor(learner)
         }
         if let candidate = roster.free.first { return .addLearner(candidate.peer) }
-        return wait("a second node should keep a copy of the store, but \(absent)")
+        return wait("cannot keep a copy of the store on a second node: \(absent)")
     }
 
     // MARK: Messages

@@ -119,7 +119,8 @@ struct VolumeRules {
         switch (key, volume.head.state) {
         case ("storage.linux-aio", .started): "the volume is started; stop it first"
         case ("cluster.granular-entry-heal", .started), ("cluster.granular-entry-heal", .stopped):
-            "the volume has been started before; use glustercli volume heal \(volume.name) "
+            "the volume has been started before, so this option cannot be set directly; "
+                + "use glustercli volume heal \(volume.name) "
                 + "granular-entry-heal instead"
         default: nil
         }

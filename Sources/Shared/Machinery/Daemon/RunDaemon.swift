@@ -21,7 +21,7 @@ public struct DaemonOptions: ParsableArguments {
     @Option(
         name: .customLong("set"),
         help: ArgumentHelp(
-            "Override a setting from the environment or file. Can be repeated.",
+            "Override a setting, even one from the environment or file. Can be repeated.",
             valueName: "key=value"))
     public var assignments: [String] = []
 

@@ -33,7 +33,7 @@ extension API {
         traits: [.job])
     public static let restartBricks = APIRoute<String, Void, Void>(
         "RestartBricks", .post, "/v1/volumes/{volume}/restart-bricks",
-        "Restart the bricks whose pending restart would interrupt clients.",
+        "Run pending brick restarts now, even if a restart would interrupt clients.",
         access: RouteAccess(.operator))
     public static let rebalanceStart = APIRoute<String, RebalanceReq, String>(
         "RebalanceStart", .post, "/v1/volumes/{volume}/rebalance/start",
@@ -45,5 +45,9 @@ extension API {
     public static let rebalanceStatus = APIRoute<String, Void, RebalanceStatus>(
         "RebalanceStatus", .get, "/v1/volumes/{volume}/rebalance",
         "Get the progress of a rebalance.",
-        query: [.flag("include-reset", "Also report a rebalance that a brick change has reset.")])
+        query: [
+            .flag(
+                "include-reset",
+                "Also report a rebalance that a brick change (such as replace-brick) has reset.")
+        ])
 }

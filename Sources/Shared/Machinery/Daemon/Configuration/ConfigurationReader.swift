@@ -30,7 +30,7 @@ struct CommonSettings: DaemonConfiguration {
             + "are then closed, and clients reconnect after the restart.",
         "metrics-socket":
             "Path of the Unix socket that serves metrics, used if systemd does not provide one. "
-            + "Empty disables it.",
+            + "An empty path disables the socket.",
     ]
 
     /// Ignores case, and accepts the level names that syslog and other loggers use.
