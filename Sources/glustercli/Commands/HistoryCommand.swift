@@ -19,7 +19,9 @@ struct HistoryCommand: AsyncParsableCommand {
     @Option(help: "Show only changes with this result: done, failed, denied or begun.")
     var result: String?
     @Option(
-        help: "Show only changes within a duration (30m, 12h, 7d) or since a date (2026-01-31).")
+        help: ArgumentHelp(
+            "Show only changes made in the given period (such as the last 30m, 12h or 7d), "
+                + "or since the given date (such as 2026-01-31)."))
     var since: String?
     @Option(help: "The number of most recent changes to show, or 0 for all.") var limit = 100
 

@@ -4,7 +4,7 @@ import RESTAPI
 
 struct ClusterMembers: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "members", abstract: "List the members of the store.",
+        commandName: "members", abstract: "List the members of the store (etcd).",
         discussion: """
             Example: glustercli cluster members
             For an external etcd, this lists its endpoints.

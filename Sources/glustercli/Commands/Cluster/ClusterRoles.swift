@@ -4,7 +4,8 @@ import RESTAPI
 
 struct ClusterRoles: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "roles", abstract: "Show which node holds each volume role, and why.",
+        commandName: "roles",
+        abstract: "Show which node holds each volume role (such as rebalance), and why.",
         discussion: """
             Example:
               glustercli cluster roles

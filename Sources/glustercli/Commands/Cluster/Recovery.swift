@@ -7,7 +7,7 @@ struct Recovery {
     var common: CommonOptions
 
     func run(isDryRun: Bool) async throws {
-        try common.refuseKey(because: "it replaces the store, where such keys are kept")
+        try common.refuseKey(because: "it replaces the store, where idempotency keys are kept")
         let request = API.recover(body: RecoverReq(snapshot: snapshot))
         if isDryRun { return try await common.plan(request) }
         // Throws if recovery isn't possible, which avoids a pointless prompt.

@@ -17,7 +17,7 @@ struct EventsList: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @Flag(name: [.short, .long], help: "Keep running, and print events as they occur.")
     var follow = false
-    @Option(help: ArgumentHelp("Show only events after this event.", valueName: "id"))
+    @Option(help: ArgumentHelp("Show only events after the one with this ID.", valueName: "id"))
     var after: String?
 
     func run() async throws {

@@ -8,7 +8,9 @@ struct UserOptions: ParsableArguments {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The user's name.", completion: .names(in: API.userList())) var name: String
-    @Option(help: "viewer, operator or admin.", completion: .list(Role.allCases.map(\.rawValue)))
+    @Option(
+        help: "The user's role: viewer, operator or admin.",
+        completion: .list(Role.allCases.map(\.rawValue)))
     var role: String
     @Option(
         help: ArgumentHelp(

@@ -10,7 +10,9 @@ struct SizeOptions: ParsableArguments {
         transform: { try SizeArgument($0) })
     var size: SizeArgument?
     @Option(
-        help: "With --size, the number of sets. Defaults to the fewest that fit on the devices.")
+        help: ArgumentHelp(
+            "With --size, the number of replica or disperse sets to distribute files over. "
+                + "Defaults to the fewest that fit on the devices."))
     var distribute: Int?
     @Option(help: "With --size, the maximum size of a brick.", transform: { try SizeArgument($0) })
     var maxBrickSize: SizeArgument?

@@ -33,7 +33,8 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("The new brick.", valueName: "new HOST:/PATH"))
     var new: String
     @Argument(
-        help: ArgumentHelp("Same as --force; commit is optional.", valueName: "commit force"))
+        help: ArgumentHelp(
+            "Same as --force. The word commit is optional.", valueName: "commit force"))
     var arguments: [String] = []
 
     func run() async throws {

@@ -5,7 +5,7 @@ import RESTAPI
 struct VolumeRestartBricks: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restart-bricks",
-        abstract: "Restart bricks to move them into or out of a shared process.",
+        abstract: "Restart bricks to move them into or out of a shared process (multiplexing).",
         discussion: """
             Example:
               glustercli volume restart-bricks gv0 --yes
