@@ -160,7 +160,7 @@ extension GraphBuilder {
         server["auth.login.\(path).allow"] = credentials.username
         server["auth.login.\(credentials.username).password"] = credentials.password
         server["auth-path"] = path
-        if volume.isOnlyForNodes { server["strict-auth-accept"] = "true" }
+        if volume.isSharedStorage { server["strict-auth-accept"] = "true" }
         let clients = allowedClients
         if let names = clients.names { server["auth.login.\(path).ssl-allow"] = names }
         server["auth.addr.\(path).allow"] = clients.addresses

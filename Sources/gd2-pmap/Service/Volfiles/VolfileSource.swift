@@ -19,7 +19,7 @@ enum VolfileSource {
         case .client(let name):
             guard let volume = cluster.volume(everNamed: name) else { return nil }
             let origin = volume.head.snapshot.flatMap { cluster.volumes[$0.origin] } ?? volume
-            return isTrusted || !origin.isOnlyForNodes ? .role(.client, volume) : nil
+            return isTrusted || !origin.isSharedStorage ? .role(.client, volume) : nil
         case .daemon(let kind, let name):
             guard isTrusted, let daemon = daemons.first(where: { $0.kind == kind }) else {
                 return nil

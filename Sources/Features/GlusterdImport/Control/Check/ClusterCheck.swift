@@ -124,7 +124,7 @@ struct ClusterCheck: Sendable {
                 .merging(checked.accepted) { $1 }
             volume.noteSpellings(options)
             let shared = nodes.records.values.map { $0.options[SharedStorage.optionKey] }
-            if volume.isOnlyForNodes, shared.contains("enable") {
+            if "\(volume.name)" == SharedStorage.volumeName, shared.contains("enable") {
                 volume.head.metadata[SharedStorage.metadataKey] = "enable"
             }
             if let other = try? await core.volume("\(volume.name)") {

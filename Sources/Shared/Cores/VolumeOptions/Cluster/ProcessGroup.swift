@@ -20,7 +20,7 @@ public struct ProcessGroup: Hashable, Sendable, CustomStringConvertible {
         var lines = volume.options.filter { Self.depends(on: $0.key) }.map {
             "\($0.key)=\($0.value)\n"
         }
-        if volume.isOnlyForNodes { lines.append("strict-auth-accept=true\n") }
+        if volume.isSharedStorage { lines.append("strict-auth-accept=true\n") }
         // FNV-1a with 64 bits.
         let digest = lines.sorted().joined().utf8.reduce(0xcbf2_9ce4_8422_2325 as UInt64) {
             ($0 ^ UInt64($1)) &* 0x100_0000_01b3

@@ -9,12 +9,11 @@ public enum SharedStorage {
 }
 
 extension Volume {
-    /// Whether only root on the nodes may mount the volume. glusterd decides this by name alone
-    /// (glusterd-volgen.c, `generate_client_volfiles`).
-    public var isOnlyForNodes: Bool { name.description == SharedStorage.volumeName }
-
-    /// Whether every node keeps the volume mounted.
+    /// Whether every node keeps the volume mounted, and only root on a node may mount it. glusterd
+    /// restricts any volume of this name (glusterd-volgen.c, `generate_client_volfiles`), but that
+    /// would disconnect the clients of a volume that was created by hand.
     public var isSharedStorage: Bool {
-        isOnlyForNodes && head.metadata[SharedStorage.metadataKey] == "enable"
+        name.description == SharedStorage.volumeName
+            && head.metadata[SharedStorage.metadataKey] == "enable"
     }
 }
