@@ -37,7 +37,7 @@ measure "gd2, in the clear" 30 gv0
 measure "gd2, TLS" 20 gv0
 
 must volume stop gv0 --yes >/dev/null
-on 1 bash -c ". Tests/e2e/node.sh; . Tests/e2e/pki.sh; node_hold gd2-pmap; rm /run/glusterd.socket; find /var/lib/glusterd -maxdepth 2 -lname '*/gd2/.node/*' -delete; use_certificate $E2E_DISK/ssl; glusterd -p /run/glusterd.pid"
+on 1 bash -c ". Tests/e2e/node.sh; . Tests/e2e/pki.sh; node_hold gd2-pmap; rm /run/glusterd.socket; find /var/lib/glusterd -maxdepth 2 -lname '*gd2/.node/*' -delete; use_certificate $E2E_DISK/ssl; glusterd -p /run/glusterd.pid"
 client 20 umount /var/lib/glusterd
 for n in 20 30; do g volume create v$n 10.$n.0.1:/run/bricks/$n force >/dev/null || fail "no volume of glusterd"; done
 { g volume set v20 client.ssl on && g volume set v20 server.ssl on && g volume start v20 && g volume start v30; } >/dev/null || fail "glusterd's volumes do not start"

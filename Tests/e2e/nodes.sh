@@ -101,7 +101,7 @@ glusterds_start() { # OP-VERSION
     local i
     for i in 1 2 3; do
         on $i bash -c '. Tests/e2e/node.sh; touch "$RUN/gd2-pmap.hold"; node_hold gd2-pmap; rm -f /run/glusterd.socket; mkdir -p /var/lib/glusterd
-            find /var/lib/glusterd -maxdepth 2 -lname "*/gd2/.node/*" -delete
+            find /var/lib/glusterd -maxdepth 2 -lname "*gd2/.node/*" -delete
             printf "UUID=%s\noperating-version=%s\n" "$(cat /proc/sys/kernel/random/uuid)" "$0" >/var/lib/glusterd/glusterd.info
             glusterd -p /run/glusterd.pid' "$1" || fail "no glusterd on h$i"
     done

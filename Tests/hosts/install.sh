@@ -11,7 +11,7 @@ fail() {
 }
 installed() { # lists gd2's installed files
     on sh -c 'find /usr /etc/logrotate.d /etc/systemd -xdev ! -type d \( -path "*/gd2/*" -o -name "gd2*" -o -name "*-gd2.conf" -o -name "glustercli*" \)
-        find /var/lib/glusterd -lname "*/gd2/*"
+        find /var/lib/glusterd -lname "*gd2/*"
         find /usr -xdev -name "gluster-bricks*"' | grep -v "^$PWD/"
 }
 # Tests/hosts/run installs gd2 on each host, but not on this one.

@@ -63,7 +63,7 @@ if [ -d /run/systemd/system ]; then systemctl daemon-reload || true; fi
 if [ "$1" = 0 ]; then
     [ ! -e /usr/sbin/gluster.distrib ] || mv /usr/sbin/gluster.distrib /usr/sbin/gluster
     # glusterd would lose a new volume with the same name as one of these links.
-    [ ! -d /var/lib/glusterd/vols ] || find /var/lib/glusterd/vols -maxdepth 1 -lname '/var/lib/glusterd/gd2/*' -delete
+    [ ! -d /var/lib/glusterd/vols ] || find /var/lib/glusterd/vols -maxdepth 1 \( -lname '../gd2/*' -o -lname '/var/lib/glusterd/gd2/*' \) -delete
 fi
 
 %files

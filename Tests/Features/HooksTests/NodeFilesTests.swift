@@ -45,6 +45,15 @@ import Testing
         }
     }
 
+    @Test func linksResolveAtAnotherPath() throws {
+        try TemporaryFolder.with { path in
+            publish([other.id: other], in: path + "/host")
+            try FileManager.default.moveItem(atPath: path + "/host", toPath: path + "/container")
+            #expect(read(path + "/container/glusterd.info") != nil)
+            #expect(read("\(path)/container/peers/\(other.id)") != nil)
+        }
+    }
+
     @Test(arguments: ["peers/a", "vols/gv0/info", "running"])
     func glusterdWithStateKeepsItsFiles(state: String) throws {
         try TemporaryFolder.with { path in

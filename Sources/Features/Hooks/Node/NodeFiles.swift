@@ -52,8 +52,13 @@ struct NodeFiles: Sendable {
         makeDirectory(directories.gluster + "/peers")
         archiveUnusedID()
         for name in [Self.info] + peers(in: own) {
-            logged("symlink", place(name), symlink("\(own)/\(name)", place(name)))
+            logged("symlink", place(name), symlink(Self.relativeTarget(name), place(name)))
         }
+    }
+
+    /// The links are relative, because monitoring containers mount the directory at other paths.
+    private static func relativeTarget(_ name: String) -> String {
+        (name == info ? "" : "../") + "gd2/\(directoryName)/\(name)"
     }
 
     /// A directory that cannot be read counts as state.
@@ -75,7 +80,7 @@ struct NodeFiles: Sendable {
     }
 
     private func removeLink(_ name: String) {
-        guard target(of: name) == "\(own)/\(name)" else { return }
+        guard target(of: name) == Self.relativeTarget(name) else { return }
         logged("unlink", place(name), unlink(place(name)))
     }
 

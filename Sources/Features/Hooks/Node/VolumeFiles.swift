@@ -14,6 +14,9 @@ struct VolumeFiles: Sendable {
     let peers: [PeerID: Peer]
     let makesLinks: Bool
 
+    /// Relative to `vols`, so that the links work wherever glusterd's directory is mounted.
+    static let linkPrefix = "../gd2/"
+
     private var links: String { directories.gluster + "/vols" }
 
     func replaceAll(with volumes: [Volume]) {
@@ -49,7 +52,7 @@ struct VolumeFiles: Sendable {
                 logged("rename", link, rename("\(link)/\(name)", "\(directory)/\(name)"))
             }
             logged("rmdir", link, rmdir(link))
-            logged("symlink", link, symlink(directory, link))
+            logged("symlink", link, symlink(Self.linkPrefix + "\(volume.head.volfileName)", link))
         }
     }
 
@@ -70,7 +73,9 @@ struct VolumeFiles: Sendable {
 
     private func removeLink(_ name: String) {
         let target = try? FileManager.default.destinationOfSymbolicLink(atPath: "\(links)/\(name)")
-        if target?.hasPrefix(directories.volumeFiles + "/") == true {
+        // Earlier releases created absolute links.
+        let prefixes = [Self.linkPrefix, directories.volumeFiles + "/"]
+        if let target, prefixes.contains(where: { target.hasPrefix($0) }) {
             logged("unlink", "\(links)/\(name)", unlink("\(links)/\(name)"))
         }
     }

@@ -90,6 +90,7 @@ struct GlusterdDirectory: Sendable {
     /// Moves volumes, snapshots and peers to `imported`. `own` has gd2's files for scripts.
     func archive(linkingTo own: String) throws(GD2Error) {
         let files = FileManager.default
+        let prefix = own == path + "/gd2" ? VolumeFiles.linkPrefix : own + "/"
         do {
             for (directory, names) in try [
                 ("vols", volumes()), ("snaps", names(in: "snaps")), ("peers", peers()),
@@ -106,8 +107,7 @@ struct GlusterdDirectory: Sendable {
                     guard directory == "vols", files.fileExists(atPath: "\(own)/\(name)") else {
                         continue
                     }
-                    try files.createSymbolicLink(
-                        atPath: place, withDestinationPath: "\(own)/\(name)")
+                    try files.createSymbolicLink(atPath: place, withDestinationPath: prefix + name)
                 }
             }
         } catch {
