@@ -1,5 +1,6 @@
 import FeatureAPI
 import GD2Error
+import GlusterModel
 import NIOCore
 import RESTAPI
 import StoreAPI
@@ -32,6 +33,7 @@ package struct RouteRunner: Sendable {
     }
 
     package func read(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
+        await waitForJoinedCluster()
         await catchUp()
         // Get the tag first. A tag that is older than the response can only cause a refusal.
         let tag = tags.current(route.description, call)
@@ -49,6 +51,7 @@ package struct RouteRunner: Sendable {
     /// Makes the change, or returns its plan if `call` is a dry run.
     package func change(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
         if route.plan != nil { try Self.checkQuery(of: call, route.description) }
+        await waitForJoinedCluster()
         try route.description.checkNotFrozen(cluster.reader.current)
         try await cluster.checkServerQuorum(route.description, call)
         guard try call.flag(dryRunParameter) else { return try await audited(route, call) }
@@ -93,6 +96,23 @@ package struct RouteRunner: Sendable {
         }
         guard status?.available == true else { return }
         _ = try? await cluster.mirror.first(timeout: wait) { $0.freshness == .current }
+    }
+
+    /// A join restarts gd2-store, and the mirror keeps the node's former, empty cluster until it
+    /// has reconnected. Waits for the new cluster, because the join may already be confirmed.
+    private func waitForJoinedCluster() async {
+        let view = cluster.mirror.view
+        guard case .stale(let age?) = view.freshness, age < Limits.justStarted else { return }
+        let state = cluster.reader.current
+        guard state.peers.count <= 1, state.volumes.isEmpty else { return }
+        let store = cluster.store
+        let identity: StoreIdentity? = await firstAnswer(within: Limits.readWait) {
+            try? await store.identity()
+        }
+        guard let joined = identity?.cluster, joined != view.identity?.cluster else { return }
+        _ = try? await cluster.mirror.first(timeout: Limits.busyCatchUp) {
+            $0.identity?.cluster == joined && $0.freshness == .current
+        }
     }
 
     private func audited(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
