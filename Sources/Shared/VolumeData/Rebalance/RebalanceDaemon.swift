@@ -20,7 +20,7 @@ package struct RebalanceDaemon: ManagedDaemon {
     package func arguments(for volumes: [Volume], on peer: PeerID) -> [String] {
         let task = volumes.first.flatMap(task)
         let options = [
-            "*dht.use-readdirp=yes", "*dht.lookup-unhashed=yes", "*dht.assert-no-child-down=yes",
+            "*dht.use-readdirp=no", "*dht.lookup-unhashed=yes", "*dht.assert-no-child-down=yes",
             "*replicate*.data-self-heal=off", "*replicate*.metadata-self-heal=off",
             "*replicate*.entry-self-heal=off", "*dht.readdir-optimize=on",
             "*dht.rebalance-cmd=\(RebalanceCommand(task?.command).number)",
