@@ -21,6 +21,10 @@ public struct ProcessGroup: Hashable, Sendable, CustomStringConvertible {
             "\($0.key)=\($0.value)\n"
         }
         if volume.isSharedStorage { lines.append("strict-auth-accept=true\n") }
+        // As in glusterd, a volume of this name never shares a process with other volumes.
+        if !volume.isSharedStorage, volume.name.description == SharedStorage.volumeName {
+            lines.append("shared-storage\n")
+        }
         // FNV-1a with 64 bits.
         let digest = lines.sorted().joined().utf8.reduce(0xcbf2_9ce4_8422_2325 as UInt64) {
             ($0 ^ UInt64($1)) &* 0x100_0000_01b3
