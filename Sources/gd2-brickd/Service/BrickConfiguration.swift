@@ -27,23 +27,25 @@ public struct BrickConfiguration: DaemonConfiguration {
         "store-socket": "gd2-store's socket.",
         "brickd-socket": "The socket that gd2-rest and gd2-pmap connect to.",
         "local-socket": "gd2-pmap's root-only socket, from which bricks fetch their volfiles.",
-        "rest-tasks-socket": "gd2-rest's socket for its background tasks.",
+        "rest-tasks-socket":
+            "gd2-rest's tasks-socket, used to list and run gd2-rest's background tasks.",
         "run-directory": "Directory for the sockets and PID files of bricks and self-heal daemons.",
         "log-directory": "Directory for GlusterFS logs. Brick logs are in its bricks subdirectory.",
         "gluster-directory":
-            "glusterd's working directory, where some xlators keep files. It is created at "
-            + "startup.",
+            "Path of glusterd's working directory. Some xlators keep files there even without "
+            + "glusterd, so gd2-brickd creates the directory at startup.",
         "glusterfsd": "Path of the brick executable.",
         "glusterfs": "Path of the executable for self-heal daemons.",
         "process-manager":
-            "How to run bricks and self-heal daemons: systemd (as transient units), detached (in "
-            + "their own sessions), or auto (systemd if it is running).",
+            "How to run bricks and self-heal daemons: systemd (as transient units), detached "
+            + "(as background processes, without systemd), or auto (systemd if it is running).",
         "firewall-hook":
             "Program to run when the ports that must be open change. It receives one argument per "
             + "port, such as 24007/tcp=10.0.1.0/24,10.0.2.0/24. Leave empty to disable.",
         "port-range":
-            "Port range for bricks, as LOW-HIGH between 1 and 65535. GlusterFS's firewall rules "
-            + "open the default range. Running bricks keep their ports until they restart.",
+            "Port range for bricks, as LOW-HIGH between 1 and 65535. GlusterFS's firewalld "
+            + "service opens only the default range. Running bricks keep their ports until they "
+            + "restart.",
         "starts-at-once":
             "Maximum number of processes that can be starting at the same time, from 1 to 1000. "
             + "Further processes are queued.",
@@ -51,8 +53,8 @@ public struct BrickConfiguration: DaemonConfiguration {
             "Whether to restart a brick that exits unexpectedly. If false, the brick stays down, "
             + "as with glusterd, until volume start --force or the next start of gd2-brickd.",
         "callers":
-            "Table that maps Unix users to gd2 programs. Each user gets that program's "
-            + "permissions. The entries extend the built-in table.",
+            "Table of additional Unix users that may call gd2-brickd. Each entry maps a user to "
+            + "a gd2 program, such as gd2-rest, and gives the user that program's permissions.",
     ]
 
     public init() {}

@@ -24,7 +24,8 @@ public struct PmapConfiguration: DaemonConfiguration {
         "pmap-socket": "Path of the socket that gd2-rest uses to list a volume's clients.",
         "handover-socket": "Path of the socket used to pass HTTP connections to gd2-rest.",
         "local-socket":
-            "Path of the root-only socket for this node's bricks and self-heal daemons.",
+            "Path of the root-only socket from which this node's bricks and self-heal daemons "
+            + "fetch their volfiles.",
         "listen-address":
             "Address to listen on for GlusterFS clients and HTTP. If empty, all IPv4 and IPv6 "
             + "addresses are used. Under systemd, the gd2-pmap-rpc socket unit overrides "
@@ -36,10 +37,11 @@ public struct PmapConfiguration: DaemonConfiguration {
             "Seconds to wait for data on a new connection before closing it (1 to 600).",
         "certificate-directory":
             "Directory with glusterfs.pem, glusterfs.key and glusterfs.ca, for clients that use "
-            + "GlusterFS management encryption. If empty, the unit's credentials or "
-            + "GlusterFS's default directory are used.",
+            + "GlusterFS management encryption. If empty, gd2-pmap uses the files in GlusterFS's "
+            + "default directory or, if there are none, those in brickd-certificate-directory.",
         "brickd-certificate-directory":
-            "Directory with the certificates that gd2-brickd generates when none are provided.",
+            "Directory with the management encryption certificates that gd2-brickd generates if "
+            + "you do not provide your own.",
         "require-encryption":
             "Whether to reject GlusterFS clients that connect over TCP without management "
             + "encryption (true or false).",
@@ -48,8 +50,8 @@ public struct PmapConfiguration: DaemonConfiguration {
             + "volume-info (only volume info for a named volume), or all (also volume names, "
             + "access lists, status and peers).",
         "callers":
-            "Table that maps Unix users to gd2 programs. Each user gets that program's "
-            + "permissions. The entries extend the built-in table.",
+            "Table of additional Unix users that may call gd2-pmap. Each entry maps a user to a "
+            + "gd2 program, such as gd2-rest, and gives the user that program's permissions.",
     ]
 
     public init() {}

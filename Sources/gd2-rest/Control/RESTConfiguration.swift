@@ -22,20 +22,23 @@ public struct RESTConfiguration: DaemonConfiguration {
 
     public static let meanings = [
         "state-directory":
-            "Directory for the local cache of the store, the HTTPS certificate, the token "
-            + "secret and the option table cache.",
+            "Directory for the local cache of the store, the HTTPS certificate, the secret that "
+            + "signs REST tokens, and the cached list of GlusterFS volume options.",
         "store-socket": "Path of gd2-store's socket.",
         "brickd-socket": "Path of gd2-brickd's socket.",
         "pmap-socket": "Path of gd2-pmap's socket, used to list a volume's clients.",
         "rest-socket": "Socket on which gd2-rest serves glustercli and other local callers.",
         "handover-socket": "Socket on which gd2-rest receives HTTP connections from gd2-pmap.",
-        "tasks-socket": "Socket on which gd2-rest accepts requests to list and run its tasks.",
+        "tasks-socket":
+            "Socket on which gd2-rest accepts requests to list and run its background tasks "
+            + "(glustercli task).",
         "admin-group":
             "Unix group whose members have full access through rest-socket. Root and the user "
             + "that runs gd2-rest always have full access.",
         "convergence-seconds":
-            "Seconds to wait for the bricks when starting or stopping a volume, from 1 to 600. "
-            + "The request itself still times out after 60 seconds.",
+            "Seconds (1 to 600) to wait for the bricks when starting or stopping a volume. With "
+            + "a value above 60, the command reports a timeout after 60 seconds, but its job "
+            + "keeps waiting for the rest of the time (see glustercli job list).",
         "tls-certificate":
             "PEM file with the HTTPS certificate. Requires tls-key. If empty, gd2-rest generates "
             + "a certificate. The file is read again on reload.",

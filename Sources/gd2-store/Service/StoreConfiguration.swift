@@ -34,8 +34,8 @@ public struct StoreConfiguration: DaemonConfiguration {
 
     public static let meanings = [
         "state-directory":
-            "Directory for the node's identity, certificates, role file and etcd data. Pass the "
-            + "same path to gd2-etcd as --state-directory.",
+            "Directory for the node's identity, certificates, etcd startup settings (role.json) "
+            + "and etcd data. Pass the same path to gd2-etcd as --state-directory.",
         "store-socket":
             "Path of the socket that the other daemons and etcdctl connect to. At most 107 bytes.",
         "address":
@@ -44,41 +44,45 @@ public struct StoreConfiguration: DaemonConfiguration {
             + "before you create volumes.",
         "name": "Name of this node. If empty, the host name is used.",
         "client-port":
-            "TCP port (1 to 65535) that is advertised to GlusterFS clients. gd2-pmap listens on "
-            + "it.",
+            "TCP port (1 to 65535) that is advertised to GlusterFS clients. Set this to the "
+            + "port that gd2-pmap listens on.",
         "node-listen": "HOST:PORT to listen on for mTLS connections from other nodes.",
         "gluster-events":
-            "Receive events from GlusterFS processes on loopback UDP port 55555. Turn this off to "
-            + "run glustereventsd without systemd.",
+            "Receive events from GlusterFS processes on loopback UDP port 55555. glustereventsd "
+            + "needs the same port, so turn this off if you start glustereventsd without systemd. "
+            + "Under systemd, the port is handed over automatically.",
         "open-join":
-            "Allow joins without a pairing code or token, as in GD1 and GD2. While this node is "
-            + "not in a cluster, any node can add it. This node can also add other nodes "
-            + "without a code. Anyone who can reach the port can then join the cluster.",
+            "Allow joins without a pairing code or token, as glusterd and GlusterD2 do. While "
+            + "this node has no peers, any node can add it to a cluster. This node can also add "
+            + "other nodes that have open-join set, without a code. Anyone who can reach this "
+            + "node's node-listen port (24008 by default) can join its cluster.",
         "probe-token-file":
-            "Path of a shared secret of at least 32 random characters. A node with the same "
-            + "secret can add this node without a pairing code, while this node has no volumes or "
-            + "peers. Use owner root:gd2-store and mode 640. The file is optional, and is read at "
-            + "each use.",
+            "Path of the file with the probe token, a shared secret of at least 32 random "
+            + "characters. A node with the same secret can add this node without a pairing code, "
+            + "while this node has no volumes or peers. Use owner root:gd2-store and mode 640. "
+            + "The file is optional, and is read at each use.",
         "voters-max":
-            "Maximum number of voters in a cluster of five or more nodes: 3, 5 or 7. The value on "
-            + "the store leader applies.",
+            "Maximum number of voters: 3, 5 or 7. A cluster of fewer than five nodes has at "
+            + "most three. Only the store leader's value is used, so set the same value on every "
+            + "node.",
         "replace-voter-after-seconds":
             "Seconds that a voter may be unreachable before another node replaces it. At least 10.",
         "exchange-after-removal-seconds":
-            "Seconds (0 to 86400) to wait before rotating the CAs after removing a node that held "
-            + "their keys. The wait restarts at each membership change, so that several "
-            + "removals cause only one rotation. The value on the store leader applies.",
+            "Seconds (0 to 86400) to wait before rotating the CAs after removing a node that "
+            + "held their keys. The wait restarts at each membership change, so that several "
+            + "removals cause only one rotation. Only the store leader's value is used, so set "
+            + "the same value on every node.",
         "snapshot-hours":
-            "Hours between store snapshots, or 0 to disable them. Each member keeps them in the "
-            + "snapshots subdirectory of its state directory.",
+            "Hours between store snapshots, or 0 to disable them. Each voter and learner keeps "
+            + "them in the snapshots subdirectory of its state directory.",
         "witness":
             "Run this node as a witness, which votes but has no bricks. A witness needs only "
             + "gd2-store and gd2-etcd.",
         "brickd-socket": "Path of gd2-brickd's socket, used to relay requests from other nodes.",
         "sender-socket": "Path of gd2-sender's socket, used to post to webhooks and send traces.",
         "etcdctl-binary":
-            "Path of etcdctl, used to restore snapshots. If etcdutl is in the same directory, it "
-            + "is used instead.",
+            "Path of etcdctl, used to restore snapshots. If etcdutl is in the same directory, "
+            + "gd2-store uses etcdutl instead.",
         "etcd-binary":
             "Path of etcd. Changes to this and the other etcd settings take effect after you "
             + "restart gd2-store and then gd2-etcd.",
@@ -87,8 +91,8 @@ public struct StoreConfiguration: DaemonConfiguration {
         "etcd-quota-bytes":
             "Maximum size of the etcd database in bytes. At least 67108864 (64 MiB).",
         "callers":
-            "Table that maps Unix users to gd2 programs, in addition to the built-in entries. "
-            + "Each user gets that program's permissions.",
+            "Table of additional Unix users that may call gd2-store. Each entry maps a user to "
+            + "a gd2 program, such as gd2-rest, and gives the user that program's permissions.",
     ].merging(externalMeanings) { own, _ in own }
 
     public init() {}

@@ -28,7 +28,10 @@ public enum SenderDaemon {
 public struct SenderConfiguration: DaemonConfiguration {
     public var senderSocket = "/run/gd2/sender.sock"
 
-    public static let meanings = ["sender-socket": "The socket that gd2-store connects to."]
+    public static let meanings = [
+        "sender-socket":
+            "Socket on which gd2-sender receives webhook posts and traces from gd2-store."
+    ]
 
     public init() {}
 

@@ -81,7 +81,7 @@ struct CheckIn: Sendable {
         }
         guard isAnswered.load(ordering: .relaxed) else {
             throw RPCError(
-                code: .notFound, message: "this node's session with the store has expired")
+                code: .notFound, message: "this node's heartbeat in the store has expired")
         }
     }
 
@@ -97,7 +97,7 @@ struct CheckIn: Sendable {
             guard .now < end else {
                 throw RPCError(
                     code: .deadlineExceeded,
-                    message: "timed out renewing this node's session with the store")
+                    message: "timed out sending this node's heartbeat to the store")
             }
             try await Task.sleep(for: .milliseconds(Limits.retryMs))
         }

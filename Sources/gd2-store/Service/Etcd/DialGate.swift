@@ -38,7 +38,9 @@ final class DialGate: ClientInterceptor {
             StreamingClientResponse<Output>
     ) async throws -> StreamingClientResponse<Output> {
         guard state.withLock({ $0.isOpen }) else {
-            throw RPCError(code: .unavailable, message: "this node is not a member of the store")
+            throw RPCError(
+                code: .unavailable,
+                message: "etcd does not run on this node, which is not a voter or learner")
         }
         return try await next(request, context)
     }

@@ -104,7 +104,8 @@ struct SpaceController: Service {
         state.status.spaceAlarm = alarmed
         if alarmed, state.status.available {
             state.status.message =
-                "the store is using \(bytes) of \(quota) bytes; increase etcd-quota-bytes"
+                "the store is running out of space (\(bytes) of \(quota) bytes used); "
+                + "increase etcd-quota-bytes in gd2-store.toml"
         }
         return isFull
     }
@@ -130,8 +131,8 @@ struct SpaceController: Service {
         guard bytes * 100 < quota * Limits.reclaimBelowPercent else {
             throw GD2Error(
                 .unavailable,
-                "\(bytes) of \(quota) bytes are still in use after compaction; increase "
-                    + "etcd-quota-bytes"
+                "\(bytes) of \(quota) bytes are still in use after compacting the store; "
+                    + "increase etcd-quota-bytes in gd2-store.toml"
             )
         }
         let alarms = try await etcd.maintenance.alarm(.init(), options: EtcdConnection.options)

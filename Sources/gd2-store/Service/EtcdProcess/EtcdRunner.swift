@@ -90,9 +90,11 @@ public enum EtcdRunner {
         guard let directory = role.dataDirectory else { return }
         do {
             for url in try MemberURLRepair.repair(dataDirectory: directory) {
-                log("replaced invalid member URL \(url.debugDescription) in etcd's log")
+                log(
+                    "replaced invalid member URL \(url.debugDescription) in etcd's "
+                        + "write-ahead log")
             }
-        } catch { log("cannot check the member URLs in etcd's log: \(error)") }
+        } catch { log("cannot check etcd's write-ahead log for invalid member URLs: \(error)") }
     }
 
     /// The role file, or why it cannot be read.

@@ -6,7 +6,7 @@ final class EndpointGate: ClientInterceptor {
     /// Set during the calls that check the endpoint, which bypass the gate.
     @TaskLocal static var isLooking = false
 
-    private let closed = Mutex<String?>("endpoint not checked yet")
+    private let closed = Mutex<String?>("gd2-store has not checked this etcd endpoint yet")
 
     /// Why the gate is closed, or nil if it is open.
     var reason: String? {

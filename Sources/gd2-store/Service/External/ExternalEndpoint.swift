@@ -10,7 +10,7 @@ final class ExternalEndpoint: Sendable {
         /// Nil if the last check got no response.
         var status: Etcdserverpb_StatusResponse?
         /// Why the endpoint is unusable, or nil if it is healthy.
-        var problem: String? = "endpoint not checked yet"
+        var problem: String? = "gd2-store has not checked this etcd endpoint yet"
         /// True if the endpoint is healthy but its etcd does not hold this cluster.
         var isRefused = false
     }

@@ -25,7 +25,9 @@ enum CallFailure {
     /// cause. Other errors are returned unchanged.
     static func named(_ error: any Error, _ route: String) -> any Error {
         if (error as? RuntimeError)?.code == .clientIsStopped {
-            return RPCError(code: .unavailable, message: "\(route): reconnecting")
+            return RPCError(
+                code: .unavailable,
+                message: "\(route): the connection was closed; gd2-store is reconnecting")
         }
         guard let known = error as? RPCError, known.code == .unavailable, known.cause != nil
         else { return error }

@@ -224,8 +224,8 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         return .with {
             $0.external = Gd2_Store_V1_ExternalStore(report)
             $0.plan =
-                "the store is an external etcd, so gd2 does not manage its members; directly "
-                + "connected nodes: \(names.joined(separator: ", "))"
+                "the store is an external etcd, so gd2 does not manage its members; nodes "
+                + "that connect to that etcd directly: \(names.joined(separator: ", "))"
         }
     }
 
@@ -243,8 +243,8 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         guard await node.role.record?.member != nil else {
             throw GD2Error(
                 .conflict,
-                "this node is not a member of the store; run the command on a member (glustercli "
-                    + "cluster members)"
+                "this node is not a member of the store, so it has no copy of the database "
+                    + "to save; run the command on a voter (glustercli cluster members)"
             )
         }
     }

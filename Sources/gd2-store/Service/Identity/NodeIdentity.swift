@@ -140,18 +140,22 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
     var description: String {
         switch self {
         case .badIdentity(let path, let why):
-            "\(path) is corrupt (\(why)); restore it from a backup, because a new identity would "
-                + "orphan this node's bricks"
+            "\(path) is corrupt (\(why)); restore it from a backup, because with a new "
+                + "identity this node would no longer own its bricks"
         case .lostIdentity(let directory, let trace):
-            "\(directory)/identity.json is missing, but \(trace) shows that this node had an "
-                + "identity; restore the file from a backup, because a new identity would orphan "
-                + "the bricks. To start over as a new node, stop gd2-store and gd2-etcd, delete "
-                + "everything in \(directory) and start them again"
+            "\(directory)/identity.json is missing, but \(trace) shows that this node had "
+                + "an identity; restore the file from a backup, because with a new identity this "
+                + "node would no longer own its bricks. To start over as a new node, stop "
+                + "gd2-store and gd2-etcd, delete everything in \(directory) and start them again"
         case .invalidMemberURL(let peer, let url):
             "\(peer) has an invalid member URL \(url.debugDescription); correct the address "
                 + "or etcd-peer-address setting in gd2-store.toml on that node"
-        case .noAuthority: "this node has no CA key to sign member certificates"
-        case .otherTrust: "the CAs trusted on this node do not match the requested CAs"
+        case .noAuthority:
+            "cannot issue a certificate: this node does not have the cluster's CA keys; see "
+                + "glustercli cluster ca show"
+        case .otherTrust:
+            "cannot restart etcd for the CA rotation: this node does not trust the same CAs "
+                + "as the store leader yet; see glustercli cluster ca show"
         case .holderChanged(let peer):
             "cannot record which CA keys node \(peer) holds: another request updated the node at "
                 + "the same time, or the node was removed; gd2 will retry"
@@ -160,8 +164,12 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
         case .otherData:
             "cannot start etcd on this node: the data of its assigned etcd member is missing; the "
                 + "store leader will retry or add this node as a new member"
-        case .discarded: "this node discarded its etcd data and must rejoin as a new etcd member"
-        case .notPrepared: "this node has not been set up to run an etcd member"
+        case .discarded:
+            "this node discarded its etcd data and cannot run etcd until the store leader "
+                + "adds it as a new etcd member; see glustercli cluster members"
+        case .notPrepared:
+            "cannot start etcd on this node: gd2-store has not created a key for the etcd "
+                + "member yet; the store leader will retry"
         case .unreadableIdentity(let path):
             "cannot read \(path); restore its owner and mode (chown gd2-store, chmod 600)"
         }

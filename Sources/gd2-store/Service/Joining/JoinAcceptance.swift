@@ -34,8 +34,8 @@ struct JoinAcceptance: Sendable {
         guard let reply else {
             throw GD2Error(
                 .notAllowed,
-                "the invitation to join the cluster has expired or was already used; add the node "
-                    + "again (glustercli peer add)")
+                "the new node's one-time permission to join the cluster has expired or was "
+                    + "already used; add the node again (glustercli peer add)")
         }
         return reply
     }
@@ -55,8 +55,8 @@ struct JoinAcceptance: Sendable {
         }
         throw GD2Error(
             .conflict,
-            "node \(peer) is already in this cluster, or other nodes are joining at the same "
-                + "time; try again"
+            "node \(peer) is already in this cluster, or other nodes are joining at the "
+                + "same time; try again if glustercli peer list does not show the node"
         )
     }
 
@@ -133,8 +133,8 @@ struct JoinAcceptance: Sendable {
         if node.certificates.nodeAuthority == nil {
             throw GD2Error(
                 .unavailable,
-                "this node cannot sign certificates; join through a voter (glustercli cluster "
-                    + "members)"
+                "the cluster node that received the join request does not have the CA key, "
+                    + "so it cannot add nodes; join through a voter (glustercli cluster members)"
             )
         }
         try check(request, peer)
@@ -178,8 +178,9 @@ struct JoinAcceptance: Sendable {
         else {
             throw GD2Error(
                 .unavailable,
-                "a CA rotation is in progress and this node does not have the new key yet; try "
-                    + "again in a few seconds (glustercli cluster ca show)"
+                "a CA rotation is in progress and the cluster node that received the join "
+                    + "request does not have the new CA key yet; try again in a few seconds "
+                    + "(glustercli cluster ca show)"
             )
         }
         return known
@@ -247,7 +248,9 @@ struct JoinAcceptance: Sendable {
         _ found: KeyValue?, for request: Gd2_Node_V1_JoinRequest
     ) throws -> KeyValue {
         guard let found else {
-            throw GD2Error(.unavailable, "the store has no schema version yet; try again")
+            throw GD2Error(
+                .unavailable,
+                "the cluster's store is still being initialized; try again in a few seconds")
         }
         let present = try RecordCoding.decode(StoredSchemaVersion.self, from: found.value).version
         guard Int(request.schema) >= present else {
@@ -304,7 +307,9 @@ struct JoinAcceptance: Sendable {
     ) throws -> String {
         guard let authority = node.certificates.nodeAuthority else {
             throw GD2Error(
-                .unavailable, "this node cannot sign certificates; send the request to a voter")
+                .unavailable,
+                "cannot issue a certificate: the node that received the request does "
+                    + "not have the CA key; see glustercli cluster ca show")
         }
         return try authority.issue(
             to: Certificate.PublicKey(pemEncoded: publicKey), commonName: peer.description,

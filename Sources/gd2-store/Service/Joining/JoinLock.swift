@@ -17,7 +17,9 @@ final class JoinLock: Sendable {
 
     /// The code is not `unavailable`, which callers treat as a failed connection.
     static let busy = GD2Error(
-        .conflict, "another join is in progress on the node; try again", because: .busy)
+        .conflict,
+        "another join is in progress on the joining node or on the node that adds it; "
+            + "try again", because: .busy)
 
     var hasJoined: Bool { state.withLock { $0 == .joined } }
     var isJoining: Bool { state.withLock { $0 == .joining || $0 == .joined } }

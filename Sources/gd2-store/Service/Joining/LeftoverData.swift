@@ -45,7 +45,7 @@ enum LeftoverData {
                 BrickMethod.ask, request.serializedBytes(), timeout: Limits.nodeCall / 3)
             let reply = try Gd2_Brick_V1_AskReply(serializedBytes: bytes)
             if !reply.unknown, reply.error.isEmpty { return reply.answer }
-            cause = reply.unknown ? "gd2-brickd is too old" : reply.error
+            cause = reply.unknown ? "gd2-brickd is too old for this check; upgrade it" : reply.error
         } catch {
             cause = "\(error)"
         }

@@ -63,14 +63,15 @@ struct MemberReports: Sendable {
         if let member = stored.first(where: { $0.id == leader }) {
             let reported = polled[member.peer].map(\.message) ?? ""
             why =
-                "no membership plan received from leader \(peers.name(of: member.peer))"
-                + (reported.isEmpty ? ", which was just elected" : " (\(reported))")
+                "the leader, \(peers.name(of: member.peer)), has not reported which voters "
+                + "it plans to add or remove"
+                + (reported.isEmpty ? " (it was just elected; try again)" : " (\(reported))")
         } else {
             why = "no reachable node is the leader (see glustercli peer status)"
         }
         missing.append(
-            "plan: \(why); the target voter count is based on the settings of "
-                + "\(peers.name(of: peers.own))"
+            "plan: \(why); the number of voters wanted is therefore based on the settings "
+                + "of \(peers.name(of: peers.own))"
         )
         return missing
     }

@@ -155,12 +155,13 @@ final class MembershipController: Service {
         case .addLearner(let peer): try await addLearner(peer)
         case .promote(let member, let peer):
             let name = node.peers.name(of: peer)
-            leadership.plan("waiting for \(name) to catch up")
+            leadership.plan(
+                "waiting for \(name) to catch up with the leader before it becomes a voter")
             guard try await engine.promote(member) else { return }
             node.log.notice("voter added", metadata: ["peer": "\(name)"])
         case .remove(let member, let peer, let reason):
             let name = peer.map(node.peers.name)
-            leadership.plan("removing \(name ?? "an orphaned member"): \(reason)")
+            leadership.plan("removing \(name ?? "an etcd member"): \(reason)")
             try await engine.remove(member)
             node.log.notice(
                 "member removed",

@@ -105,7 +105,8 @@ final class NodeCallers: Sendable {
 
     private static let joinsOnly = RPCError(
         code: .permissionDenied,
-        message: "the caller's credentials may be used only to join the cluster")
+        message: "the caller has not authenticated as a cluster node, so it may send only join "
+            + "requests")
 
     /// Checks whether the caller may call the method at all. The method does any further checks.
     func refusal(of caller: NodeCaller, calling method: MethodDescriptor) -> RPCError? {
@@ -130,7 +131,8 @@ final class NodeCallers: Sendable {
                 : RPCError(
                     code: .unavailable,
                     message:
-                        "node \(peer) is not known to this node yet; see glustercli peer status")
+                        "the node that received the request does not list node \(peer) as a "
+                        + "peer yet; try again, or see glustercli peer status")
         }
     }
 }

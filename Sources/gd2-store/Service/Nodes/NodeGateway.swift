@@ -207,7 +207,10 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
     private func checkLeader(_ context: ServerContext) throws {
         let peer = try context.callingPeer
         guard node.peers.isMember(peer) || !node.peers.isCurrent else {
-            throw GD2Error(.notAllowed, "calling node \(peer) is not a member of the store")
+            throw GD2Error(
+                .notAllowed,
+                "node \(peer) is not a voter or learner, so it may not change the "
+                    + "membership of other nodes")
         }
     }
 

@@ -25,7 +25,7 @@ struct NodeReports: Sendable {
     private func ask(_ peer: PeerID, _ limit: Duration) async -> PolledNode {
         if peer == peers.own { return PolledNode(peer: peer, report: await own.now) }
         guard let known = self.peers.peer(peer) else {
-            return PolledNode(peer: peer, report: nil, message: "unknown node")
+            return PolledNode(peer: peer, report: nil, message: "node is not in the peer list")
         }
         let seen = liveness.of(peer)
         // A node that has not been probed yet may still respond.

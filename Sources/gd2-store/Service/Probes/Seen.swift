@@ -12,7 +12,7 @@ struct Seen: Sendable {
     var unreachableSince: ContinuousClock.Instant?
     var clockSkew = Duration.zero
     var roundTrip = Duration.zero
-    var message = "not probed yet"
+    var message = "the node's first health check has not finished yet"
     var version = ""
     var schema = 0
     var epoch = Epoch(0)

@@ -121,7 +121,9 @@ struct SchemaInterceptor: ServerInterceptor {
         if let refusal { throw RPCError(code: .failedPrecondition, message: refusal) }
         guard await schema.isKnown() else {
             throw RPCError(
-                code: .unavailable, message: "the store's schema version has not been read yet")
+                code: .unavailable,
+                message: "gd2-store has not been able to read the store since it started; try "
+                    + "again, and if the error persists, see journalctl -u gd2-store")
         }
         return try await next(request, context)
     }

@@ -28,9 +28,9 @@ struct Recovery: Sendable {
         guard !quorum.isElecting else {
             throw GD2Error(
                 .conflict,
-                "recovery is not needed; \(quorum.text). If no leader is elected, run systemctl "
-                    + "stop gd2-etcd on the other voters (glustercli cluster members) and try "
-                    + "again"
+                "cannot recover the store while a majority of its voters is reachable; "
+                    + "\(quorum.text). If no leader is elected, run systemctl stop gd2-etcd on "
+                    + "the other voters (glustercli cluster members) and try again"
             )
         }
         let source = try await source(snapshot)
@@ -166,7 +166,8 @@ struct Recovery: Sendable {
                 .internal,
                 "\(tool.path) failed to restore the store from \(source): "
                     + String(decoding: outcome.output, as: UTF8.self)
-                    + "\netcd 3.6 and later need etcdutl, in the same directory as etcdctl")
+                    + "\nif you use etcd 3.6 or later, check that etcdutl is in the same "
+                    + "directory as etcdctl")
         }
     }
 }

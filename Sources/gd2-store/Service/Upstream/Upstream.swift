@@ -111,7 +111,8 @@ final class Upstream: Service, StoreRoute {
             // The status may be older than the last check.
             let message =
                 status.available
-                ? "the store did not respond to the last health check" : status.message
+                ? "the store did not respond to this node's last health check; try again, "
+                    + "or see glustercli cluster members" : status.message
             throw RPCError(code: .unavailable, message: message)
         }
     }
@@ -130,8 +131,8 @@ final class Upstream: Service, StoreRoute {
             throw RPCError(
                 code: .unavailable,
                 message:
-                    "waiting for the new store (epoch \(wanted)); this node can reach only "
-                    + "the old store, which is still at epoch \(found)"
+                    "the store was recovered, restored or moved (epoch \(wanted)), but this "
+                    + "node can reach only the old store, which is still at epoch \(found)"
             )
         }
     }
@@ -146,7 +147,11 @@ final class Upstream: Service, StoreRoute {
     /// In a large cluster, a node that has lost the store sends the voters only its route checks.
     func spareVoters() throws {
         guard peers.isOneOfMany, hasLooked, !answers else { return }
-        throw RPCError(code: .unavailable, message: "no voter responded to the last health check")
+        throw RPCError(
+            code: .unavailable,
+            message:
+                "the store is unreachable: no voter responded to this node's last health check; "
+                + "see glustercli peer status")
     }
 
     /// Keeps the first caller after startup from reading a store that has lost its data.
@@ -201,7 +206,8 @@ final class Upstream: Service, StoreRoute {
                 // The call may already have taken effect.
                 throw RPCError(
                     code: .deadlineExceeded,
-                    message: "the request was interrupted by a store failover")
+                    message: "the request was interrupted when gd2-store switched to another "
+                        + "connection to the store; a change may still have taken effect")
             }
             return value
         }

@@ -70,7 +70,7 @@ struct UpstreamStore: KeyValueStore {
                     prefixes: prefixes, after: revision, epoch: epoch.number, body)
             }
         }
-        throw StoreError.unavailable("watch closed")
+        throw StoreError.unavailable("etcd stopped sending store changes (the watch was closed)")
     }
 
     func grantLease(ttl: Duration) async throws -> Int64 {

@@ -25,7 +25,9 @@ final class SharedWatch: Service {
         var isRunning = false
         /// Whether etcd has acknowledged this watch.
         var isOpen = false
-        var failure: any Error = RPCError(code: .unavailable, message: "watch closed")
+        var failure: any Error = RPCError(
+            code: .unavailable,
+            message: "gd2-store stopped sending store changes (the watch was closed)")
         /// The highest revision that any follower needs in order to be up to date.
         var wanted: Int64 = 0
         var followers: [Int: AsyncStream<Void>.Continuation] = [:]

@@ -33,7 +33,8 @@ struct StoreSource: WatchSource {
         guard after <= reply.header.revision else {
             throw RPCError(
                 code: .outOfRange,
-                message: "revision \(after) is ahead of the store; a full resync is required")
+                message: "the local cache (revision \(after)) is newer than the store, so the "
+                    + "cache will be reloaded")
         }
         return reply.header.revision
     }
@@ -99,7 +100,8 @@ struct StoreSource: WatchSource {
         guard epoch == current else {
             throw RPCError(
                 code: .aborted,
-                message: "the store is at epoch \(current), not \(epoch); a full resync is required"
+                message: "the store is at epoch \(current), but the local cache is from epoch "
+                    + "\(epoch), so the cache will be reloaded"
             )
         }
     }

@@ -58,7 +58,8 @@ final class WatchFeed: Sendable {
     ) async throws {
         // Two voters must not feed each other, and etcd could not feed all nodes itself.
         guard answersDirectly() else {
-            throw RPCError(code: .unavailable, message: "this node cannot reach its local etcd")
+            throw RPCError(
+                code: .unavailable, message: "the node that relays store changes cannot reach etcd")
         }
         let epoch = state.identity.epoch.number
         followers.withLock { $0[peer] = Follower() }
