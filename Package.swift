@@ -318,7 +318,7 @@ let package = Package(
         service("CLICommands", at: "glustercli/Commands", ["FeatureCommands"]),
         service(
             "GlusterFront", at: "glustercli/Gluster",
-            ["CLICommands", "GlusterRPC", "VolumeOptions"]),
+            ["CLICommands", "EventLoops", "GlusterRPC", "VolumeOptions"]),
         service("VolumeData", at: "Shared/VolumeData", ["Feature"]),
 
         // 5 programs
