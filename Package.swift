@@ -288,7 +288,7 @@ let package = Package(
         feature(
             "FeatureModel", ["BrickFormat", "FeatureAPI", "VolumeData"], resources: gsyncdScripts),
         feature("FeatureControl", ["FeatureModel"]),
-        feature("FeatureNode", ["Disks", "FeatureModel", "GlusterRPC", "Processes", crypto]),
+        feature("FeatureNode", ["Disks", "FeatureModel", "GlusterRPC", "Processes", crypto, log]),
         feature("FeatureCommands", ["CLIClient", "FeatureAPI"]),
 
         // 4 services

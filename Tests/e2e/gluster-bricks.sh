@@ -16,10 +16,11 @@ test_removal() {
 
 test_reset_of_only_copy() {
     create "$H"/{a,b}; start; write d
-    prints "start operation successful" gluster volume reset-brick "$V" "$H/b" start
+    refused "only copy" gluster volume reset-brick "$V" "$H/b" start
+    prints "start force operation successful" gluster volume reset-brick "$V" "$H/b" start force
     prints "commit operation successful" gluster --wignore-partition volume reset-brick "$V" "$H/b" "$H/b" commit
     remount; eventually 30 intact "$M/d"
-    gluster volume reset-brick "$V" "$H/b" start || fail "cannot stop the brick"
+    gluster volume reset-brick "$V" "$H/b" start force || fail "cannot stop the brick"
     rm -rf "${B:?}/b"
     refused "only copy" gluster volume reset-brick "$V" "$H/b" "$H/b" commit force
 }

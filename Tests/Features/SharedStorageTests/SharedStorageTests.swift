@@ -103,6 +103,16 @@ import Testing
         #expect(!SharedStorageMount.isDisabled(by: update))
     }
 
+    @Test func unreadableVolumeIDIsAnError() throws {
+        try TemporaryFolder.with { path in
+            try SharedStorageHandlers.setAside(path + "/missing", as: "old")
+            try Data().write(to: URL(filePath: path + "/file"))
+            #expect(throws: GD2Error.self) {
+                try SharedStorageHandlers.setAside(path + "/file/b", as: "old")
+            }
+        }
+    }
+
     @Test func filesOfADeletedVolumeAreKept() throws {
         try TemporaryFolder.with { path in
             let files = FileManager.default

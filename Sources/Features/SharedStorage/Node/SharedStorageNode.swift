@@ -6,6 +6,7 @@ import GD2Error
 import Glibc
 import GlusterModel
 import HostSystem
+import Logging
 import NIOCore
 
 extension NodePart {
@@ -63,12 +64,19 @@ enum SharedStorageHandlers {
     /// glusterd erases the directory (glusterd-op-sm.c, `glusterd_set_shared_storage`). This keeps
     /// the files under another name. A directory with a volume ID is left in place.
     static func setAside(_ path: String, as suffix: String) throws(GD2Error) {
-        guard !Xattrs(path).has("trusted.glusterfs.volume-id"),
-            directoryEntries(path)?.isEmpty == false
-        else { return }
-        guard rename(path, "\(path).\(suffix)") == 0 else {
+        if Xattrs(path).has("trusted.glusterfs.volume-id") { return }
+        let code = errno
+        if code == ENOENT { return }
+        guard code == ENODATA else {
+            throw GD2Error(.unavailable, "\(FileError(path, "getxattr", code))")
+        }
+        guard directoryEntries(path)?.isEmpty == false else { return }
+        let kept = "\(path).\(suffix)"
+        guard rename(path, kept) == 0 else {
             throw GD2Error(.unavailable, "\(FileError(path, "rename", errno))")
         }
+        let log = Logger(label: "shared-storage")
+        log.notice("moved old shared storage files", metadata: ["path": "\(kept)"])
     }
 
     private static func brick(of node: any NodeTools) -> String {

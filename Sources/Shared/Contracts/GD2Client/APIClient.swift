@@ -15,6 +15,8 @@ public struct APIClient: Sendable {
     public let endpoint: String
     public let credentials: Credentials
     public var timeout: Duration
+    /// If set, a change fails unless its resource still has this ETag.
+    public var ifMatch: String?
     /// Receives a warning when a response is stale or incomplete.
     public var warn: @Sendable (String) -> Void = { _ in }
     /// Called when gd2-rest has recorded a request as part of the current span.
@@ -125,6 +127,7 @@ public struct APIClient: Sendable {
             encoder.outputFormatting = .sortedKeys
             request.body = .bytes(ByteBuffer(bytes: try encoder.encode(body)))
         }
+        if let ifMatch { request.headers.add(name: "If-Match", value: ifMatch) }
         if let key { request.headers.add(name: idempotencyHeader, value: key) }
         let (status, answer) =
             if isLocal {

@@ -64,11 +64,16 @@ struct NodeWait: Sendable {
         let bricks = peers.compactMap { report($0, view) }.filter { $0.headRevision >= revision }
             .flatMap(\.bricks)
         let hasFailed = bricks.contains { $0.index >= 0 && $0.phase == .failed }
+        var fields = hasFailed ? ["reason": "brick-failed"] : [:]
+        if hasFailed, let identity = view.identity {
+            // Lets the caller undo this change only if no other has followed it.
+            fields["etag"] = EntityTags.tag(identity.epoch, [revision])
+        }
         return GD2Error(
             .timedOut,
             "volume \(volume.name) is \(verb), but not on all nodes: "
                 + missing.sorted().joined(separator: "; "),
-            fields: hasFailed ? ["reason": "brick-failed"] : [:])
+            fields: fields)
     }
 
     var verb: String { volume.head.state == .started ? "started" : "stopped" }

@@ -77,7 +77,7 @@ struct EntityTags: Sendable {
         }
     }
 
-    private static func tag(_ epoch: Epoch, _ revisions: [Int64]) -> String {
+    static func tag(_ epoch: Epoch, _ revisions: [Int64]) -> String {
         "\"\(epoch)-\(revisions.max() ?? 0)\""
     }
 }

@@ -12,7 +12,7 @@ struct MetadataRoute: Sendable {
         [
             .change(API.editVolume, .inItsTxn) { body, call in
                 let volume = try await cluster.volume(call.volume, in: cluster.fresh())
-                let (old, new) = (volume.head.metadata, try Self.edited(volume.head.metadata, body))
+                let (old, new) = (volume.head.metadata, try Self.edited(volume, body))
                 let changes = body.metadata.keys.sorted().filter { old[$0] != new[$0] }.map { key in
                     PendingChange(
                         new[key] == nil ? .reset : .set, "metadata/\(key)",
@@ -26,10 +26,23 @@ struct MetadataRoute: Sendable {
         ]
     }
 
-    private static func edited(_ old: [String: String], _ body: VolEditReq) throws(GD2Error)
+    /// Throws if `metadata` has the key that marks the volume as shared storage. Removing that key
+    /// would unmount the volume on every node, and adding it would lock out its clients.
+    static func checkReserved(_ metadata: [String: String], of name: String) throws(GD2Error) {
+        let key = SharedStorage.metadataKey
+        guard name == SharedStorage.volumeName, metadata[key] != nil else { return }
+        throw GD2Error(
+            .invalid,
+            "metadata key \(key) of volume \(name) is reserved; set \(SharedStorage.optionKey) "
+                + "instead")
+    }
+
+    private static func edited(_ volume: Volume, _ body: VolEditReq) throws(GD2Error)
         -> [String: String]
     {
         try UserMetadata.checkKeys(Array(body.metadata.keys))
+        try checkReserved(body.metadata, of: "\(volume.name)")
+        let old = volume.head.metadata
         if body.deletes == true { return old.filter { body.metadata[$0.key] == nil } }
         let new = old.merging(body.metadata) { $1 }
         try UserMetadata.checkSize(new)
@@ -48,7 +61,7 @@ struct MetadataRoute: Sendable {
             guard let known = cluster.mirror.view.values[key],
                 known.modRevision == state.headRevision(of: volume.id)
             else { continue }
-            volume.head.metadata = try Self.edited(volume.head.metadata, body)
+            volume.head.metadata = try Self.edited(volume, body)
             let value = try RecordCoding.encode(volume.head, updating: known.value)
             let info = VolumePresenter(state: state).info(volume)
             let result = try await cluster.local.write(

@@ -12,9 +12,11 @@ struct VolumeChangeRoutes: Sendable {
     private var create: RouteHandler {
         .change(API.volumeCreate, .inItsTxn) { body, call in
             try call.caller.grant.require(volume: body.name)
+            try MetadataRoute.checkReserved(body.metadata ?? [:], of: body.name)
             return try await core.creation.plan(body)
         } reply: { body, call in
             try call.caller.grant.require(volume: body.name)
+            try MetadataRoute.checkReserved(body.metadata ?? [:], of: body.name)
             let changeRequest = call.change
             let volume = try await core.creation.create(body, changeRequest)
             if changeRequest.isAsync { return try await accepted(changeRequest) }

@@ -1,5 +1,6 @@
 import CLIClient
 import CLICommands
+import GD2Client
 import GD2Error
 import Glibc
 import RESTAPI
@@ -49,12 +50,7 @@ extension GlusterVerb {
             do { _ = try await given.common.change(start.request) } catch let error
                 as GD2Error where !force && error.fields["reason"] == "brick-failed"
             {
-                // With glusterd, the volume stays stopped, and scripts repeat the command.
-                let stop = try VolumeOperations.stop(given.name, force: false)
-                _ = try await given.common.change(stop.request)
-                throw Refusal(
-                    "\(error.message); the volume was stopped again; use force to start it without "
-                        + "that brick")
+                throw await undoStart(of: given.name, after: error, given.common)
             }
             return try await done("Start", arguments[0], cluster)
         },
@@ -91,6 +87,29 @@ extension GlusterVerb {
             return reply("Delete", volume)
         },
     ]
+
+    /// With glusterd, a volume whose brick fails stays stopped, and scripts repeat the command
+    /// (tests/bugs/glusterfs-server/bug-889996.t). A volume that has changed since the start, for
+    /// example through `start force`, is left running.
+    private static func undoStart(
+        of name: String, after failure: GD2Error, _ common: CommonOptions
+    ) async -> Refusal {
+        guard let tag = failure.fields["etag"] else { return Refusal(failure.message) }
+        do {
+            var client = try common.client
+            client.ifMatch = tag
+            try await client.send(VolumeOperations.stop(name, force: false).request)
+        } catch let error as GD2Error where error.code == .preconditionFailed {
+            return Refusal(
+                "\(failure.message); the volume was not stopped again, because another request "
+                    + "has changed it")
+        } catch {
+            return Refusal("\(failure.message); stopping the volume again also failed: \(error)")
+        }
+        return Refusal(
+            "\(failure.message); the volume was stopped again; use force to start it without that "
+                + "brick")
+    }
 
     private static func done(
         _ verb: String, _ name: String, _ cluster: GlusterCluster, _ more: String = ""

@@ -132,6 +132,17 @@ import Testing
         }
     }
 
+    @Test(arguments: [("gluster_shared_storage", 400), ("gv0", 200)], [false, true])
+    func sharedStorageKeyIsReserved(volume: (String, Int), deletes: Bool) async throws {
+        let (name, status) = volume
+        try await RESTFixture.with { rest in
+            try await rest.addVolume(name, bricksOn: Self.own)
+            let body = #"{"metadata": {"shared-storage": "x"}, "delete-metadata": \#(deletes)}"#
+            let response = try await rest.send(.post, "/v1/volumes/\(name)/edit", body: body)
+            #expect(response.status == status)
+        }
+    }
+
     @Test func metadataIsEditedAsInGD2() async throws {
         try await RESTFixture.with { rest in
             try await rest.addVolume("gv0", bricksOn: Self.own)

@@ -12,7 +12,7 @@ public struct VolumeTask: Hashable, Sendable, Codable {
     /// Indices of the bricks that the task drains, or nil if there are none. These bricks receive
     /// no new files, and only their nodes participate.
     public var leaving: [Int]?
-    /// `replace-brick` or `reset-brick` if that command has changed a brick since the task started.
+    /// `replace-brick` or `reset-brick` if that command has changed a brick since the task ended.
     public var resetBy: String?
 
     public init(id: String, command: String, startedMs: Int64, for topology: Topology) {

@@ -130,12 +130,8 @@ struct BrickReplacement: Sendable {
     /// already finished. Like glusterd, this resets such a rebalance.
     func next(_ volume: Volume, after replacement: Replacement) throws -> Volume {
         var changed = try volume.next(with: replacement.topology)
-        changed.head.tasks?[MigrationCalls.task]?.resetBy = "replace-brick"
-        if let task = volume.head.tasks?[MigrationCalls.task],
-            !changes.transactions.jobs.reader.records(cluster.mirror.view).contains(where: {
-                "\($0.id)" == task.id && !$0.state.hasEnded
-            })
-        {
+        if changes.hasEndedMigration(volume) {
+            changed.head.tasks?[MigrationCalls.task]?.resetBy = "replace-brick"
             changed.head.tasks?[MigrationCalls.task]?.indexEnd = 0
         }
         return changed
@@ -230,5 +226,15 @@ struct BrickReplacement: Sendable {
             )
         }
         return DryRunInfo(changes: changes, notes: notes + plan.change.notes)
+    }
+}
+
+extension TopologyChanges {
+    /// Whether the volume has a rebalance or brick removal whose job is no longer running.
+    func hasEndedMigration(_ volume: Volume) -> Bool {
+        guard let task = volume.head.tasks?[MigrationCalls.task] else { return false }
+        return !transactions.jobs.reader.records(cluster.mirror.view).contains {
+            "\($0.id)" == task.id && !$0.state.hasEnded
+        }
     }
 }

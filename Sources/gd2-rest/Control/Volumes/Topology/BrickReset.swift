@@ -189,7 +189,9 @@ struct BrickReset: Sendable {
         let (volume, brick) = (reset.volume, reset.brick)
         var changed = volume
         changed.head = reset.head(stopped: false)
-        changed.head.tasks?[MigrationCalls.task]?.resetBy = "reset-brick"
+        if changes.hasEndedMigration(volume) {
+            changed.head.tasks?[MigrationCalls.task]?.resetBy = "reset-brick"
+        }
         changed.setUnhealed(adding: [brick.index])
         changed = await OutdatedReplicas.raisingQuorum(
             of: changed, new: [brick.index], from: volume, changes.core)

@@ -92,19 +92,11 @@ extension GlusterVerb {
         let reset = try checkingBrickSyntax { try ResetArguments(given.arguments(from: 2)) }
         let volume = try await cluster.volume(given.name)
         let action = given.arguments(from: 2).filter { !$0.contains(":/") }.joined(separator: " ")
-        // gluster has no `start force`, and a brick without replicas cannot be reset without an
-        // outage. No file is lost, because `commit` refuses a brick that was wiped.
-        let stopsOnlyCopy = action == "start" && volume.type == .distribute
         var flags = newBrickFlags
         if cluster.call.ignoresPartitionWarning { flags["allow-root-dir"] = true }
         let operation = try reset.operation(
-            on: volume.name, brick, force: given.isForced || stopsOnlyCopy, flags: flags)
+            on: volume.name, brick, force: given.isForced, flags: flags)
         _ = try await given.common.perform(operation)
-        if stopsOnlyCopy, !cluster.call.isXML {
-            writeError(
-                "warning: the files on \(given.arguments[1]) are unavailable until the reset is "
-                    + "committed")
-        }
         let message = "reset-brick \(action) operation successful"
         return Reply(text: "volume reset-brick: success: \(message)\n", xml: [], message: message)
     }
