@@ -201,7 +201,8 @@ struct BrickDirectory: Sendable {
             if !isOurs, current == text, hasInternals == true {
                 throw refusal(
                     .conflict,
-                    "\(text) contains files from an earlier volume, which could hide newer files; "
+                    "\(text) contains files from an earlier volume, and clients could see these "
+                        + "stale files instead of newer ones with the same names; "
                         + "use an empty directory, or override with --reuse-bricks or force"
                 )
             }

@@ -133,7 +133,7 @@ actor FormerVolumes {
         guard !unreadable.contains(step.arguments.volume) else {
             throw GD2Error(
                 .unavailable,
-                "cannot read \(path(of: step.arguments.volume)); repair or delete it, then "
+                "cannot read \(path(of: step.arguments.volume)); repair or delete this file, then "
                     + "restart gd2-brickd")
         }
         guard let record = records[step.arguments.volume] else { return step }
@@ -156,7 +156,8 @@ actor FormerVolumes {
     func claim(_ arguments: BrickArguments) throws(GD2Error) {
         let purging = records[arguments.volume]?.trash.filter(\.isPurging).map(\.brick.id) ?? []
         if let brick = arguments.bricks.first(where: { purging.contains($0.id) }) {
-            throw GD2Error(.conflict, "brick \(brick.path) is being deleted from the trash")
+            throw GD2Error(
+                .conflict, "brick \(brick.path) is being permanently deleted from the trash")
         }
         claims = claims.filter { now() - $1 < Limits.claimSeconds }
         claims[arguments.volume] = now()
@@ -213,7 +214,8 @@ actor FormerVolumes {
         else { return nil }
         guard known.freshness == .current, known.unreadableVolumes.isEmpty else {
             throw GD2Error(
-                .unavailable, "this node cannot read the current configuration of every volume")
+                .unavailable,
+                "this node cannot read the current configuration of one or more volumes")
         }
         if let claimed = claims[record.id], now() - claimed < Limits.claimSeconds,
             known.volumes[record.id] == nil

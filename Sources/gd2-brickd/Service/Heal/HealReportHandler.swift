@@ -40,7 +40,9 @@ enum HealReportHandler {
                 "glfsheal failed with status \(run.status): \(run.transcript.suffix(500))")
         }
         guard run.output.utf8.count <= HealLimits.reportBytes else {
-            throw GD2Error(.tooLarge, "the heal report is too large; request the summary instead")
+            throw GD2Error(
+                .tooLarge,
+                "the heal report is too large; use glustercli volume heal VOLUME info summary")
         }
         return run.output
     }

@@ -50,7 +50,7 @@ extension SplitBrainSpec {
                 throw GD2Error(
                     .invalid,
                     "glfsheal does not support bricks with an IPv6 address (\(host)); use "
-                        + "latest-mtime or bigger-file"
+                        + "the latest-mtime or bigger-file policy instead of source-brick"
                 )
             }
             arguments.append("\(host):\(brick.path)")

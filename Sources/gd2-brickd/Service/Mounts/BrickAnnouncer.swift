@@ -46,7 +46,7 @@ struct BrickAnnouncer: Sendable {
         }
         throw GD2Error(
             .unavailable,
-            "waiting for the replaced brick to stop; see glustercli job list")
+            "waiting for the old brick's process to stop; see glustercli job list")
     }
 
     static func isReplacing(_ volume: VolumeID, _ view: MirrorView) -> Bool {
@@ -64,7 +64,7 @@ struct BrickAnnouncer: Sendable {
     ) throws(GD2Error) -> BrickAnnouncement.Spec {
         guard let set = volume.topology.subvolumes.first(where: { $0.contains(brick) }) else {
             throw GD2Error(
-                .internal, "brick \(brick.path) is not in any set of volume \(volume.name)")
+                .internal, "brick \(brick.path) is not in any subvolume of volume \(volume.name)")
         }
         let client = { (other: Brick) in "\(volume.head.volfileName)-client-\(other.index)" }
         var spec = BrickAnnouncement.Spec(

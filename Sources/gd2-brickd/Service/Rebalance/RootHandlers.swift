@@ -57,8 +57,8 @@ enum RootHandlers {
         guard volume.topology.subvolumes.count == 1 else {
             throw GD2Error(
                 .unavailable,
-                "this step applies only to a volume with one replica or disperse set, but this "
-                    + "node's configuration of the volume has several"
+                "the volume must have a single replica set or disperse set for this step, but "
+                    + "it has several according to this node"
             )
         }
         return volume

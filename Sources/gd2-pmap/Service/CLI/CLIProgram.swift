@@ -40,8 +40,8 @@ final class CLIProgram: Sendable {
     private func reply(to request: CLIRequest?, from peer: RPCPeer) async -> [UInt8] {
         guard let request else {
             return CLIReply.failure(
-                "gd2 serves only read-only queries to GlusterFS's CLI; run this command on a "
-                    + "node, with gd2's gluster or glustercli")
+                "gd2 accepts only read-only queries from the original gluster command; run this "
+                    + "command on a node with glustercli, or with the gluster command from gd2")
         }
         let access: RemoteQueries = peer.isTrusted ? .all : setting
         guard access.allows(request) else {
