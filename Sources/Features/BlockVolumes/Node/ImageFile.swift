@@ -95,7 +95,9 @@ struct ImageFile: Sendable, Codable {
     }
 
     private func failure() -> GD2Error {
-        GD2Error(.unavailable, "file \(image.name): \(String(cString: strerror(errno)))")
+        GD2Error(
+            .unavailable,
+            "cannot access image file \(image.name): \(String(cString: strerror(errno)))")
     }
 
     /// Only this thread can see the mount.

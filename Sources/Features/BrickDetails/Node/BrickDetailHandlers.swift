@@ -85,7 +85,8 @@ enum BrickDetailHandlers {
         else {
             throw GD2Error(
                 .invalid,
-                "\(request.kind) cannot report its \(request.part.rawValue); use a statedump")
+                "\(request.kind) does not report \(request.part.rawValue) details; "
+                    + "use a statedump instead")
         }
         let values = try await node.callDaemon(
             request.kind, of: volume, operation: brickStatus, name: "",

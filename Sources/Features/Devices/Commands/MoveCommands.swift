@@ -72,7 +72,7 @@ struct Moving {
 }
 
 struct FailedOption: ParsableArguments {
-    @Flag(help: "Treat the disk as failed, and discard changes that exist only on its bricks.")
+    @Flag(help: "Treat the disk as failed. Data that exists only on this disk is lost.")
     var failed = false
 }
 

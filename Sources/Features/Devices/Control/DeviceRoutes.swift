@@ -116,7 +116,8 @@ enum DeviceRoutes {
         guard let volume = entry.bricks.first?.volume else { return entry }
         throw GD2Error(
             .conflict,
-            "cannot remove device \(entry.name): it still has bricks (volume \(volume) uses one); "
+            "cannot remove device \(entry.name): it still has bricks, "
+                + "including a brick of volume \(volume); "
                 + "move them first with "
                 + "glustercli device evacuate \(entry.node) \(entry.device.path)"
         )

@@ -26,8 +26,8 @@ struct SizeRequest: Sendable {
         guard bytes <= Self.sizeMax, (1...Self.setsMax).contains(sets ?? 1) else {
             throw GD2Error(
                 .invalid,
-                "a volume created by size must be at most \(ByteSize.text(Self.sizeMax)) "
-                    + "and have 1 to \(Self.setsMax) sets"
+                "a volume created with --size must be at most \(ByteSize.text(Self.sizeMax)) "
+                    + "and have 1 to \(Self.setsMax) sets (--distribute)"
             )
         }
         let least = bytes.dividedRoundingUp(by: layout.sizeFactor)
@@ -35,8 +35,8 @@ struct SizeRequest: Sendable {
         guard least <= Self.setsMax else {
             throw GD2Error(
                 .invalid,
-                "the volume would need more than \(Self.setsMax) sets; increase the maximum brick "
-                    + "size"
+                "the volume would need more than \(Self.setsMax) sets of bricks; "
+                    + "increase the maximum brick size"
             )
         }
         let first = max(sets ?? 1, Int(least))
@@ -49,7 +49,8 @@ struct SizeRequest: Sendable {
             throw GD2Error(
                 .invalid,
                 "each brick would be \(ByteSize.text(size)), below the minimum of "
-                    + "\(ByteSize.text(Self.brickMin)); specify a larger size or fewer sets"
+                    + "\(ByteSize.text(Self.brickMin)); specify a larger size or fewer sets "
+                    + "(--distribute)"
             )
         }
         setCounts = setCounts.filter { brickBytes(sets: $0) >= Self.brickMin }

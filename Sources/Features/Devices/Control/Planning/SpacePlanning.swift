@@ -66,9 +66,9 @@ struct SpacePlanning: Sendable {
         else {
             throw GD2Error(
                 .invalid,
-                "a volume created by size must be at most "
+                "a volume created with --size must be at most "
                     + "\(ByteSize.text(SizeRequest.sizeMax)) "
-                    + "and have 1 to \(SizeRequest.setsMax) sets"
+                    + "and have 1 to \(SizeRequest.setsMax) sets (--distribute)"
             )
         }
         var filter = DeviceFilter()
@@ -222,7 +222,8 @@ extension DevicePlacer {
                 throw GD2Error(
                     .conflict,
                     "cannot grow volume \(volume.name) on \(entry?.name ?? space.device): \(why); "
-                        + "use --distribute \(sets.count + 1) to add a set on other devices")
+                        + "use --distribute \(sets.count + 1) to add new bricks "
+                        + "on other devices")
             }
             inventory.replace(old, by: new, in: volume.name)
             topology.bricks[place] = new

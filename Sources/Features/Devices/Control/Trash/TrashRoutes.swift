@@ -36,7 +36,7 @@ enum TrashRoutes {
                     let place = "\(core.peerName(peer)):\(entry.brick.path)"
                     return PendingChange(
                         .delete, "brick/\(place)",
-                        "\(place) of volume \(volume.name) would be deleted with its files")
+                        "brick \(place) of volume \(volume.name) would be deleted with its files")
                 }
             }
             return DryRunInfo(changes: changes)
