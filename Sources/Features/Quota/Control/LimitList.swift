@@ -25,8 +25,8 @@ struct LimitList {
         guard !found.isEmpty else {
             throw GD2Error(
                 .notFound,
-                "volume \(volume.name) has no directory \(path); limits cannot be set on files "
-                    + "or symbolic links")
+                "volume \(volume.name) has no directory \(path); check that the path exists "
+                    + "and is not a file or a symbolic link")
         }
         return found
     }

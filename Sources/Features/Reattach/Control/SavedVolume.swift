@@ -76,7 +76,7 @@ struct SavedVolume: Sendable {
         guard ids.count == 1 else {
             throw GD2Error(
                 .conflict,
-                "several former volumes are named \(name); specify one by ID ("
+                "several deleted or outdated volumes are named \(name); specify one by ID ("
                     + ids.map(\.description).joined(separator: ", ") + ")")
         }
         return id
@@ -184,10 +184,13 @@ struct SavedVolume: Sendable {
         guard let loss = losses.first, !isAccepted else { return losses }
         let next =
             running.isEmpty
-            ? "add the node again" : "keep the current bricks (glustercli volume abandon)"
+            ? "add the node again"
+            : "to keep the volume's current bricks and give up those added after the store "
+                + "snapshot, run glustercli volume abandon"
         throw GD2Error(
             .conflict,
-            "cannot attach volume \(newest.name): \(loss); \(next), or pass --discard-data")
+            "cannot attach volume \(newest.name): \(loss); \(next); "
+                + "to attach anyway, pass --discard-data")
     }
 
     /// The stored bricks that may have accepted writes since the restore. A node that missed the

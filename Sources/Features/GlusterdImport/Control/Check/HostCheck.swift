@@ -41,7 +41,8 @@ struct HostCheck {
                 findings.append(
                     .node(
                         .hostUnchecked, node.name,
-                        "cannot check what depends on glusterd: \(error.message)",
+                        "cannot check for scripts and settings that depend on glusterd: "
+                            + "\(error.message)",
                         next: "check gd2-brickd on that node", "systemctl status gd2-brickd",
                         isError: false))
             }
@@ -103,7 +104,7 @@ struct HostCheck {
             return warning(
                 .mountBroker,
                 "geo-replication sessions that log in as \(user) to write to \(value) will stop",
-                "after the import, add the user again for each of these volumes",
+                "after the import, add this user to the mountbroker again for each volume",
                 "gluster-mountbroker add \(value.prefix { $0 != "," }) \(user)")
         case .environment:
             return warning(
@@ -122,7 +123,7 @@ struct HostCheck {
         case .reference:
             return warning(
                 .scriptBreaks, "\(path) depends on \(detail), which gd2 does not provide",
-                "change it to use the gluster command, glustercli events or the journal")
+                "change this file to use the gluster command, glustercli events or the journal")
         case .filter:
             return warning(
                 .filterLeft, "gd2 does not run the volfile filter \(path), so its changes are lost",
@@ -134,7 +135,8 @@ struct HostCheck {
                 "glustercli volume group create \(detail) --file \(path)")
         case .encryption:
             return warning(
-                .settingLeft, "gd2 accepts plaintext clients on port 24007 despite \(path)",
+                .settingLeft,
+                "gd2 accepts unencrypted connections on port 24007 even though \(path) exists",
                 "set require-encryption in /etc/gd2/gd2-pmap.toml", "man gd2-pmap")
         case .nfsServer:
             let names = volumes.filter(\.isExportedByNFS).map(\.info.name)

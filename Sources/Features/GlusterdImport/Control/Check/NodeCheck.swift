@@ -62,7 +62,8 @@ struct NodeCheck: Sendable {
         Dictionary(grouping: records.keys.sorted()) { records[$0]?.id }.values
             .filter { $0.count > 1 }.sorted { $0[0] < $1[0] }.map { names in
                 .node(
-                    .idTwice, names[1], "it has the same UUID in glusterd.info as \(names[0])",
+                    .idTwice, names[1],
+                    "glusterd has the same UUID in glusterd.info as \(names[0])",
                     next: "check which node the other peers list under this UUID",
                     "gluster pool list")
             }
@@ -78,7 +79,8 @@ struct NodeCheck: Sendable {
         }
         return missing.values.sorted().map { name in
             .node(
-                .nodeMissing, name, "it is a glusterd peer, but has not joined the gd2 cluster",
+                .nodeMissing, name,
+                "the node is a glusterd peer, but has not joined the gd2 cluster",
                 next: "install gd2 on \(name), create a token on this node, then run the printed "
                     + "command on \(name)",
                 "glustercli peer token create", isError: false)

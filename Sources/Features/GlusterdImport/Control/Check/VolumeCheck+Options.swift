@@ -19,7 +19,7 @@ extension VolumeCheck {
         let errors = sorted.filter { protects($0.key) }.map { key, reason in
             finding(
                 .protectionLost,
-                "the import would drop an option that protects its files: \(reason)",
+                "the import would drop an option that protects the volume's files: \(reason)",
                 next: "correct the option, or reset it if the volume does not need it",
                 "gluster volume get \(name) \(key)")
         }

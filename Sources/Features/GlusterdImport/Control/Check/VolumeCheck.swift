@@ -41,7 +41,8 @@ struct VolumeCheck: Sendable {
         if !late.isEmpty {
             findings.append(
                 finding(
-                    .copyOld, "its configuration is missing or out of date on \(Self.list(late))",
+                    .copyOld,
+                    "the volume's configuration is missing or out of date on \(Self.list(late))",
                     next: "reconnect the peers so that glusterd syncs the configuration",
                     "gluster peer status",
                     isError: false))

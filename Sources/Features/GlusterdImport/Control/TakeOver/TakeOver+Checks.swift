@@ -111,7 +111,8 @@ extension TakeOver {
             guard let connected = connections[name] else {
                 throw refusal(
                     "cannot check the server quorum of glusterd on \(name); "
-                        + "run gluster pool list on \(name), or add --all")
+                        + "run gluster pool list on \(name), "
+                        + "or pass --all to switch all nodes at once")
             }
             let ratio = records[name]?.options["cluster.server-quorum-ratio"].flatMap {
                 Double($0.prefix { $0 != "%" })
@@ -124,7 +125,8 @@ extension TakeOver {
             }
             throw refusal(
                 "glusterd on \(name) would lose its server quorum and stop bricks of volume "
-                    + "\(guarded.info.name); wait until all nodes are up, or add --all"
+                    + "\(guarded.info.name); wait until all nodes are up, "
+                    + "or pass --all to switch all nodes at once"
             )
         }
     }

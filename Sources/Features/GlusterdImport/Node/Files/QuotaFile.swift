@@ -23,7 +23,7 @@ struct QuotaFile: Hashable, Sendable {
         let size = version.hasPrefix("1.0") || version.hasPrefix("1.1") ? 16 : 17
         let rest = bytes[(end + 1)...]
         guard rest.count.isMultiple(of: size) else {
-            throw GD2Error(.unavailable, "quota.conf ends in the middle of a record")
+            throw GD2Error(.unavailable, "quota.conf is truncated or corrupt")
         }
         let all = stride(from: rest.startIndex, to: rest.endIndex, by: size).map {
             BrickDirectories.text(Array(rest[$0..<$0 + 16]))
