@@ -16,7 +16,7 @@ extension API {
     public static let georepDelete = APIRoute<(String, String), Void, Void>(
         "GeorepDelete", .delete, "/v1/geo-replication/{volume}/{remote}",
         "Delete a stopped session.",
-        query: [.flag("reset-sync-time", "Make a later session copy all files from the start.")],
+        query: [.flag("reset-sync-time", "Make the next session compare all files again.")],
         status: [204], access: RouteAccess(.admin, isScoped: false))
     public static let georepStart = APIRoute<(String, String), NoRequest, GeorepSession>(
         "GeorepStart", .post, "/v1/geo-replication/{volume}/{remote}/start", "Start a session.",

@@ -8,7 +8,7 @@ import RESTAPI
 struct GeoFailbackCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "failback",
-        abstract: "Copy the changes since a failover back to the primary site.",
+        abstract: "Copy changes made since the failover back to the primary site.",
         discussion: """
             Example:
               glustercli geo-replication failback copy h1::gv0

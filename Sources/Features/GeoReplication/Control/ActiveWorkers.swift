@@ -11,8 +11,9 @@ import Synchronization
 /// first brick, so one node would replicate all sets.
 final class ActiveWorkers: Sendable {
     var reconciler: ControlReconciler {
-        .periodic("geo-failover", summary: "Chooses the active geo-replication worker of each set.")
-        {
+        .periodic(
+            "geo-failover", summary: "Chooses the active geo-replication worker of each subvolume."
+        ) {
             try await self.run(on: $0, $1)
         }
     }

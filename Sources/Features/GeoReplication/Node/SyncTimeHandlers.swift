@@ -16,7 +16,8 @@ enum SyncTimeHandlers {
             guard time != 0 else {
                 throw GD2Error(
                     .conflict,
-                    "brick \(brick.path) has no changelogs of the changes since the failover")
+                    "brick \(brick.path) has no changelogs, so the changes made since the "
+                        + "failover cannot be identified")
             }
             // gsyncd would find no history, and compare directories instead.
             guard !ChangelogIndex(of: brick).isEmpty else {

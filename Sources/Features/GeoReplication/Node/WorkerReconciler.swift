@@ -18,7 +18,8 @@ import Synchronization
 final class WorkerReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
-            "geo-workers", summary: "Restarts geo-replication workers that miss changes.",
+            "geo-workers",
+            summary: "Restarts geo-replication workers that fail to detect file changes.",
             where: { self.isNeeded(by: $0) },
             run: { await self.run(for: $0, on: $1) })
     }

@@ -6,7 +6,7 @@ import RESTAPI
 struct ImportVolumesCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "volumes",
-        abstract: "Import volumes and their data after stopping glusterd on all nodes.",
+        abstract: "Import volumes in place, after you have stopped glusterd on all nodes.",
         discussion: """
             Example:
               glustercli import volumes

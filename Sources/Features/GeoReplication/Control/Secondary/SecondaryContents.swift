@@ -28,8 +28,8 @@ enum SecondaryContents {
             throw GD2Error(
                 .conflict,
                 "\(refusal): it has files (\(examples)) that would be "
-                    + "overwritten or deleted; use an empty volume, or add --force if it is an "
-                    + "earlier copy of \(volume.name)")
+                    + "overwritten or deleted; use an empty volume, or add --force if the "
+                    + "secondary is an earlier copy of \(volume.name)")
         }
         return names.isEmpty
     }

@@ -51,13 +51,14 @@ struct SessionAdmission: Admission {
             }
             let next =
                 session.state == .started
-                ? "wait for it to catch up (glustercli geo-replication status \(volume.name))"
+                ? "wait for the session to catch up "
+                    + "(glustercli geo-replication status \(volume.name))"
                 : "\(session.state == .paused ? "resume" : "start") the session and let it catch up"
             throw GD2Error(
                 .conflict,
                 "cannot remove \(places) from volume \(volume.name): geo-replication to "
                     + "\(session.remote) has not copied all changes yet; \(next), or pass "
-                    + "--discard-data to discard the uncopied changes")
+                    + "--discard-data to remove the bricks without copying those changes")
         }
         return losses
     }
@@ -106,6 +107,7 @@ struct SessionAdmission: Admission {
             .conflict,
             "cannot remove \(places) from volume \(volume.name): geo-replication has not copied "
                 + "the brick's changes yet; wait for the session to catch up (glustercli "
-                + "geo-replication status \(volume.name)), or pass --discard-data")
+                + "geo-replication status \(volume.name)), or pass --discard-data to continue "
+                + "without copying those changes")
     }
 }

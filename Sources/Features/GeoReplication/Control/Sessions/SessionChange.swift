@@ -37,7 +37,9 @@ struct SessionChange {
     func report() async throws(GD2Error) -> GeorepSession {
         let all = await SessionReport(volume, core).all()
         guard let found = all.first(where: { $0.remoteVolumeID == session.volumeID }) else {
-            throw GD2Error(.notFound, "the session with \(session.remote) was just deleted")
+            throw GD2Error(
+                .notFound,
+                "another operation deleted the geo-replication session to \(session.remote)")
         }
         return found
     }

@@ -23,7 +23,8 @@ struct SessionCreation {
             throw GD2Error(
                 .conflict,
                 "cannot fail back volume \(volume.name): its changes were not tracked because "
-                    + "there was no failover; replicate it to an empty volume instead"
+                    + "there was no failover to this volume; to copy all its files instead, "
+                    + "geo-replicate it to an empty volume"
             )
         }
         let port = spec.sshPort ?? 22
@@ -108,7 +109,7 @@ struct SessionCreation {
             }
         }
         guard let found else {
-            throw GD2Error(.unavailable, "no node of volume \(volume.name) responded")
+            throw GD2Error(.unavailable, "no node with a brick of volume \(volume.name) responded")
         }
         return found
     }

@@ -32,8 +32,8 @@ struct ConvertedVolume: Sendable {
         }
         guard !bricks.isEmpty, bricks.count % layout.bricksCount == 0 else {
             throw ImportBlocker(
-                "its brick count (\(bricks.count)) is not a positive multiple of its set size "
-                    + "(\(layout.bricksCount))"
+                "its brick count (\(bricks.count)) is not a positive multiple of its replica "
+                    + "or disperse count (\(layout.bricksCount))"
             )
         }
         guard Set(bricks.map(\.index)).count == bricks.count else {
@@ -107,7 +107,9 @@ struct ConvertedVolume: Sendable {
                 "its brick \(record.host):\(record.path) is not on a reachable gd2 node")
         }
         guard let index = record.id.split(separator: "-").last.flatMap({ Int($0) }) else {
-            throw ImportBlocker("its brick \(record.host):\(record.path) has no brick-id")
+            throw ImportBlocker(
+                "its brick \(record.host):\(record.path) has no brick-id in "
+                    + "glusterd's configuration")
         }
         let path = try readable { () throws(BrickPathError) in
             try BrickPath(validating: record.path)
