@@ -23,7 +23,8 @@ public struct BrickConfiguration: DaemonConfiguration {
 
     public static let meanings = [
         "state-directory":
-            "Directory for the local cache of the store, fences and geo-replication state.",
+            "Directory for gd2-brickd's state: the local cache of the store, geo-replication "
+            + "state, and fences (records that keep outdated bricks from being served).",
         "store-socket": "gd2-store's socket.",
         "brickd-socket": "The socket that gd2-rest and gd2-pmap connect to.",
         "local-socket": "gd2-pmap's root-only socket, from which bricks fetch their volfiles.",
@@ -40,8 +41,9 @@ public struct BrickConfiguration: DaemonConfiguration {
             "How to run bricks and self-heal daemons: systemd (as transient units), detached "
             + "(as background processes, without systemd), or auto (systemd if it is running).",
         "firewall-hook":
-            "Program to run when the ports that must be open change. It receives one argument per "
-            + "port, such as 24007/tcp=10.0.1.0/24,10.0.2.0/24. Leave empty to disable.",
+            "Program that updates the firewall when the list of required ports changes. It "
+            + "receives one argument per port, such as 24007/tcp=10.0.1.0/24,10.0.2.0/24. Leave "
+            + "empty to disable.",
         "port-range":
             "Port range for bricks, as LOW-HIGH between 1 and 65535. GlusterFS's firewalld "
             + "service opens only the default range. Running bricks keep their ports until they "
@@ -51,7 +53,8 @@ public struct BrickConfiguration: DaemonConfiguration {
             + "Further processes are queued.",
         "restart-bricks":
             "Whether to restart a brick that exits unexpectedly. If false, the brick stays down, "
-            + "as with glusterd, until volume start --force or the next start of gd2-brickd.",
+            + "as with glusterd, until you run glustercli volume start --force or restart "
+            + "gd2-brickd.",
         "callers":
             "Table of additional Unix users that may call gd2-brickd. Each entry maps a user to "
             + "a gd2 program, such as gd2-rest, and gives the user that program's permissions.",

@@ -118,7 +118,7 @@ public enum VolgenError: Error, Equatable, CustomStringConvertible {
         case .noSelfHeal(let volume):
             "volume \(volume) has no redundancy, so there is nothing to heal"
         case .noDaemon(let kind):
-            "cannot list the volumes for \(kind): this node's identity is not known yet"
+            "cannot generate the volfile for \(kind): this node's identity is not known yet"
         case .opVersion(let needed, let known, let volume):
             "volume \(volume) requires op-version \(needed), but the client only supports \(known)"
         }

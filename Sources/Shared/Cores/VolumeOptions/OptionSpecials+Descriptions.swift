@@ -32,7 +32,7 @@ extension OptionSpecials {
         "network.compression":
             "Whether clients and bricks compress their traffic. Not supported by gd2.",
         "config.gfproxyd":
-            "Whether a proxy on the nodes does the client-side work. Not supported by gd2.",
+            "Whether the nodes run gfproxyd, which runs the client-side xlators for thin clients.",
         "cluster.brick-multiplex":
             "Whether one process serves several bricks.",
         "cluster.enable-shared-storage":
@@ -40,7 +40,8 @@ extension OptionSpecials {
         "cluster.max-bricks-per-process":
             "Maximum number of bricks per process when cluster.brick-multiplex is on.",
         "cluster.server-quorum-type":
-            "If set to server, cluster.server-quorum-action applies to the volume.",
+            "Set to server to apply cluster.server-quorum-action to this volume when a node "
+            + "loses server quorum.",
         "cluster.server-quorum-action":
             "If set to stop-bricks, a node that loses server quorum stops the bricks of volumes "
             + "whose cluster.server-quorum-type is server.",

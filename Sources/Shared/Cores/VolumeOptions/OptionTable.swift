@@ -30,7 +30,7 @@ public enum OptionError: Error, Equatable, CustomStringConvertible {
         case .notGlobal(let key):
             "option \(key) is set per volume; specify a volume name instead of \"all\""
         case .readOnly(let key):
-            "option \(key) is read-only; its value depends on what the nodes support"
+            "option \(key) is read-only; it shows the highest op-version that all nodes support"
         case .unsupported(let key, let feature):
             "option \(key) is for \(feature), which gd2 does not support"
         case .notInRelease(let key, let major):
@@ -47,8 +47,8 @@ public enum OptionError: Error, Equatable, CustomStringConvertible {
                 + "\(OptionTable.valueBytesMax))"
         case .tooMuch(let bytes):
             "the options would total \(bytes) bytes, over the limit of "
-                + "\(OptionTable.allBytesMax); reset some of them (see glustercli volume get "
-                + "VOLUME modified)"
+                + "\(OptionTable.allBytesMax); reset options that you no longer need "
+                + "(see glustercli volume get VOLUME modified)"
         }
     }
 

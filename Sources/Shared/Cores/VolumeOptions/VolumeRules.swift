@@ -121,21 +121,24 @@ struct VolumeRules {
         case ("cluster.granular-entry-heal", .started), ("cluster.granular-entry-heal", .stopped):
             "the volume has been started before, so this option cannot be set directly; "
                 + "use glustercli volume heal \(volume.name) "
-                + "granular-entry-heal instead"
+                + "granular-entry-heal enable (or disable) instead"
         default: nil
         }
     }
 
     private func ofOthers(_ key: String, _ value: String) -> String? {
         switch key {
-        case "features.quota-deem-statfs" where !isOn("features.quota"): "quota is off"
+        case "features.quota-deem-statfs" where !isOn("features.quota"):
+            "quota is off; enable quota on the volume first"
         case "features.trash-dir" where !isOn("features.trash"):
             "the trash is disabled; set features.trash to on first"
         case "performance.read-after-open" where isOn("server.root-squash"):
             "server.root-squash is on and depends on this option; turn off server.root-squash first"
         case "features.worm" where isOn(key) && isOn("features.read-only"):
-            "features.read-only is on"
-        case "features.read-only" where isOn(key) && isOn("features.worm"): "features.worm is on"
+            "features.read-only is on and conflicts with this option; "
+                + "turn off features.read-only first"
+        case "features.read-only" where isOn(key) && isOn("features.worm"):
+            "features.worm is on and conflicts with this option; turn off features.worm first"
         case "performance.io-cache" where isOn(key):
             after["performance.cache-size"].flatMap { ofXlators("performance.cache-size", $0) }
                 .map { "performance.cache-size is too small: \($0)" }

@@ -75,7 +75,7 @@ private struct CallerInterceptor: ServerInterceptor {
             throw RPCError(
                 code: .permissionDenied,
                 message: "permission denied for uid \(credentials.uid); "
-                    + "run as root or add the user to `callers` in the configuration")
+                    + "run as root or add the user to `callers` in the daemon's configuration file")
         }
         var context = context
         context.transportSpecific = LocalCaller(

@@ -95,12 +95,14 @@ enum LibraryError: Error, Equatable, CustomStringConvertible {
     var description: String {
         switch self {
         case .notLoaded(let why): "failed to load: \(why)"
-        case .endless: "the option list or one of its strings is not terminated"
+        case .endless:
+            "the xlator's built-in option table is invalid; the library may be damaged or "
+                + "incompatible"
         case .fork(let code): "fork: \(String(cString: strerror(code)))"
         case .signal(let number): "the loader was killed by signal \(number)"
         case .exit(let status): "the loader exited with status \(status)"
         case .timedOut: "loading timed out after \(Limits.xlatorTime)"
-        case .tooLong: "the options exceed \(Limits.xlatorBytes) bytes"
+        case .tooLong: "the xlator's option table is larger than \(Limits.xlatorBytes) bytes"
         case .damaged(let why): "invalid output from the loader: \(why)"
         case .notReached: "skipped because the time limit for reading xlators was reached"
         }

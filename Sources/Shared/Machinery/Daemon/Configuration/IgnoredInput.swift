@@ -11,7 +11,9 @@ struct IgnoredInput {
     /// The lines that `--check-config` prints.
     var text: String {
         let warnings = files.map { "warning: \($0) is ignored; gd2 reads only \(Self.expected)\n" }
-        let notes = variables.map { "note: \($0) is ignored; it was set by Kubernetes or Docker\n" }
+        let notes = variables.map {
+            "note: \($0) is ignored; it was set by Kubernetes or Docker and is not a gd2 setting\n"
+        }
         let unknown = unknownVariables.map {
             "warning: \($0) is ignored; this program has no such setting (see --show-config)\n"
         }
