@@ -17,7 +17,9 @@ public struct XFS: Sendable {
         // blkid(8) exits with 2 both for a blank disk and for one that it cannot open.
         guard probe.status == 2, probe.errors.isEmpty else {
             throw GD2Error(
-                .unavailable, "cannot probe \(disk) (status \(probe.status)): \(probe.transcript)")
+                .unavailable,
+                "cannot check whether \(disk) has a file system (blkid exited with status "
+                    + "\(probe.status)): \(probe.transcript)")
         }
         // GlusterFS's attributes fit into such inodes, and an arbiter has nothing but inodes.
         try await node.output(

@@ -30,8 +30,8 @@ enum TLSFailure {
             error is NIOSSLError || error is NIOSSLExtraError || error is BoringSSLError
         guard isOfTLS || !reasons.isEmpty else { return nil }
         let why = reasons.isEmpty ? "" : " (\(reasons.joined(separator: ", ")))"
-        return "the TLS handshake with \(endpoint) failed\(why); check that it serves HTTPS and "
-            + "that its certificate is trusted (--cacert FILE, or --insecure)"
+        return "the TLS handshake with \(endpoint) failed\(why); check that the server uses "
+            + "HTTPS and that its certificate is trusted (--cacert FILE, or --insecure)"
     }
 
     /// Finds BoringSSL's reasons, as in "…:OPENSSL_internal:WRONG_VERSION_NUMBER at FILE:LINE".

@@ -221,8 +221,8 @@ public struct MembershipPlan {
 
     private func waitFor(_ learner: Member) -> MembershipStep {
         wait(
-            "the learner on \(roster.name(learner)) has not "
-                + "\(learner.isStarted ? "responded" : "started") for "
+            "the store's non-voting member on \(roster.name(learner)) has still not "
+                + "\(learner.isStarted ? "responded" : "started") after "
                 + "\(Roster.text(learner.unhealthyFor))")
     }
 

@@ -75,7 +75,7 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
             "count \(number) is out of range; expected 0 to \(Placement.numberMax)"
         case .unknownType(let type):
             "unknown subvolume type \"\(type)\"; expected distribute, replicate or disperse"
-        case .mixed: "all subvolumes of a volume must have the same type and size"
+        case .mixed: "all subvolumes of a volume must have the same type and number of bricks"
         case .badReplica(let copies):
             "invalid replica count \(copies); expected 2 to \(SubvolumeLayout.copiesMax)"
         case .badArbiter(let count, let copies):
@@ -93,7 +93,7 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
                 + "\(given)"
         case .sameName(let one, let other):
             "bricks \(one) and \(other) on the same node would both use the internal name "
-                + "\(one.dashed); rename one of the directories"
+                + "\(one.dashed) (slashes become dashes); rename one of the directories"
         case .overlap(let one, let other):
             "bricks \(one) and \(other) on the same node overlap; use separate directories that "
                 + "are not nested"

@@ -66,8 +66,8 @@ public enum ReductionError: Error, Equatable, CustomStringConvertible {
             "the volume would have no bricks left; to remove all of them, stop the volume and "
                 + "delete it (glustercli volume delete)"
         case .partOfSet(let set, let lost, let size, let isReplicated):
-            "set \(set + 1) would lose only \(lost) of its \(size) bricks; list all of them to "
-                + "remove the set"
+            "set \(set + 1) would lose only \(lost) of its \(size) bricks; list all \(size) bricks "
+                + "to remove the whole set"
                 + (isReplicated ? ", or specify a lower replica count" : "")
         case .noCopies: "only replicate volumes have a replica count"
         case .thinArbiter: "a volume with a thin arbiter must keep both replicas"

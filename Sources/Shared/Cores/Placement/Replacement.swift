@@ -93,7 +93,8 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
             "each brick of a distribute volume holds the only copy of its files, "
                 + "so replacing a brick would lose them; "
                 + "replace-brick needs a replicate or disperse volume; "
-                + "use add-brick and then remove-brick, or use move-brick"
+                + "use add-brick and then remove-brick, or use move-brick after moving the whole "
+                + "brick to its new location"
         case .noBrick(let path): "\(path) is not a brick of this volume"
         case .samePlace(let path):
             "the old and the new brick are both \(path); specify a different directory for the "
@@ -102,15 +103,15 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
             "\(new) overlaps \(brick), a brick of the same volume; use a separate directory"
         case .sameName(let new, let brick):
             "\(new) and brick \(brick) on the same node would both use the internal name "
-                + "\(new.dashed); choose a different path"
+                + "\(new.dashed) (slashes become dashes); choose a different path"
         case .sameHost(let set):
             "set \(set + 1) would have several bricks on the same node, so one node failure would "
                 + "take them all offline; use another node, or add force"
         case .noData(let online, let needed, let isDisperse):
             isDisperse
                 ? "rebuilding the data needs \(needed) other bricks of the set, but only "
-                    + "\(online) \(online == 1 ? "is" : "are") online; bring more online first "
-                    + "(glustercli volume status)"
+                    + "\(online) \(online == 1 ? "is" : "are") online; bring more bricks online "
+                    + "first (glustercli volume status)"
                 : "no other data brick in the set is online to heal from; bring one online first "
                     + "(glustercli volume status)"
         }

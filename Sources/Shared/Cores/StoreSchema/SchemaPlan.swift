@@ -60,7 +60,7 @@ public enum SchemaPlan {
         }
         return
             "\(reason), but older programs on \(old.joined(separator: ", ")) keep the store at "
-            + "schema \(present); upgrade them, or remove any node that is permanently gone "
-            + "(see glustercli cluster version)"
+            + "schema \(present); upgrade gd2 on those nodes, or remove any node that is "
+            + "permanently gone (see glustercli cluster version)"
     }
 }

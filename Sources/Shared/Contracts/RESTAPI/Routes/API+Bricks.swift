@@ -10,7 +10,7 @@ extension API {
         "Start migrating files off the bricks that are to be removed.")
     public static let volumeShrinkStop = APIRoute<String, Void, Void>(
         "VolumeShrinkStop", .post, "/v1/volumes/{volume}/shrink/stop",
-        "Stop migrating files off bricks, and keep the bricks.",
+        "Stop migrating files off the bricks being removed, and keep those bricks.",
         query: [.text("bricks", "Fail unless these bricks (`HOST:/PATH,...`) are being removed.")])
     public static let volumeShrinkStatus = APIRoute<String, Void, RebalanceStatus>(
         "VolumeShrinkStatus", .get, "/v1/volumes/{volume}/shrink",
@@ -21,7 +21,7 @@ extension API {
         "Replace a brick with an empty one.", traits: [.job])
     public static let moveBrick = APIRoute<String, ReplaceBrickReq, VolumeInfo>(
         "MoveBrick", .post, "/v1/volumes/{volume}/movebrick",
-        "Point a brick at the host and path to which its files were moved.", traits: [.job])
+        "Update a brick's host and path after you have moved its files.", traits: [.job])
     public static let resetBrickStart = APIRoute<String, ResetBrickReq, VolumeInfo>(
         "ResetBrickStart", .post, "/v1/volumes/{volume}/resetbrick/start",
         "Stop a brick so that its disk can be replaced.", traits: [.job])

@@ -2,7 +2,9 @@ extension API {
     public static let selfHealInfoSummary = APIRoute<String, Void, [BrickHealInfo]>(
         "SelfHealInfoSummary", .get, "/v1/volumes/{volume}/info-summary/heal-info",
         "Count the entries that need healing on each brick.",
-        query: [.text("set-of", "List only the set that contains this brick (`HOST:/PATH`).")])
+        query: [
+            .text("set-of", "List only the replica or disperse set of this brick (`HOST:/PATH`).")
+        ])
     public static let selfHealInfo = APIRoute<String, Void, [BrickHealInfo]>(
         "SelfHealInfo", .get, "/v1/volumes/{volume}/heal-info",
         "List the entries that need healing on each brick.")
@@ -38,6 +40,6 @@ extension API {
         ], access: RouteAccess(.operator))
     public static let splitBrain = APIRoute<(String, String), SplitBrainReq, SplitBrainInfo>(
         "SplitBrain", .post, "/v1/volumes/{volume}/split-brain/{operation}",
-        "Resolve a split-brain by choosing a source.", defaultBody: SplitBrainReq(),
+        "Resolve a split-brain by choosing the copy to heal from.", defaultBody: SplitBrainReq(),
         access: RouteAccess(.operator))
 }
