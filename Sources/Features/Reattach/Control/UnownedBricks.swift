@@ -25,7 +25,7 @@ enum UnownedBricks {
                 FeatureFinding(
                     code: "STORE_BEHIND", isError: true, volume: name,
                     why: (stored == nil
-                        ? "it is missing from the restored store"
+                        ? "this volume is missing from the restored store"
                         : "the restored store has an outdated brick list for this volume, "
                             + "so the volume's bricks are stopped")
                         + bricks,

@@ -66,7 +66,8 @@ struct RolloutStart: AsyncParsableCommand {
         try await running {
             try await common.send(
                 API.rolloutStart(), isPlan: change.dryRun || checkOnly,
-                prompt: "Upgrade and restart the bricks of all nodes, one node at a time?")
+                prompt: "Upgrade GlusterFS and restart the bricks on all nodes, one node at a time?"
+            )
         }
     }
 }
@@ -76,8 +77,8 @@ struct RolloutStatus: AsyncParsableCommand {
         commandName: "status", abstract: "Show the rollout's progress and what it is waiting for.",
         discussion: "Example: glustercli rollout status --wait")
     @OptionGroup var common: CommonOptions
-    @Flag(help: "Wait until the rollout stops running, and fail if it is incomplete.") var wait =
-        false
+    @Flag(help: "Wait until the rollout stops running; fail unless all nodes were upgraded.")
+    var wait = false
 
     func run() async throws {
         try await running {

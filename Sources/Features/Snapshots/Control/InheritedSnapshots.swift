@@ -21,7 +21,7 @@ enum InheritedSnapshots {
         for old in legacy.snapshots {
             let name = try Snapshot.name(name(old.name)).description
             guard try records.updateValue(snapshot(old, of: volume).encoded(), forKey: name) == nil
-            else { throw GD2Error(.conflict, "two of its snapshots would be named \(name)") }
+            else { throw GD2Error(.conflict, "two snapshots would be imported as \(name)") }
         }
         return { [settings, records] call, core throws(GD2Error) in
             if !settings.isEmpty { try await core.setSettings(settings, Snapshot.feature) }

@@ -29,7 +29,7 @@ struct SnapshotClone {
             return set.filter { missing.contains($0.index) }.map {
                 "the snapshot's copy of \(core.name(of: $0)) is unavailable, "
                     + "so that brick would stay stopped in the clone"
-                    + (isComplete ? "" : "; the remaining copies may have missed changes")
+                    + (isComplete ? "" : "; the clone may have missing or outdated files")
             }
         }
         var generator = SystemRandomNumberGenerator()

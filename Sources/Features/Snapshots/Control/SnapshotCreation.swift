@@ -110,7 +110,7 @@ struct SnapshotCreation {
         guard volume.topology.thinArbiter == nil else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): it has a thin arbiter, whose state cannot be restored with the bricks")
+                "\(refusal): snapshots are not supported on volumes with a thin arbiter")
         }
         let offers = try await core.copyOffers(of: volume, or: refusal)
         for brick in volume.topology.bricks {
@@ -151,7 +151,8 @@ struct SnapshotCreation {
         } catch {
             throw GD2Error(
                 error.code,
-                "snapshot \(name) was created, but a later step failed: \(error.message)")
+                "snapshot \(name) was created, but activating it or auto-deleting an older "
+                    + "snapshot failed: \(error.message)")
         }
     }
 

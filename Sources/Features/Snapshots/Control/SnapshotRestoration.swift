@@ -43,7 +43,7 @@ struct SnapshotRestoration {
         volume.topology.bricks.compactMap { brick in
             input.emptied?[brick.index].map {
                 "\(core.name(of: brick)) has no copy in the snapshot, and would be emptied"
-                    + ($0 == .heal ? " and healed" : "")
+                    + ($0 == .heal ? " and healed from the restored bricks" : "")
             }
         }
     }

@@ -56,8 +56,8 @@ struct SnapshotRotation {
             do { try await SnapshotChange(snapshot, name, core).delete(for: call) } catch {
                 throw GD2Error(
                     error.code,
-                    "snapshot \(taken) was created, but \(name) could not be deleted: "
-                        + "\(error.message)"
+                    "snapshot \(taken) was created, but older snapshot \(name) could not be "
+                        + "deleted: \(error.message)"
                 )
             }
         }

@@ -86,7 +86,7 @@ enum StatedumpHandlers {
             }
             do { try await Task.sleep(for: StatedumpLimits.poll) } catch { break }
         }
-        info.message = "timed out waiting for the dump; check \(target) later"
+        info.message = "timed out waiting for the dump; it may still appear in \(target)"
         return info
     }
 

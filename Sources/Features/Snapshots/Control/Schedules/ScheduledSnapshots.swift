@@ -138,7 +138,7 @@ enum ScheduleHealth {
         guard schedule.covers(turn), !isMade else { return nil }
         return FeatureFinding(
             code: "SNAPSHOT_MISSED", isError: true, volume: volume.name,
-            why: "schedule \(schedule.name) has not taken a snapshot since "
+            why: "schedule \(schedule.name) missed the snapshot that was due at "
                 + turn.formatted(.iso8601),
             next: "take a snapshot manually to see the error",
             command: "glustercli snapshot create \(schedule.name) \(volume.name) --timestamp")

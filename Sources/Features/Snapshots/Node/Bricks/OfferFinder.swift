@@ -51,8 +51,8 @@ struct OfferFinder {
             else { return Self.unfit(brick) }
             let disk = BrickDisk(group: volume.group, volume: volume.name, mount: mount)
             let problem = neighbour.map {
-                "\(brick.path) shares the thin volume \(disk.name) with \($0), which a restore "
-                    + "would also roll back"
+                "\(brick.path) shares the thin volume \(disk.name) with \($0), so restoring a "
+                    + "snapshot would roll back both"
             }
             let pool = volumes.first { $0.group == volume.group && $0.name == poolName }
             return SnapshotSupport(

@@ -35,7 +35,8 @@ struct SubvolumeCopy: BrickCopy {
         guard brick.isThere else { return "\(path) is a directory, not a btrfs subvolume" }
         guard brick.isInPlace else {
             return
-                "\(path) is a mount point, but snapshots require a subvolume below the mount point"
+                "\(path) is a mount point, but snapshots require the brick to be a btrfs "
+                + "subvolume below the mount point"
         }
         return nil
     }
