@@ -109,7 +109,7 @@ struct VolumePresenter {
             if let message = report?.message, !message.isEmpty { status.message = message }
             if let peer = state.peers[brick.peer], peer.isInMaintenance {
                 status.message =
-                    "\(peer.name) is in maintenance; to end it, run glustercli peer "
+                    "\(peer.name) is in maintenance; to end maintenance, run glustercli peer "
                     + "maintenance exit \(peer.name)"
             }
             if let peer = state.peers[brick.peer], peer.isUnderGlusterd {
@@ -119,7 +119,8 @@ struct VolumePresenter {
             }
             if volume.head.resetting?.contains(brick.index) == true {
                 status.message =
-                    "the brick is being reset; see glustercli volume reset-brick --help"
+                    "the brick is being reset and stays offline until you finish the reset; "
+                    + "see glustercli volume reset-brick --help"
             }
             if let missing = states.missing[brick.peer] {
                 let last = status.online == true ? "online" : "offline"

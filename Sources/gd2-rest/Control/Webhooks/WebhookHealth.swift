@@ -24,7 +24,7 @@ extension DoctorInfo {
             FindingInfo(
                 code: "WEBHOOK_FAILING", severity: "warning", kind: "cluster", name: nil,
                 why: "the last delivery failed for \(failing) of \(hooks.count.counted("webhook"))",
-                next: "check that the receiver is running and has the same secret",
+                next: "check that the receiver is running and uses the webhook's secret, if any",
                 command: "glustercli events webhook-list"))
     }
 }

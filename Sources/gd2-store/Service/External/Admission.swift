@@ -71,7 +71,7 @@ enum Admission: Hashable {
             "the cluster was stored in \(from), but etcd-endpoints points to etcd \(found.etcd); "
             + "if you moved all of the cluster's data to that etcd "
             + "(docs/operators/external-etcd.md), "
-            + "confirm the move by raising the epoch: "
+            + "run this command to confirm the move: "
             + "etcdctl put /gluster/\(node.cluster)/cluster/epoch "
             + "'{\"schema\":1,\"epoch\":\(next)}'"
     }

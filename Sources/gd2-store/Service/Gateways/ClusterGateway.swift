@@ -243,7 +243,7 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         guard await node.role.record?.member != nil else {
             throw GD2Error(
                 .conflict,
-                "this node is not a member of the store, so it has no copy of the database "
+                "this node does not run etcd, so it has no copy of the store "
                     + "to save; run the command on a voter (glustercli cluster members)"
             )
         }

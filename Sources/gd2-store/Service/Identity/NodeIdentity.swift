@@ -148,8 +148,8 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
                 + "node would no longer own its bricks. To start over as a new node, stop "
                 + "gd2-store and gd2-etcd, delete everything in \(directory) and start them again"
         case .invalidMemberURL(let peer, let url):
-            "\(peer) has an invalid member URL \(url.debugDescription); correct the address "
-                + "or etcd-peer-address setting in gd2-store.toml on that node"
+            "\(peer) has an invalid etcd peer URL \(url.debugDescription); correct the "
+                + "address or etcd-peer-address setting in gd2-store.toml on that node"
         case .noAuthority:
             "cannot issue a certificate: this node does not have the cluster's CA keys; see "
                 + "glustercli cluster ca show"
@@ -160,10 +160,11 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
             "cannot record which CA keys node \(peer) holds: another request updated the node at "
                 + "the same time, or the node was removed; gd2 will retry"
         case .oldAuthority(let voter):
-            "node \(voter) still signs with the old CA; see glustercli cluster ca show"
+            "node \(voter) still issues certificates from the old CA; see glustercli cluster "
+                + "ca show"
         case .otherData:
-            "cannot start etcd on this node: the data of its assigned etcd member is missing; the "
-                + "store leader will retry or add this node as a new member"
+            "cannot start etcd on this node: this node's copy of the store is missing; the "
+                + "store leader will retry or add this node as a new etcd member"
         case .discarded:
             "this node discarded its etcd data and cannot run etcd until the store leader "
                 + "adds it as a new etcd member; see glustercli cluster members"

@@ -216,8 +216,8 @@ struct JoinAcceptance: Sendable {
         _ peer: PeerID, _ name: String, _ addresses: [String], among peers: [Peer]
     ) -> GD2Error? {
         let rejoin =
-            "stop gd2-store on that node, delete identity.json from its state directory and join "
-            + "again"
+            "stop gd2-store on the joining node, delete identity.json from its state directory "
+            + "and join again"
         if let known = peers.first(where: { $0.id == peer }) {
             // Either the response to an earlier join was lost, or the node is a clone.
             return GD2Error(

@@ -18,8 +18,8 @@ final class JoinLock: Sendable {
     /// The code is not `unavailable`, which callers treat as a failed connection.
     static let busy = GD2Error(
         .conflict,
-        "another join is in progress on the joining node or on the node that adds it; "
-            + "try again", because: .busy)
+        "another join is in progress on the new node or on the cluster node that is adding it; "
+            + "try again in a moment", because: .busy)
 
     var hasJoined: Bool { state.withLock { $0 == .joined } }
     var isJoining: Bool { state.withLock { $0 == .joining || $0 == .joined } }
