@@ -16,7 +16,11 @@ struct HistoryCommand: AsyncParsableCommand {
     @Argument(help: "Show only changes to this volume.", completion: .volumes) var volume: String?
     @Option(help: ArgumentHelp("Show only changes by this user.", valueName: "name"))
     var by: String?
-    @Option(help: "Show only changes with this result: done, failed, denied or begun.")
+    @Option(
+        help: """
+            Show only changes with this result: done, failed, denied or begun (still running, \
+            or interrupted).
+            """)
     var result: String?
     @Option(
         help: ArgumentHelp(

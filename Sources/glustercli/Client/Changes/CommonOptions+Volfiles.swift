@@ -23,8 +23,8 @@ extension CommonOptions {
         guard let rejected else { return }
         throw GD2Error(
             .conflict,
-            "the change to volume \(name) is saved, but \(rejected.message); fix the cause and run "
-                + "glustercli doctor, or undo the change")
+            "the change to volume \(name) is saved, but \(rejected.message); fix the cause and "
+                + "check with glustercli doctor, or undo the change")
     }
 }
 

@@ -16,7 +16,8 @@ struct CertificateRotateCA: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Flag(help: "Retire the old CA.") var finish = false
-    @Flag(help: "Retire the old CA even if some clients have no new certificate.") var force = false
+    @Flag(help: "Retire the old CA even if some clients do not have a new certificate yet.")
+    var force = false
 
     func validate() throws {
         guard finish || !force else { throw ValidationError("--force needs --finish") }

@@ -16,7 +16,7 @@ struct ClusterRecover: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Option(help: "Name or path of a snapshot to use instead of this node's copy of the store.")
+    @Option(help: "Name or path of a store snapshot to use instead of this node's copy.")
     var snapshot: String?
 
     func run() async throws {

@@ -81,7 +81,7 @@ enum ClusterText {
                     program.refused
                     ? "locked out: the store uses schema \(schema.version)"
                     : program.newest < schema.newest
-                        ? "must be upgraded for schema \(schema.newest)" : "-"
+                        ? "must be upgraded to support schema \(schema.newest)" : "-"
                 return [
                     node.name, program.name, program.version,
                     "\(program.lowest) to \(program.newest)", note,

@@ -6,7 +6,7 @@ import RESTAPI
 struct ClusterVersion: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "version",
-        abstract: "Show the versions of all nodes, and features that need an upgrade.",
+        abstract: "Show the versions of all nodes, and which features require a node upgrade.",
         discussion: """
             Example: glustercli cluster version
             The store uses the newest schema that every node supports. Each feature requires a \
@@ -20,8 +20,8 @@ struct ClusterVersion: AsyncParsableCommand {
             guard let schema = cluster.schema else {
                 throw GD2Error(
                     .unavailable,
-                    "node versions are not available on \(cluster.node.name) yet; check glustercli "
-                        + "cluster status")
+                    "\(cluster.node.name) cannot report the nodes' versions yet; "
+                        + "check glustercli cluster status")
             }
             try render(schema, as: common.output, names: schema.nodes.map(\.name)) {
                 ClusterText.version(schema)

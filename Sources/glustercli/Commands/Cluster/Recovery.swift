@@ -7,15 +7,16 @@ struct Recovery {
     var common: CommonOptions
 
     func run(isDryRun: Bool) async throws {
-        try common.refuseKey(because: "it replaces the store, where idempotency keys are kept")
+        try common.refuseKey(
+            because: "recovery replaces the store, where idempotency keys are kept")
         let request = API.recover(body: RecoverReq(snapshot: snapshot))
         if isDryRun { return try await common.plan(request) }
         // Throws if recovery isn't possible, which avoids a pointless prompt.
         for note in try await common.client.dryRun(request).notes { writeError(note) }
         let source = snapshot.map { "snapshot \($0)" } ?? "this node's copy of the store"
         try common.confirm(
-            "Recover the cluster from \(source)? Any later changes will be lost. Continue only if "
-                + "the other voters are permanently gone.")
+            "Recover the cluster from \(source)? Configuration changes that it does not contain "
+                + "will be lost. Continue only if the other voters are permanently gone.")
         let outcome = try await common.client.send(request).value
         try render(outcome, as: common.output, names: [outcome.message]) { outcome.message + "\n" }
     }

@@ -16,7 +16,7 @@ struct NetworkCreate: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @Option(help: "A subnet that contains node addresses, such as 10.0.1.0/24; can be repeated.")
     var subnet: [String] = []
-    @Option(help: "An additional subnet whose clients use this network; can be repeated.")
+    @Option(help: "Also use this network for clients in the given subnet; can be repeated.")
     var clients: [String] = []
     @Option(help: "TLS mode for clients on this network: off, optional or required.")
     var tls: String?

@@ -20,7 +20,7 @@ struct NetworkDelete: AsyncParsableCommand {
                 API.networkDelete(name), change,
                 confirming:
                     "Delete network \(name)? Its clients will connect to each node's first "
-                    + "address.",
+                    + "address instead.",
                 outcome: "network \(name) deleted")
         }
     }

@@ -18,7 +18,8 @@ struct PeerJoin: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try common.refuseKey(because: "it replaces the store that would hold the key")
+            try common.refuseKey(
+                because: "joining replaces this node's store, where idempotency keys are kept")
             let request = API.join(body: JoinReq(token: token))
             if change.dryRun { return try await common.plan(request) }
             let joined = try await common.client.send(request).value

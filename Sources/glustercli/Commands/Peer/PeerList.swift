@@ -12,8 +12,8 @@ struct PeerList: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var watch: WatchOption
-    @Option(help: "Only nodes that have this metadata key.") var key: String?
-    @Option(help: "Only nodes that have this metadata value.") var value: String?
+    @Option(help: "Show only nodes that have this metadata key.") var key: String?
+    @Option(help: "Show only nodes that have this metadata value.") var value: String?
 
     func run() async throws {
         try await watch.running(common) {

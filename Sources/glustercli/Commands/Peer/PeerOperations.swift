@@ -18,6 +18,7 @@ package enum PeerOperations {
             confirming: force
                 ? "Remove node \(peer) without notifying it? "
                     + "Continue only if the node will never come back."
-                : "Remove node \(peer) from the cluster? Its copy of the store will be deleted.")
+                : "Remove node \(peer) from the cluster? Its copy of the cluster's "
+                    + "configuration will be deleted.")
     }
 }

@@ -26,7 +26,7 @@ struct PeerPair: AsyncParsableCommand {
             try render(pair, as: common.output, names: [pair.code]) { pair.command + "\n" }
             guard common.output == .table else { return }
             writeError(
-                "run this command on a node that is already in the cluster; "
+                "run the command above on a node that is already in the cluster; "
                     + "the code expires at \(TimeText.utc(pair.expires))")
         }
     }

@@ -98,8 +98,9 @@ struct PeerReplace: AsyncParsableCommand {
             changes.append(
                 PendingChange(.create, "peer/\(new)", "the new node \(new) would join the cluster"))
             notes.append(
-                "the new node's pairing code and disks cannot be checked until it joins; "
-                    + "first mount its disks at the same paths as on the old node")
+                "the new node's pairing code and disks cannot be checked until the node joins; "
+                    + "before you run the replacement, mount the new node's disks at the same "
+                    + "paths as on the old node")
         }
         changes += bricks.map { brick in
             PendingChange(

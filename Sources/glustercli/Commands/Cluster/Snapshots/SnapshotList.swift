@@ -4,7 +4,7 @@ import RESTAPI
 
 struct SnapshotList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List the snapshots on this node and verify them.",
+        commandName: "list", abstract: "List and verify the store snapshots on this node.",
         discussion: "Example: glustercli cluster snapshot list")
     @OptionGroup var common: CommonOptions
 
