@@ -38,7 +38,7 @@ public struct RESTConfiguration: DaemonConfiguration {
         "convergence-seconds":
             "Seconds (1 to 600) to wait for the bricks when starting or stopping a volume. With "
             + "a value above 60, the command reports a timeout after 60 seconds, but its job "
-            + "keeps waiting for the rest of the time (see glustercli job list).",
+            + "keeps waiting until this limit is reached (see glustercli job list).",
         "tls-certificate":
             "PEM file with the HTTPS certificate. Requires tls-key. If empty, gd2-rest generates "
             + "a certificate. The file is read again on reload.",

@@ -163,8 +163,8 @@ struct JobRoutes: Sendable {
         if job.task != nil {
             return GD2Error(
                 .conflict,
-                "cannot cancel job \(job.id) (\(what)): it cannot be rolled back; stop it with "
-                    + "the command that started it, as in glustercli volume rebalance VOLUME stop"
+                "cannot cancel job \(job.id) (\(what)): it cannot be rolled back; use the "
+                    + "operation's stop command, such as glustercli volume rebalance VOLUME stop"
             )
         }
         guard job.isCommitted else { return nil }

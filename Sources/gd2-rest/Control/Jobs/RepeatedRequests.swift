@@ -158,7 +158,7 @@ struct RepeatedRequests: Sendable {
     private static func unknownOutcome() throws -> StoredAnswer {
         let message =
             "the original request with this \(idempotencyHeader) continued in the background; "
-            + "check its result with glustercli job list, and use a new key to run it again"
+            + "check its result with glustercli job list; to repeat the request, use a new key"
         return try StoredAnswer(
             status: 409, json: ErrorResponse(errors: [ErrorResponse.Entry(message: message)]))
     }

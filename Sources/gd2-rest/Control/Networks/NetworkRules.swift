@@ -27,8 +27,8 @@ extension NetworkMap {
         if let missing = allowed.first(where: { self[$0] == nil }) {
             throw GD2Error(
                 .conflict,
-                "\(option) requires network \(missing.prefix(64)); see glustercli network list, "
-                    + "or change the option"
+                "\(option) requires network \(missing.prefix(64)) to exist; "
+                    + "see glustercli network list, or change the option"
             )
         }
         // GlusterFS cannot match IPv6 prefixes (common-utils.c, `gf_is_ip_in_net`).

@@ -43,7 +43,7 @@ struct GlusterFindings: Sendable {
             return FindingInfo(
                 code: "GLUSTER_UNSUPPORTED", severity: "error", kind: "node",
                 name: nodes.name(of: peer),
-                why: "GlusterFS \(version) can delete files during a rebalance",
+                why: "GlusterFS \(version) has a bug that can delete files during a rebalance",
                 next: "upgrade to GlusterFS 11.1 or later", command: "glustercli cluster op-version"
             )
         }
@@ -57,7 +57,7 @@ struct GlusterFindings: Sendable {
             FindingInfo(
                 code: "XLATORS_UNREADABLE", severity: "warning", kind: "node", name: node,
                 why: "cannot read the options of xlator \(first)\(others), so values are checked "
-                    + "against built-in limits", next: "check the GlusterFS packages",
+                    + "against gd2's built-in limits instead", next: "check the GlusterFS packages",
                 command: "gd2-rest xlator-tables")
         ]
     }

@@ -45,7 +45,7 @@ struct VolfileProblems: Sendable {
             switch problem.kind {
             case .rejected: "fix the cause or undo the last option change; otherwise \(restart)"
             case .needsRestart: restart
-            case .unconfirmed: "check gd2-pmap and the process on \(problem.node)"
+            case .unconfirmed: "check gd2-pmap and the affected process on \(problem.node)"
             }
         let command =
             problem.kind == .unconfirmed
@@ -78,7 +78,8 @@ struct VolfileProblems: Sendable {
                 problems += bricks[peer, default: []].map { brick in
                     VolfileProblem(
                         .unconfirmed, volume: "\(volume.name)", node: node,
-                        message: "cannot confirm the new options on brick \(node):\(brick.path): "
+                        message: "cannot confirm that brick \(node):\(brick.path) "
+                            + "applied the new options: "
                             + error.message)
                 }
             }

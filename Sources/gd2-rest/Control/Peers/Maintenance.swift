@@ -86,7 +86,7 @@ struct Maintenance {
     /// The store must stay writable when the node goes down.
     private func voterProblem(_ peer: Peer) async -> String? {
         guard let probed = await peers.local.patient.peers() else {
-            return "gd2-store did not report which voters are online"
+            return "gd2-store did not report which voters are online, so store quorum is unknown"
         }
         guard probed[peer.id]?.role == .voter else { return nil }
         let voters = probed.values.filter { $0.role == .voter }
@@ -97,7 +97,7 @@ struct Maintenance {
         guard left < needed, voters.count > 1 else { return nil }
         return
             "the store would lose quorum (\(left.counted("other voter is", "other voters are")) "
-            + "reachable, and quorum is \(needed))"
+            + "reachable, but quorum requires \(needed))"
     }
 
     private func problems(of volume: Volume, _ peer: Peer, _ state: ClusterState) async -> [String]
