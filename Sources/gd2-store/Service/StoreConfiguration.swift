@@ -50,7 +50,7 @@ public struct StoreConfiguration: DaemonConfiguration {
         "gluster-events":
             "Receive events from GlusterFS processes on loopback UDP port 55555. glustereventsd "
             + "needs the same port, so turn this off if you start glustereventsd without systemd. "
-            + "Under systemd, the port is handed over automatically.",
+            + "If systemd starts glustereventsd, gd2-store releases the port automatically.",
         "open-join":
             "Allow joins without a pairing code or token, as glusterd and GlusterD2 do. While "
             + "this node has no peers, any node can add it to a cluster. This node can also add "
@@ -59,14 +59,15 @@ public struct StoreConfiguration: DaemonConfiguration {
         "probe-token-file":
             "Path of the file with the probe token, a shared secret of at least 32 random "
             + "characters. A node with the same secret can add this node without a pairing code, "
-            + "while this node has no volumes or peers. Use owner root:gd2-store and mode 640. "
-            + "The file is optional, and is read at each use.",
+            + "as long as this node has no volumes or peers. Use owner root:gd2-store and mode "
+            + "640. The file is optional, and changes to it take effect without a restart.",
         "voters-max":
             "Maximum number of voters: 3, 5 or 7. A cluster of fewer than five nodes has at "
             + "most three. Only the store leader's value is used, so set the same value on every "
             + "node.",
         "replace-voter-after-seconds":
-            "Seconds that a voter may be unreachable before another node replaces it. At least 10.",
+            "Seconds that a voter may be unreachable before another node becomes a voter in its "
+            + "place. At least 10.",
         "exchange-after-removal-seconds":
             "Seconds (0 to 86400) to wait before rotating the CAs after removing a node that "
             + "held their keys. The wait restarts at each membership change, so that several "

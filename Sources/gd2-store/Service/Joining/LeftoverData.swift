@@ -29,8 +29,8 @@ enum LeftoverData {
         let data = hasGlusterdVolumes ? "glusterd's volumes" : "bricks of former volumes"
         throw GD2Error(
             .conflict,
-            "this node has \(data), so a probe token cannot add it; use a pairing code or a join "
-                + "token",
+            "this node has \(data), so it cannot be added with a probe token; use a pairing code "
+                + "(run glustercli peer pair on the node to be added) or a join token",
             because: .inUse)
     }
 

@@ -87,7 +87,7 @@ final class ProbeTokenFile: Sendable {
         }
         guard status.st_mode & S_IFMT == S_IFREG, status.st_size <= Limits.probeTokenBytesMax else {
             throw unusable(
-                "it is not a regular file of at most \(Limits.probeTokenBytesMax) bytes; "
+                "it is not a regular file, or is larger than \(Limits.probeTokenBytesMax) bytes; "
                     + generate
             )
         }

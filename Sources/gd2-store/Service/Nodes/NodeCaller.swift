@@ -218,7 +218,8 @@ struct NodeCallerInterceptor: ServerInterceptor {
                     throw RPCError(
                         // The call may already have taken effect.
                         code: .deadlineExceeded,
-                        message: "call interrupted because a CA is no longer trusted; try again")
+                        message: "the request was interrupted by a CA rotation, and may "
+                            + "already have taken effect; check before you try again")
                 }
                 return result
             }

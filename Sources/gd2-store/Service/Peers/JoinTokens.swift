@@ -61,7 +61,8 @@ struct JoinTokens: Sendable {
             throw GD2Error(
                 .tooManyRequests,
                 "cannot create a token: the limit of \(Limits.tokensMax) tokens has been reached; "
-                    + "revoke unused tokens (glustercli peer token list)"
+                    + "find unused tokens with glustercli peer token list, and revoke them with "
+                    + "glustercli peer token revoke ID"
             )
         }
         return try authority()

@@ -108,8 +108,9 @@ struct PeerChanges: Sendable {
         guard !node.state.isExternal else {
             guard node.peers.isMember(peer) else { return "" }
             return
-                "; the node held the CA key that secures TCP port 24008. That CA cannot be "
-                + "rotated with an external etcd, so keep the node's disk secure"
+                "; the node held the CA key that secures traffic between nodes (TCP port 24008). "
+                + "That CA cannot be rotated when the store is an external etcd, so keep the "
+                + "node's disk secure"
         }
         guard try !holders.had(by: peer).isEmpty else { return "" }
         return "; it held the cluster's CA keys, so the CAs "

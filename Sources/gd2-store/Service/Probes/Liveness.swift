@@ -231,7 +231,7 @@ final class Liveness: Service {
         found.address = nodes.address(of: peer.id)
         if reply.peerID != peer.id.description {
             found.isReachable = false
-            found.message = "its address is in use by a different node (\(reply.peerID))"
+            found.message = "a different node (\(reply.peerID)) responds at the node's address"
         }
         let final = found
         let was = seen.withLock { seen in

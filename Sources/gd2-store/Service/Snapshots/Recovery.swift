@@ -85,12 +85,16 @@ struct Recovery: Sendable {
             throw GD2Error(
                 .notFound,
                 "cannot recover the store: this node is not a member of the store, so it has no "
-                    + "copy of the database; run the command on a voter, or restore a snapshot"
+                    + "copy of the database; run the command on a voter (see glustercli cluster "
+                    + "members), or restore a store snapshot"
             )
         }
         let database = "\(state)/\(record.dataDirectory)/member/snap/db"
         guard FileManager.default.fileExists(atPath: database) else {
-            throw GD2Error(.notFound, "\(database) does not exist; restore a snapshot instead")
+            throw GD2Error(
+                .notFound,
+                "\(database) does not exist; restore a store snapshot instead (see glustercli "
+                    + "cluster snapshot list)")
         }
         return (database, "this node's database")
     }

@@ -207,7 +207,8 @@ final class Upstream: Service, StoreRoute {
                 throw RPCError(
                     code: .deadlineExceeded,
                     message: "the request was interrupted when gd2-store switched to another "
-                        + "connection to the store; a change may still have taken effect")
+                        + "connection to the store; any change that you requested may still "
+                        + "have taken effect")
             }
             return value
         }

@@ -21,7 +21,8 @@ package struct BrickSpec: Hashable, Sendable {
             host = host.dropFirst().dropLast()
         } else if host.contains(":") {
             throw GD2Error(
-                .invalid, "brick \"\(text)\" has an IPv6 address; write [ADDRESS]:/PATH")
+                .invalid,
+                "brick \"\(text)\" has an IPv6 address without brackets; write [ADDRESS]:/PATH")
         }
         guard !host.isEmpty else {
             throw GD2Error(.invalid, "brick \"\(text)\" has no host; write HOST:/PATH")
