@@ -4,7 +4,8 @@ import RESTAPI
 
 struct PluginRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "remove", abstract: "Unregister a plugin. The plugin can register again.",
+        commandName: "remove",
+        abstract: "Unregister a plugin. This does not prevent it from registering again.",
         discussion: "Example: glustercli plugin remove tally")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

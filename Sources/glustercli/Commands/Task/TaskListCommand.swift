@@ -4,7 +4,8 @@ import RESTAPI
 
 struct TaskListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List each task's last run, duration and error.",
+        commandName: "list",
+        abstract: "List background tasks with their last run, duration and error.",
         discussion: """
             Example:
               glustercli task list

@@ -14,7 +14,7 @@ struct UserOptions: ParsableArguments {
     var role: String
     @Option(
         help: ArgumentHelp(
-            "Limit access to this volume. A trailing * is a wildcard. Can be repeated.",
+            "Restrict the user to this volume. A trailing * is a wildcard. Can be repeated.",
             valueName: "name")) var volume: [String] = []
 
     /// Creates or replaces the user, and prints the result.

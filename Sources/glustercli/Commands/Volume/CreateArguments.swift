@@ -145,7 +145,8 @@ package struct CreateArguments: Hashable, Sendable {
             throw GD2Error(
                 .invalid,
                 "disperse \(total) with redundancy \(redundancy) has \(total - redundancy) data "
-                    + "bricks, not \(data); omit one of the three counts")
+                    + "bricks, not \(data); omit one of the three counts (disperse, "
+                    + "disperse-data or redundancy)")
         }
         return .disperse(bricks: total, redundancy: redundancy)
     }

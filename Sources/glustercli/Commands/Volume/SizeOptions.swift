@@ -31,7 +31,7 @@ struct SizeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "With --size, use only devices that support snapshots, "
-                + "and reserve the volume's size times this factor (such as 1.5) on them.",
+                + "and reserve this multiple of the volume's size (such as 1.5) on them.",
             valueName: "factor"))
     var snapshotReserveFactor: Double?
     @Option(
@@ -46,7 +46,8 @@ struct SizeOptions: ParsableArguments {
             excludeZones, snapshotReserveFactor, averageFileSize,
         ]
         guard size != nil || others.allSatisfy({ $0 == nil }) else {
-            throw ValidationError("the flags for brick placement and sizing require --size")
+            throw ValidationError(
+                "flags that place or size bricks, such as --distribute and --tags, require --size")
         }
         guard snapshotReserveFactor?.isFinite != false else {
             throw ValidationError("--snapshot-reserve-factor must be a number such as 1.5")

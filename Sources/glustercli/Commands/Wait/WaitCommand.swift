@@ -56,7 +56,8 @@ struct WaitCommand: AsyncParsableCommand {
     private func condition() throws(GD2Error) -> WaitCondition {
         let known = WaitCondition.all.filter { $0.kind.rawValue == kind.lowercased() }
         guard !known.isEmpty else {
-            throw GD2Error(.invalid, "cannot wait for \"\(kind)\"; use volume, peer or cluster")
+            throw GD2Error(
+                .invalid, "cannot wait for \"\(kind)\"; expected volume, peer or cluster")
         }
         guard let found = known.first(where: { $0.name == state.lowercased() }) else {
             let valid = known.map(\.name).joined(separator: ", ")

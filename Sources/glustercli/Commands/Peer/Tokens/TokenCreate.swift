@@ -4,7 +4,8 @@ import RESTAPI
 
 struct TokenCreate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "create", abstract: "Create a token and print the command for the new node.",
+        commandName: "create",
+        abstract: "Create a token and print the join command to run on the new node.",
         discussion: """
             Example:
               glustercli peer token create
@@ -35,8 +36,8 @@ struct TokenCreate: AsyncParsableCommand {
             guard common.output == .table else { return }
             let nodes = made.info.usesLeft == 1 ? "one node" : "\(made.info.usesLeft) nodes"
             writeError(
-                "run this as root on the new node before \(TimeText.utc(made.info.expires)); the "
-                    + "token is valid for \(nodes)")
+                "run this as root on the new node before \(TimeText.utc(made.info.expires)); "
+                    + "\(nodes) can join with this token")
         }
     }
 }

@@ -28,7 +28,7 @@ struct VolumeResetBrick: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("The brick.", valueName: "HOST:/PATH")) var brick: String
     @Argument(
         help: ArgumentHelp(
-            "start, stop or commit. As in gluster, you can repeat the brick before commit.",
+            "start, stop or commit. gluster's form, BRICK BRICK commit, also works.",
             valueName: "action"))
     var arguments: [String]
 

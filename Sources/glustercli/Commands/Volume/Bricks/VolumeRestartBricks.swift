@@ -5,7 +5,7 @@ import RESTAPI
 struct VolumeRestartBricks: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restart-bricks",
-        abstract: "Restart bricks to move them into or out of a shared process (multiplexing).",
+        abstract: "Restart a volume's bricks to apply a change to brick multiplexing.",
         discussion: """
             Example:
               glustercli volume restart-bricks gv0 --yes

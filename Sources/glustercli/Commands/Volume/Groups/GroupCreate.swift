@@ -15,7 +15,8 @@ struct GroupCreate: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The group's name.") var name: String
     @Argument(help: "Pairs of KEY VALUE.") var arguments: [String] = []
-    @Option(help: "A file with KEY=VALUE lines, like glusterd's groups.") var file: String?
+    @Option(help: "A file with one KEY=VALUE per line, like glusterd's group files.")
+    var file: String?
     @Option(help: "What the group is for.") var description: String?
 
     func run() async throws {

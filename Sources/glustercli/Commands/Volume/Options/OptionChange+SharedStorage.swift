@@ -15,6 +15,6 @@ extension OptionChange {
         else { return }
         try common.confirm(
             "Delete volume \(SharedStorage.volumeName)? The snapshot scheduler and NFS-Ganesha "
-                + "keep their state on it.")
+                + "store their state on this volume.")
     }
 }

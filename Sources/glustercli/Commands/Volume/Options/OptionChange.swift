@@ -78,7 +78,7 @@ package struct OptionChange {
         writeError(
             "note: the change to \(keys) takes effect when the bricks restart; "
                 + "run glustercli volume stop \(name), then start the volume "
-                + "(if cluster.brick-multiplex is on, see glustercli cluster restarts)"
+                + "again (if cluster.brick-multiplex is on, see glustercli cluster restarts)"
         )
     }
 }

@@ -23,7 +23,8 @@ struct VolumeSet: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(
-        help: "The volume's name, \"all\" for the cluster, or \"help\".", completion: .volumes)
+        help: "The volume's name, \"all\" for the cluster, or \"help\" to list common options.",
+        completion: .volumes)
     var name: String
     @Argument(
         parsing: .allUnrecognized,
