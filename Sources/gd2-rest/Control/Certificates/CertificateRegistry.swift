@@ -80,7 +80,7 @@ struct CertificateRegistry: Sendable {
                     + "would be locked out: \(named)"
                     + (outdated.count > Limits.holdersNamed ? " and others" : "")
                     + "; run glustercli certificate create or revoke for each client, or use "
-                    + "--force"
+                    + "--force to lock them out"
             )
         }
         state.isRotating = false

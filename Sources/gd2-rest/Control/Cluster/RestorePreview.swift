@@ -25,14 +25,17 @@ struct RestorePreview {
         let notes = volumes.sorted { $0.name < $1.name }.compactMap { volume in
             change(of: volume, view, identity.keys).map {
                 "volume \(volume.name) \($0) since the snapshot; "
-                    + "after the restore, it may be stopped until you run "
+                    + "after the restore, the volume may be stopped until you run "
                     + "glustercli volume attach \(volume.name)"
             }
         }
         // Revision numbers are reused after a restore, so a later change can have a lower revision
         // than the snapshot.
         guard identity.epoch != epoch else { return notes }
-        return notes + ["the snapshot predates an earlier restore or recovery; \(unknown)"]
+        return notes + [
+            "the snapshot predates an earlier restore or recovery, so this preview may miss "
+                + "some affected volumes; \(unknown)"
+        ]
     }
 
     private func change(of volume: Volume, _ view: MirrorView, _ keys: StoreKeys) -> String? {

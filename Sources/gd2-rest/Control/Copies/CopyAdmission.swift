@@ -79,8 +79,8 @@ struct CopyAdmission: Admission {
         if let info = infos.first(where: { $0.pendingEntries == BrickHealInfo.unknown }) {
             throw GD2Error(
                 .conflict,
-                "cannot examine \(info.name) of volume \(volume.name): \(info.status); check its "
-                    + "node and disk")
+                "cannot examine \(info.name) of volume \(volume.name): \(info.status); check the "
+                    + "brick's node and disk")
         }
         if let info = infos.first(where: { $0.pendingEntries > 0 }) {
             throw GD2Error(
@@ -94,7 +94,7 @@ struct CopyAdmission: Admission {
             throw GD2Error(
                 .conflict,
                 "volume \(volume.name) has new replicas that are still healing, "
-                    + "so stopping any brick in their set would block writes; "
+                    + "so stopping any brick in their replica set would block writes; "
                     + "wait for the heal to finish "
                     + "(glustercli wait volume \(volume.name) --for healed)")
         }

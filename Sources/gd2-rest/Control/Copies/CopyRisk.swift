@@ -40,11 +40,12 @@ struct CopyRisk {
             isAccepted = removal.acceptedLoss == .anything
         case .unsafe(let defects):
             cause =
-                "the rest of its set does not have all files, because "
+                "the rest of its replica or disperse set does not have all files, because "
                 + defects.map(describe).joined(separator: " and ")
             remedy =
                 defects.contains { $0.kind == .corrupted }
-                ? "repair the corrupted files (glustercli volume bitrot \(volume) scrub status)"
+                ? "repair the corrupted files (to list them, run "
+                    + "glustercli volume bitrot \(volume) scrub status)"
                 : "wait for the heal to finish (glustercli wait volume \(volume) --for healed)"
             isAccepted = removal.acceptedLoss == .anything
         }

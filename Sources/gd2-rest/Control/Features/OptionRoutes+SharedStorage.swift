@@ -46,8 +46,8 @@ extension OptionRoutes {
         else { return }
         throw GD2Error(
             .conflict,
-            "cannot reset \(key); to delete volume \(SharedStorage.volumeName), set the option to "
-                + "disable")
+            "cannot reset \(key) while shared storage is enabled; to turn it off and "
+                + "delete volume \(SharedStorage.volumeName), set the option to disable")
     }
 
     private func sharedStorage(in spec: [String: String]) throws -> SharedStorageChange? {

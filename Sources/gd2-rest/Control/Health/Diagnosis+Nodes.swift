@@ -40,7 +40,8 @@ extension Diagnosis {
             code: .peerUnreachable, severity: .error, object: .node(name),
             why: outage.summary(of: name) + cause,
             next:
-                "check the node, its gd2-store, its network and TCP port 24008; if the node is "
+                "check the node, its gd2-store service, its network and TCP port 24008; "
+                + "if the node is "
                 + "permanently lost, use glustercli peer replace \(name) NEW-NODE; to see "
                 + "all nodes, run",
             command: "glustercli peer status")
@@ -50,7 +51,7 @@ extension Diagnosis {
         let meaning =
             switch program {
             case "gd2-pmap":
-                "gd2 cannot accept new mounts or client reconnections on this node"
+                "clients cannot mount volumes from this node or reconnect to its bricks"
             case "gd2-brickd":
                 "running bricks are unaffected, but bricks on this node cannot be started, "
                     + "stopped or monitored"
@@ -68,7 +69,8 @@ extension Diagnosis {
         Finding(
             code: .nodeUnreported, severity: .warning, object: .node(node.name),
             why: "cannot check the node's settings, certificates and etcd: \(node.unreported)",
-            next: "the node may be busy; check its gd2-store if this persists; to try again, run",
+            next: "the node may be busy; if this persists, check gd2-store on that node; "
+                + "to try again, run",
             command: "glustercli doctor")
     }
 
@@ -217,7 +219,7 @@ extension Diagnosis {
             .joined(separator: "; ")
         return Finding(
             code: .leftToClean, severity: .warning, object: .node(node.name),
-            why: "gd2 cannot clean up these bricks until the node is back online: \(text)",
+            why: "gd2 cannot clean up these leftover bricks until the node is back online: \(text)",
             next:
                 "start the node, or remove it if it is permanently lost; to check its status, run",
             command: "glustercli peer status")
@@ -241,8 +243,8 @@ extension Diagnosis {
             why: "\(node.blockedPorts[0].from) cannot reach \(named.joined(separator: ", "))"
                 + (rest > 0 ? " and \(rest) more" : "") + ": a firewall is dropping the traffic",
             next:
-                "open the ports to other nodes and clients; to list the ports and their sources, "
-                + "run",
+                "open the ports to other nodes and clients; to list the ports and the hosts "
+                + "that need access, run",
             command: "glustercli firewall \(node.name)")
     }
 
@@ -271,8 +273,8 @@ extension Diagnosis {
                 "the node has missed changes to these volumes and must not serve them to clients "
                 + "until it catches up: \(text)",
             next:
-                "make sure that the node can reach the other nodes before you start it, "
-                + "so that it catches up automatically; "
+                "the node catches up automatically once it can reach the other nodes, "
+                + "so check its network before you start it; "
                 + "remove the node if it is permanently lost; for details, run",
             command: "glustercli peer show \(node.name)")
     }

@@ -84,7 +84,7 @@ extension Diagnosis {
         return Finding(
             code: .noQuorum, severity: .error, object: .cluster,
             why:
-                "\(status(of: quorum)); running bricks are not stopped, "
+                "\(status(of: quorum)); running bricks are unaffected, "
                 + "but the configuration cannot be changed"
                 + (message.isEmpty ? "" : " (\(message))"),
             next: next,

@@ -146,14 +146,16 @@ extension Diagnosis {
         guard !brick.isOnDevice else {
             return (
                 "reconnect the brick's device, "
-                    + "or use glustercli device replace --failed if the device has failed",
+                    + "or use glustercli device replace --failed if the device has failed; "
+                    + "to list the devices, run",
                 "glustercli device list \(brick.node)"
             )
         }
         return (
             disk == .unreadable
                 ? "remount or replace the disk on \(brick.node), then run"
-                : "mount the disk on \(brick.node); if the disk is new, heal the brick with",
+                : "mount the disk on \(brick.node); if the disk is new, "
+                    + "rebuild the brick by running",
             "glustercli volume reset-brick \(volume) \(brick.node):\(brick.path) commit"
                 + (disk == .emptyDirectory ? "" : " --create-brick-dir")
         )
