@@ -168,8 +168,8 @@ enum RebalanceRoutes {
             throw GD2Error(
                 .conflict,
                 "cannot migrate files of volume \(volume.name): \(core.peerName(peer)) has "
-                    + "GlusterFS \(version), whose rebalance can delete files; upgrade to 11.1 or "
-                    + "later first")
+                    + "GlusterFS \(version), which can lose files during a migration; "
+                    + "upgrade to 11.1 or later first")
         }
         try await outage.requireAllSets(of: volume, core)
         try await NewBrickAdmission.requireNoNewBrick(in: volume, core)
@@ -200,7 +200,7 @@ enum RebalanceRoutes {
         throw GD2Error(
             .conflict,
             "volume \(volume.name) has a brick removal in progress; commit or stop it first "
-                + "(glustercli volume remove-brick \(volume.name) status)"
+                + "(see glustercli volume remove-brick \(volume.name) status)"
         )
     }
 
@@ -238,7 +238,7 @@ enum RebalanceRoutes {
                 .start, "volume/\(volume.name)",
                 command == .fixLayout
                     ? "the layout of volume \(volume.name) would be fixed so that new files use "
-                        + "all bricks"
+                        + "all bricks; existing files would not be moved"
                     : "the files of volume \(volume.name) would be rebalanced across all bricks")
         ])
     }

@@ -96,7 +96,7 @@ enum ShrinkRoutes {
             throw GD2Error(
                 .invalid,
                 "\(refusal): reducing the replica count does not migrate any files; "
-                    + "use commit instead of start (with gluster, use force)"
+                    + "use commit instead of start (with the gluster command, use force)"
             )
         }
         try RebalanceRoutes.requireStarted(volume)

@@ -20,8 +20,8 @@ extension RouteDescription {
         let others = left.count > 1 ? " and \(left.count - 1) more" : ""
         throw GD2Error(
             .conflict,
-            "cannot change the configuration while glusterd still manages \(first)\(others); see "
-                + "glustercli import status"
+            "cannot change the configuration while glusterd still manages \(first)\(others); "
+                + "finish migrating all nodes to gd2 first; see glustercli import status"
         )
     }
 }

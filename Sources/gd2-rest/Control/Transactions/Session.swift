@@ -87,7 +87,8 @@ final class Session: Service {
         throw GD2Error(
             .unavailable,
             "the store is read-only: this node's session with the store has expired, "
-                + "and the node is reconnecting; see glustercli cluster status"
+                + "and the node is reconnecting; try again shortly, or see "
+                + "glustercli cluster status"
         )
     }
 

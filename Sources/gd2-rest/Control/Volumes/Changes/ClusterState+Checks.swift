@@ -25,8 +25,8 @@ extension ClusterState {
             throw GD2Error(
                 .invalid,
                 "brick path \(brick.path) is \((length - Self.fileNameBytes).counted("byte")) too "
-                    + "long for volume \(name): GlusterFS uses the path in file names; choose a "
-                    + "shorter path"
+                    + "long for volume \(name): GlusterFS includes the path in the names of its "
+                    + "own files, such as logs; choose a shorter path"
             )
         }
     }
@@ -72,7 +72,7 @@ extension ClusterState {
             .conflict,
             "\(refusal): \(places) \(leaving.count == 1 ? "is" : "are") being removed; "
                 + "commit or stop the removal first "
-                + "(glustercli volume remove-brick \(volume.name) status)")
+                + "(see glustercli volume remove-brick \(volume.name) status)")
     }
 
     /// Changing an outdated topology would permanently hide the newer one.

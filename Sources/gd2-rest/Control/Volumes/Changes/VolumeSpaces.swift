@@ -12,7 +12,8 @@ struct VolumeSpaces: Sendable {
     func plan(_ spec: SpaceRequest) async throws -> SpacePlan {
         guard hasDevices else {
             throw GD2Error(
-                .invalid, "this build cannot create bricks by size; specify the bricks instead")
+                .invalid,
+                "this build of gd2 cannot create bricks by size; specify the bricks instead")
         }
         return try await DevicePlanner.plan(spec, core)
     }

@@ -48,8 +48,8 @@ struct BrickMove: Sendable {
         guard !volume.isUp(old), await !nodes.states(of: volume, state).isOnline(old) else {
             throw GD2Error(
                 .conflict,
-                "\(refusal): it must be stopped before you move its files; run glustercli volume "
-                    + "reset-brick \(volume.name) \(from) start"
+                "\(refusal): the brick must be stopped before you move its files; to stop it, "
+                    + "run glustercli volume reset-brick \(volume.name) \(from) start"
             )
         }
         let fencing = try await changes.fencing(of: volume, request.fence, state, or: refusal)

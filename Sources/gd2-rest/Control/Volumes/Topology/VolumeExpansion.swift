@@ -129,10 +129,11 @@ struct VolumeExpansion: Sendable {
         }
         let why: String? =
             if copies == 0 {
-                "a disperse volume has no replica count; omit replica to add more disperse sets"
+                "a disperse volume has no replica count; to add more disperse sets, "
+                    + "omit the replica count"
             } else if hasArbiter {
                 "sets that have an arbiter cannot get more replicas; remove the arbiters first "
-                    + "(glustercli volume remove-brick \(volume.name) replica 2)"
+                    + "(glustercli volume remove-brick \(volume.name) replica 2 ARBITERS commit)"
             } else if volume.topology.thinArbiter != nil {
                 "it has a thin arbiter, which requires exactly two replicas"
             } else if wantsArbiter, copies != 2 || ![0, 2, 3].contains(replica) {
@@ -156,7 +157,7 @@ struct VolumeExpansion: Sendable {
         guard volume.head.state == .stopped else { return }
         throw GD2Error(
             .conflict,
-            "\(refusal): the new replicas cannot heal while it is stopped; start the volume "
+            "\(refusal): a volume cannot heal new replicas while it is stopped; start the volume "
                 + "(glustercli volume start \(volume.name)), or add force")
     }
 
