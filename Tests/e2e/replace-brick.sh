@@ -71,7 +71,7 @@ silent() { [ "$(cli_on 1 peer show h3 -o json | jq .reachable)" = false ]; }
 wait_for 20 silence silent || fail "h1 does not see that h3 is gone"
 # h3 may have been the leader.
 settle 1 2 4
-refused 6 "h3 has been unreachable for .* could serve the old topology.* retry with --fence h3" gv0 h3:$B/a h4:$B/a force
+refused 6 "h3 has been unreachable for .* could serve an outdated brick list.* retry with --fence h3" gv0 h3:$B/a h4:$B/a force
 cli_on 1 volume replace-brick gv0 h3:$B/a h4:$B/a force --fence h3 --dry-run; [ $? = 3 ] || fail "dry run"
 on 4 test ! -e $B/a || fail "the dry run made something"
 began=$SECONDS

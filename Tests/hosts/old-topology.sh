@@ -78,7 +78,7 @@ replace() { LIMIT_ON=60 on h2 glustercli volume replace-brick gv0 h1:/data/b1 h3
 silent() { [ "$(on h2 glustercli peer show h1 -o json | jq .reachable)" = false ]; }
 wait_for 30 silent || fail "h2 does not see that h1 is gone"
 said=$(replace 2>&1) && fail "replaced without a fence"
-grep -q 'h1 has been unreachable for .* could serve the old topology' <<<"$said" || fail "refused with: $said"
+grep -q 'h1 has been unreachable for .* could serve an outdated brick list' <<<"$said" || fail "refused with: $said"
 grep -q 'retry with --fence h1' <<<"$said" || fail "refused with: $said"
 wait_for 20 is_generation h2 $((new - 1)) || fail "a refusal changed the volume"
 replace --fence h1 || { on h3 sh -c 'journalctl --no-pager -u gd2-brickd -n 20; tail -n 20 /var/log/glusterfs/*replace*' | cut -c1-300; fail "replace-brick"; }

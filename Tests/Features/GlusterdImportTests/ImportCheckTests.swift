@@ -48,7 +48,7 @@ import Testing
         let finding = try #require(found.findings.first { $0.code == "COPIES_DIFFER" })
         #expect(
             finding.why.hasPrefix(
-                "its configuration on h1 differs from the one on h2, h3 in performance.cache-size"))
+                "its configuration differs between h1 and h2, h3 (performance.cache-size)"))
         #expect(found.volumes.first?.keep == ["h2", "h3"])
         #expect(found.volumes.first?.ready == true)
     }
@@ -61,7 +61,7 @@ import Testing
         #expect(codes(found).contains("COPIES_DIFFER"))
         let finding = try #require(found.findings.first { $0.code == "COPIES_DIFFER" })
         #expect(finding.severity == "error")
-        #expect(finding.why.contains("differs from the one on h1 in its bricks"))
+        #expect(finding.why.contains("and h1 (its bricks)"))
         #expect(found.volumes.first?.ready == false)
     }
 

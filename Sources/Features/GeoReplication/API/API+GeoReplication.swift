@@ -11,12 +11,12 @@ extension API {
         "GeorepCreateByName", .post, "/v1/geo-replication", "Create a geo-replication session.")
     public static let georepCreate = APIRoute<(String, String), GeorepCreateReq, GeorepSession>(
         "GeorepCreate", .post, "/v1/geo-replication/{volume}/{remote}",
-        "Create a session, with the IDs of both volumes in the path as in GlusterD2.",
+        "Create a session between two volumes, specified by ID (as in GlusterD2).",
         access: RouteAccess(.admin, isScoped: false))
     public static let georepDelete = APIRoute<(String, String), Void, Void>(
         "GeorepDelete", .delete, "/v1/geo-replication/{volume}/{remote}",
         "Delete a stopped session.",
-        query: [.flag("reset-sync-time", "Make the next session compare all files again.")],
+        query: [.flag("reset-sync-time", "Force a full resync if the session is created again.")],
         status: [204], access: RouteAccess(.admin, isScoped: false))
     public static let georepStart = APIRoute<(String, String), NoRequest, GeorepSession>(
         "GeorepStart", .post, "/v1/geo-replication/{volume}/{remote}/start", "Start a session.",

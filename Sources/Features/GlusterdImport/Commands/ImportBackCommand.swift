@@ -14,7 +14,7 @@ struct ImportBackCommand: AsyncParsableCommand {
             """, aliases: ["back"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Flag(help: "Return all nodes at once, instead of only this node.") var all = false
+    @Flag(help: "Roll back all nodes at once, instead of only this node.") var all = false
 
     func run() async throws {
         try await running {

@@ -8,7 +8,7 @@ extension API {
         access: RouteAccess(.operator))
     public static let quotaStatus = APIRoute<String, Void, QuotaStatus>(
         "QuotaStatus", .get, "/v1/quota/{volume}",
-        "Get whether quota is enabled, and the progress of counting existing files.")
+        "Get the quota status, including the progress of the initial usage scan.")
     public static let quotaList = APIRoute<String, Void, [DirectoryUsage]>(
         "QuotaList", .get, "/v1/quota/{volume}/limit",
         "List directories with their limits and usage.",

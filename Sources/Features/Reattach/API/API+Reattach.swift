@@ -7,6 +7,6 @@ extension API {
         defaultBody: AttachReq())
     public static let volumeAbandon = APIRoute<String, AttachReq, Void>(
         "VolumeAbandon", .post, "/v1/former-volumes/{name}/abandon",
-        "Discard a volume's configuration changes that are newer than the restored store snapshot.",
+        "After a store restore, discard the changes made to a volume since the snapshot.",
         defaultBody: AttachReq())
 }

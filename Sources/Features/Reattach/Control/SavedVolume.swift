@@ -157,7 +157,7 @@ struct SavedVolume: Sendable {
         for (place, brick) in volume.topology.bricks.enumerated() where !peers.contains(brick.peer)
         {
             guard let path = try? BrickPath(validating: "/gd2-missing/\(brick.id)") else {
-                throw GD2Error(.internal, "cannot name a placeholder for brick \(brick.path)")
+                throw GD2Error(.internal, "invalid placeholder path for brick \(brick.path)")
             }
             volume.topology.bricks[place] = Brick(
                 id: brick.id, peer: host, path: path, index: brick.index, isArbiter: brick.isArbiter
@@ -185,7 +185,7 @@ struct SavedVolume: Sendable {
         let next =
             running.isEmpty
             ? "add the node again"
-            : "to keep the volume's current bricks and give up those added after the store "
+            : "to keep the volume's current bricks and discard any added since the store "
                 + "snapshot, run glustercli volume abandon"
         throw GD2Error(
             .conflict,

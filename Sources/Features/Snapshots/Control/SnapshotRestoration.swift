@@ -95,7 +95,7 @@ struct SnapshotRestoration {
             if snapshot.isComplete(set, with: left) { continue }
             let reasons = set.compactMap { causes[$0.index] }.joined(separator: ", ")
             let rest =
-                left.isEmpty ? "" : ", and the remaining snapshot copies may not have all files"
+                left.isEmpty ? "" : ", and the remaining snapshot copies may be missing files"
             throw GD2Error(
                 .conflict,
                 "\(refusal): \(reasons)\(rest); try a clone instead "

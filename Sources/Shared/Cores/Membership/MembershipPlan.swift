@@ -214,7 +214,7 @@ public struct MembershipPlan {
             return learner.isUsable ? .nothing : waitFor(learner)
         }
         if let candidate = roster.free.first { return .addLearner(candidate.peer) }
-        return wait("cannot keep a copy of the store on a second node: \(absent)")
+        return wait("cannot replicate the store to a second node: \(absent)")
     }
 
     // MARK: Messages

@@ -36,7 +36,7 @@ extension OptionSpecials {
         "cluster.brick-multiplex":
             "Whether one process serves several bricks.",
         "cluster.enable-shared-storage":
-            "Whether the nodes share a volume for internal state. Not supported by gd2.",
+            "Whether every node mounts the volume gluster_shared_storage, for GlusterFS's tools.",
         "cluster.max-bricks-per-process":
             "Maximum number of bricks per process when cluster.brick-multiplex is on.",
         "cluster.server-quorum-type":

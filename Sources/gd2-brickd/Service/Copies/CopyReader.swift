@@ -63,7 +63,7 @@ struct CopyReader {
         }
         let id = (found ?? []) + [UInt8](repeating: 0, count: 16)
         guard id.starts(with: volume.id.bytes) else {
-            throw Failure(reason: "it does not have the volume's ID; its disk may not be mounted")
+            throw Failure(reason: "its volume ID is missing or wrong; its disk may not be mounted")
         }
     }
 

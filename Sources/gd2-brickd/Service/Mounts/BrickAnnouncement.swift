@@ -86,7 +86,7 @@ public enum BrickAnnouncement {
                 "gd2-pmap returned an outdated volfile that still lists \(found)"
             case .notBlamed:
                 "the thin arbiter is unreachable, or has marked the other replica as outdated"
-            case .noSource: "none of the replicas that contain the data is reachable"
+            case .noSource: "no up-to-date replica is reachable"
             }
         }
     }

@@ -57,8 +57,7 @@ enum RootHandlers {
         guard volume.topology.subvolumes.count == 1 else {
             throw GD2Error(
                 .unavailable,
-                "the volume must have a single replica set or disperse set for this step, but "
-                    + "it has several according to this node"
+                "expected the volume to have one replica set or disperse set, but found several"
             )
         }
         return volume

@@ -33,8 +33,8 @@ struct CLIStatus {
         let all = brickRows + daemonRows
         guard !all.isEmpty || request.isTasksOnly else {
             throw CLIFailure(
-                "no reachable node has status for the requested bricks or daemons of volume "
-                    + "\(volume.name); run glustercli volume status on a node")
+                "cannot get the status of volume \(volume.name): the requested bricks or "
+                    + "daemons are not on any reachable node; run glustercli doctor on a node")
         }
         var values = tasks
         values["volname"] = "\(volume.name)"

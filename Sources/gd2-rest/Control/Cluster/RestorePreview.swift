@@ -33,8 +33,8 @@ struct RestorePreview {
         // than the snapshot.
         guard identity.epoch != epoch else { return notes }
         return notes + [
-            "the snapshot predates an earlier restore or recovery, so this preview may miss "
-                + "some affected volumes; \(unknown)"
+            "this preview may be incomplete, because the store has been restored or recovered "
+                + "since the snapshot was taken; \(unknown)"
         ]
     }
 

@@ -7,7 +7,7 @@ import VolumeData
 /// their set. If there are no new bricks, a run costs one local request.
 struct FillWatcher: Sendable {
     var reconciler: ControlReconciler {
-        .periodic("new-bricks", summary: "Records that new bricks have finished healing.") {
+        .periodic("new-bricks", summary: "Detects when new bricks have finished healing.") {
             try await self.run(on: $0, $1)
         }
     }

@@ -91,7 +91,7 @@ extension Diagnosis {
         return Finding(
             code: .brickOffline, severity: .warning, object: .brick(place),
             why:
-                "this brick of volume \(volume.name) is stopped, and is on the same node as "
+                "this brick of volume \(volume.name) is stopped; its node also holds "
                 + "another replica",
             next: "to keep the brick on this node, use glustercli volume reset-brick; "
                 + "to move it to another node for full redundancy, run",

@@ -70,7 +70,7 @@ struct MemberReports: Sendable {
             why = "no reachable node is the leader (see glustercli peer status)"
         }
         missing.append(
-            "plan: \(why); the target number of voters shown is based on the settings "
+            "plan: \(why); the voter target shown here comes from the settings "
                 + "of \(peers.name(of: peers.own))"
         )
         return missing

@@ -5,7 +5,7 @@ import RESTAPI
 struct ClusterRoles: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "roles",
-        abstract: "Show which node performs each role for a volume (such as rebalance), and why.",
+        abstract: "Show which node runs each per-volume task, such as rebalance, and why.",
         discussion: """
             Example:
               glustercli cluster roles

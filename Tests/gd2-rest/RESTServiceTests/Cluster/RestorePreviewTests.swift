@@ -52,7 +52,7 @@ import Testing
             let epoch = try await rest.store.identity().epoch.number
             let notes = try await notes(rest, epoch: epoch - 1, revision: 1_000)
             #expect(notes.count == 1)
-            #expect(notes.first?.contains("predates an earlier restore") == true)
+            #expect(notes.first?.contains("has been restored or recovered") == true)
         }
     }
 }

@@ -182,7 +182,7 @@ import Transaction
                     == ["brick/n10:/bricks/new", "brick/n9:/bricks/gv0", "peer/n8", "peer/n9"])
             #expect(plan.changes.last?.isLoss == true)
             #expect(plan.changes.dropLast().map(\.action) == [.prepare, .release, .fence, .fence])
-            #expect(plan.notes.contains { $0.contains("n8, n9 would accept the old topology") })
+            #expect(plan.notes.contains { $0.contains("if n8, n9 are started while cut off") })
             #expect(await rest.store.revision == before)
         }
     }

@@ -22,8 +22,8 @@ struct SessionCreation {
         if spec.isFailback == true, GeoSessions(of: volume).isPromoted != true {
             throw GD2Error(
                 .conflict,
-                "cannot fail back volume \(volume.name): its changes were not tracked because "
-                    + "there was no failover to this volume; to copy all its files instead, "
+                "cannot fail back volume \(volume.name): no failover took place, so changes "
+                    + "were not tracked; to copy all its files instead, "
                     + "geo-replicate it to an empty volume"
             )
         }

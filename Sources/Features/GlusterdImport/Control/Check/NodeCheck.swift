@@ -63,7 +63,7 @@ struct NodeCheck: Sendable {
             .filter { $0.count > 1 }.sorted { $0[0] < $1[0] }.map { names in
                 .node(
                     .idTwice, names[1],
-                    "glusterd has the same UUID in glusterd.info as \(names[0])",
+                    "its glusterd UUID (glusterd.info) is also used by \(names[0])",
                     next: "check which node the other peers list under this UUID",
                     "gluster pool list")
             }

@@ -28,7 +28,7 @@ struct VolumeCheck: Sendable {
             findings.append(
                 finding(
                     .copiesDiffer,
-                    "its configuration on \(there) differs from the one on \(here) in \(keys), "
+                    "its configuration differs between \(there) and \(here) (\(keys)), "
                         + "which makes glusterd reject the peer",
                     next: isTie
                         ? "decide which configuration is correct, then stop glusterd and copy "

@@ -27,9 +27,8 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
         guard offset < minutes else {
             throw GD2Error(
                 .invalid,
-                "invalid --at \(spec.at ?? ""): expected the time of the day's first snapshot; "
-                    + "with a snapshot every \(spec.every), "
-                    + "that time must be before \(Self.clock(minutes))")
+                "invalid --at \(spec.at ?? ""): with an interval of \(spec.every), "
+                    + "the day's first snapshot must be before \(Self.clock(minutes))")
         }
         guard (1...SnapshotCreation.perVolumeMax).contains(spec.keep) else {
             throw GD2Error(

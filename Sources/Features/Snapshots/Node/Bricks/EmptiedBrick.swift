@@ -43,7 +43,7 @@ struct EmptiedBrick: BrickCopy {
         guard CloneXattrs.owner(of: path) == volume else {
             throw GD2Error(
                 .conflict,
-                "\(path) does not have the volume's ID; its disk may not be mounted; "
+                "\(path) has a missing or wrong volume ID; its disk may not be mounted; "
                     + "mount the disk or replace the brick first")
         }
         guard gd2_is_mounted(path) == 0 else {

@@ -72,7 +72,7 @@ struct OfferFinder {
             } else if hasChildren {
                 "has child datasets"
             } else if dataset.mountPoint != mount.directory {
-                "ZFS does not mount automatically at \(mount.directory)"
+                "is not mounted automatically at \(mount.directory)"
             } else {
                 neighbour.map { "also holds \($0)" }
             }

@@ -48,6 +48,6 @@ extension API {
         query: [
             .flag(
                 "include-reset",
-                "Also report a rebalance that a brick change (such as replace-brick) has reset.")
+                "Include a rebalance whose status was reset, for example by replace-brick.")
         ])
 }

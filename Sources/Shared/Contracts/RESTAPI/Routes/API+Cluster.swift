@@ -24,7 +24,7 @@ extension API {
         "List the node roles of all volumes, and the node assigned to each role.")
     public static let clusterRolesExclude = APIRoute<Void, RoleExclusionReq, Void>(
         "ClusterRolesExclude", .post, "/v1/cluster/roles",
-        "Stop or resume assigning node roles to a node.", status: [204])
+        "Exclude a node from role assignment, or include it again.", status: [204])
     public static let opVersion = APIRoute<Void, Void, OpVersionInfo>(
         "OpVersion", .get, "/v1/cluster/op-version",
         "Get the current and the highest possible op-version.")

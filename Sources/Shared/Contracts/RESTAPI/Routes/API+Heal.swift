@@ -13,7 +13,7 @@ extension API {
         "List the entries that are in split-brain on each brick.")
     public static let healReport = APIRoute<String, Void, HealReport>(
         "HealReport", .get, "/v1/volumes/{volume}/heal-report",
-        "Examine the entries that need healing with GlusterFS's glfsheal, and get its output.",
+        "Run GlusterFS's glfsheal and return its report of the entries that need healing.",
         query: [
             .text("view", "`entries` (default), `summary` or `split-brain`."),
             .text("format", "`text` (default) or `xml`."),

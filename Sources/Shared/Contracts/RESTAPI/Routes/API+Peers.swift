@@ -11,7 +11,7 @@ extension API {
         "Change the name, addresses, zone or metadata of a peer.")
     public static let deletePeer = APIRoute<String, Void, Void>(
         "DeletePeer", .delete, "/v1/peers/{peer}", "Remove a peer from the cluster.",
-        query: [.flag("force", "Remove a node that is gone permanently, without contacting it.")],
+        query: [.flag("force", "Remove a permanently lost node without contacting it.")],
         status: [204])
     public static let maintenanceEnter = APIRoute<String, Void, PeerInfo>(
         "MaintenanceEnter", .post, "/v1/peers/{peer}/maintenance/enter",

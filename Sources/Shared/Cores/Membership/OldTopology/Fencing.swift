@@ -50,7 +50,7 @@ public struct Fencing: Hashable, Sendable {
                     isOne ? ("has", "it", "it") : ("have", "they", "them")
                 return
                     "\(Refusal.list(holders)); \(they) \(has) bricks of this volume and could "
-                    + "serve the old topology (brick list) while cut off from the cluster, "
+                    + "serve an outdated brick list while cut off from the cluster, "
                     + "so client writes could be lost; "
                     + "bring \(them) back first, or make sure that no "
                     + "client can reach \(them) (for example by powering \(them) off) and "

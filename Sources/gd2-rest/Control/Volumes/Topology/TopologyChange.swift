@@ -69,8 +69,8 @@ extension TopologyChange {
         guard fencing.fenced.count > 1 else { return [] }
         let names = fencing.fenced.map(\.name).joined(separator: ", ")
         return [
-            "\(names) would accept the old topology (brick list) from each other if started in "
-                + "isolation, and could then serve the volume with its old bricks; "
+            "if \(names) are started while cut off from the cluster, they could serve the "
+                + "volume with its old bricks; "
                 + "start these nodes only when they can connect to the rest of the cluster"
         ]
     }

@@ -10,7 +10,7 @@ struct TokenRevoke: AsyncParsableCommand {
         discussion: "Example: glustercli peer token revoke ID")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The token's id, from glustercli peer token list.") var id: String
+    @Argument(help: "The token's ID, from glustercli peer token list.") var id: String
 
     func run() async throws {
         try await running {

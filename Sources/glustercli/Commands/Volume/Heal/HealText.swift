@@ -33,7 +33,7 @@ extension [BrickHealInfo] {
             var lines = ["Brick \(brick.shownName)"]
             lines += entries.map { $0.isInSplitBrain == true ? $0.text + inSplitBrain : $0.text }
             if entries.count < brick.pendingEntries {
-                lines.append("(the first \(entries.count) of \(brick.entriesText))")
+                lines.append("(showing the first \(entries.count) of \(brick.entriesText))")
             }
             let count = brick.countText
             lines += ["Status: \(brick.status)", "Number of entries: \(count)", "", ""]

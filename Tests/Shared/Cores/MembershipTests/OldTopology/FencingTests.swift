@@ -62,7 +62,7 @@ import Testing
 
     @Test func theErrorExplainsTheRiskAndBothRemedies() {
         let text = Fencing.Refusal.unfenced([Self.holder(3, Self.unreachable)]).description
-        #expect(text.contains("could serve the old topology"))
+        #expect(text.contains("could serve an outdated brick list"))
         #expect(text.contains("bring it back first, or") && text.contains("powering it off"))
         #expect(text.contains("no client can reach it"))
     }
