@@ -56,6 +56,16 @@ wait_for 30 restarts waiting '["plain"]' "1 1 1" || fail "plain does not wait fo
 must volume restart-bricks plain --yes
 are "2 1 1" || fail "processes: $(processes)"
 
+say "a shared process that accepts only TLS"
+on 1 bash -c ". Tests/e2e/node.sh; . Tests/e2e/pki.sh; authority ours; certificate $E2E_DISK/ssl ours; use_certificate $E2E_DISK/ssl" ||
+    fail "no certificate"
+must volume create secret h1:$B/secret{1,2} force
+must volume set secret server.ssl on client.ssl on
+must volume start secret
+are "3 1 1" || fail "processes: $(processes)"
+must volume stop secret --yes
+must volume delete secret --yes
+
 say "off"
 must volume set all cluster.brick-multiplex off --yes
 wait_for 90 restarts waiting '[]' "3 2 2" || fail "$(processes) $(cli_on 1 cluster restarts)"

@@ -64,6 +64,7 @@ struct SimulatedHost: ProcessHost {
         node.bricks.processes.contains { $0.port == port && $0.isServing }
     }
     func serves(_ brick: BrickPath, on port: Int) async -> Bool { isListening(on: port) }
+    func servesTLS(on port: Int) async -> Bool { false }
     func hasSocket(_ path: String) -> Bool { running()[path] != nil }
     func place(of brick: Brick) -> any BrickPlace { Place(node: node, path: brick.path) }
 

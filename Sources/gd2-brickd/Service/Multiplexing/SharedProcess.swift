@@ -16,6 +16,7 @@ final class SharedProcess: Sendable {
         var volfileID: String
         /// Used to launch the process if this is its first brick.
         var spec: ProcessSpec
+        var isEncrypted = false
     }
 
     typealias Outcome = AsyncStream<Result<SharedBrick, GD2Error>>
@@ -204,11 +205,10 @@ final class SharedProcess: Sendable {
         }
         state.withLock { $0.process = process }
         launched.continuation.yield(process)
-        guard
-            await wait(Limits.sharedStart, until: { await host.serves(start.path, on: place.port) })
-        else {
-            throw ProcessError.noProcess
+        let isReady = await wait(Limits.sharedStart) {
+            await host.isReady(start.path, on: place.port, isEncrypted: start.isEncrypted)
         }
+        guard isReady else { throw ProcessError.noProcess }
         state.withLock { $0.reservation = nil }
     }
 

@@ -47,9 +47,9 @@ extension Supervisor {
         let id = VolfileID.text(of: brick, in: volume, group: group)
         var spec = startCommand.shared(process.place, first: brick, volfileID: id)
         spec.arguments += optionArguments(of: slot.desired)
-        for await outcome in process.add(
-            SharedProcess.Start(path: brick.path, volfileID: id, spec: spec))
-        {
+        let start = SharedProcess.Start(
+            path: brick.path, volfileID: id, spec: spec, isEncrypted: volume.encryptsAll)
+        for await outcome in process.add(start) {
             do { return try outcome.get() } catch {
                 throw GD2Error(
                     error.code, "\(error.message); see \(command.log(of: process.place))")

@@ -26,6 +26,8 @@ protocol ProcessHost: Sendable {
     func isListening(on port: Int) -> Bool
     /// Whether `brick` responds on `port` and accepts clients.
     func serves(_ brick: BrickPath, on port: Int) async -> Bool
+    /// Whether a brick that requires TLS accepts clients on `port`.
+    func servesTLS(on port: Int) async -> Bool
     /// Prepares the brick's second listener for clients. Returns false if it is not ready yet.
     func signIn(to brick: BrickPath, of volume: Volume, on port: Int) async -> Bool
     /// Reserves a port for a brick. `taken` holds the ports of running processes.
@@ -47,6 +49,12 @@ protocol ProcessHost: Sendable {
 
 extension ProcessHost {
     var pidLinks: PIDLinks? { nil }
+
+    /// Tries plaintext in either case, because a brick applies `server.ssl` only when it starts.
+    func isReady(_ brick: BrickPath, on port: Int, isEncrypted: Bool) async -> Bool {
+        if isEncrypted, await servesTLS(on: port) { return true }
+        return await serves(brick, on: port)
+    }
 }
 
 /// A process that was found already running.
@@ -138,6 +146,7 @@ struct MachineHost: ProcessHost {
     func serves(_ brick: BrickPath, on port: Int) async -> Bool {
         await BrickProbe.serves(brick, port: port)
     }
+    func servesTLS(on port: Int) async -> Bool { await BrickProbe.servesTLS(port: port) }
     func signIn(to brick: BrickPath, of volume: Volume, on port: Int) async -> Bool {
         await FirstSignIn(localSocket: command.configuration.localSocket)
             .run(brick, of: volume, port: port)

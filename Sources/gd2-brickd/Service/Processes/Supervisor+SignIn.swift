@@ -31,7 +31,7 @@ extension Supervisor {
         guard let slot = slots[role], case .brick(let brick, let volume) = slot.desired.program
         else { return }
         if slot.isTLSWaiting { return await openTLS(role, process, brick, volume) }
-        let serves = await host.serves(brick.path, on: slot.port)
+        let serves = await host.isReady(brick.path, on: slot.port, isEncrypted: volume.encryptsAll)
         slots[role]?.isProbed = false
         guard serves, slots[role]?.process?.pid == process.pid else { return }
         slots[role]?.reservation = nil

@@ -115,6 +115,7 @@ final class FakeHost: ProcessHost {
     func signIn(to brick: BrickPath, of volume: Volume, on port: Int) async -> Bool {
         await serves(brick, on: port)
     }
+    func servesTLS(on port: Int) async -> Bool { false }
     func serves(_ brick: BrickPath, on port: Int) async -> Bool {
         guard let listening = state.withLock({ $0.serving[port] }) else { return false }
         return listening == nil || listening == brick
