@@ -31,6 +31,14 @@ import Testing
         try? String(contentsOfFile: path, encoding: .utf8)
     }
 
+    @Test func hookDirectoriesAreCreated() throws {
+        try TemporaryFolder.with { path in
+            publish([:], in: path)
+            #expect(FileManager.default.fileExists(atPath: path + "/hooks/1/create/pre"))
+            #expect(FileManager.default.fileExists(atPath: path + "/hooks/1/remove-brick/post"))
+        }
+    }
+
     @Test func filesFollowTheClusterAndAreNotImported() throws {
         try TemporaryFolder.with { path in
             try write("UUID=old\n", path + "/glusterd.info")

@@ -46,10 +46,14 @@ struct NodeFiles: Sendable {
         }
     }
 
-    /// Creates the links, unless glusterd has state on this node.
+    /// Creates the links and the hook directories, unless glusterd has state on this node.
     func makeLinks() {
         guard access("\(own)/\(Self.info)", F_OK) == 0, !glusterdHasState else { return }
         makeDirectory(directories.gluster + "/peers")
+        // Packages copy their scripts into these directories, which glusterd creates at startup.
+        for operation in HookCall.operations {
+            for phase in ["pre", "post"] { makeDirectory(place("hooks/1/\(operation)/\(phase)")) }
+        }
         archiveUnusedID()
         for name in [Self.info] + peers(in: own) {
             logged("symlink", place(name), symlink(Self.relativeTarget(name), place(name)))
