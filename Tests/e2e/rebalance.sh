@@ -58,6 +58,8 @@ wait_for 20 "its end" gone || fail "its process still runs"
 
 say "it is stopped; then its process and gd2-brickd are killed"
 cli volume add-brick gv0 localhost:$B/4 force || fail add-brick
+cli volume set gv0 cluster.rebal-throttle $(($(getconf _NPROCESSORS_ONLN) + 1)) 2>&1 | grep "the number of CPU cores on" ||
+    fail "more threads than cores are accepted"
 cli volume set gv0 cluster.rebal-throttle lazy || fail throttle
 fourth=$(cli volume status gv0 -o json | jq -r ".[] | select(.info.path == \"$B/4\").pid")
 cli volume rebalance gv0 start || fail "second start"

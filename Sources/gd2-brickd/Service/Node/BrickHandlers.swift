@@ -1,6 +1,7 @@
 import EventLoops
 import Feature
 import GD2Error
+import Glibc
 import GlusterModel
 import HostSystem
 import NIOCore
@@ -46,6 +47,9 @@ struct BrickHandlers {
             },
             NodeHandler(VolfileCalls.hasXlator) { type, _ throws(GD2Error) in
                 GlusterInstallation.find()?.hasXlator(type) == true
+            },
+            NodeHandler(VolfileCalls.cores) { _, _ throws(GD2Error) in
+                sysconf(Int32(_SC_NPROCESSORS_ONLN))
             },
             NodeHandler(OpVersionCalls.version) { _, _ throws(GD2Error) in
                 guard let version = GlusterInstallation.find()?.version else {

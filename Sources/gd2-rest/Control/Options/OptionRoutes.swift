@@ -144,6 +144,7 @@ struct OptionRoutes: Sendable {
         try await opVersions.check(after, of: volume, options.table)
         if OptionTable.extendsGraphs(after) { try await cluster.gates.require(.extendedGraphs) }
         try await UserXlatorCheck(nodes: opVersions.nodes).requireInstalled(after, of: volume)
+        try await ThrottleCheck(nodes: opVersions.nodes).requireCores(for: after, of: volume)
         try await admissions.review(.options(volume, after: after))
         return volume
     }

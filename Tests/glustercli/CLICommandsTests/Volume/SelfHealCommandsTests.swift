@@ -12,7 +12,8 @@ import Testing
         let lines = [brick].listing.split(separator: "\n").map(String.init)
         #expect(
             lines == [
-                "Brick h1:/b", "/a\\nb ü", "<gfid:y>", "(showing the first 2 of 3)", "Status: Connected",
+                "Brick h1:/b", "/a\\nb ü", "<gfid:y>", "(showing the first 2 of 3)",
+                "Status: Connected",
                 "Number of entries: 3",
             ])
     }

@@ -127,4 +127,6 @@ public enum VolfileCalls {
     public static let problems = NodeQuery<Subject, [VolfileProblem]>("volfiles.problems")
     /// Whether the node has the library of an xlator type, such as `user/audit`.
     public static let hasXlator = NodeQuery<String, Bool>("volfiles.has-xlator")
+    /// The number of online CPU cores.
+    public static let cores = NodeQuery<VolumeID, Int>("volfiles.cores")
 }
