@@ -96,7 +96,7 @@ on 1 bash -c 'for f in $(seq 20); do echo $f >/run/mnt/paused/$f; done' || fail 
 must volume remove-brick gv0 h{1,2}:$B/b start
 emptied() { cli_on 1 volume remove-brick gv0 status -o json | jq -e '.state == "completed"'; }
 wait_for 90 "the removal" emptied || { on 1 bash -c 'grep -h " [EW] " /var/log/glusterfs/*rebalance*.log | tail -n 10'; fail "$(cli_on 1 volume remove-brick gv0 status)"; }
-must_not "has not copied all changes yet" volume remove-brick gv0 h{1,2}:$B/b commit
+must_not "some changes have not been copied" volume remove-brick gv0 h{1,2}:$B/b commit
 geo resume gv0 h3::copy || fail resume
 allowed() { cli_on 1 volume remove-brick gv0 h{1,2}:$B/b commit --dry-run; [ $? = 3 ]; }
 wait_for 120 "the worker" allowed || { allowed; show; fail "the set cannot be removed"; }

@@ -156,7 +156,7 @@ test_new_brick_during_rebalance() {
 test_second_set_with_missing_brick() {
     create disperse 3 redundancy 1 "$H"/{a,b,c}; start; write d
     mount -t tmpfs -o ro none "$B/b" && kill -9 "$(pgrep -f -- "[-]-brick-name $B/b ")" || fail "cannot hide a brick"
-    for flag in --dry-run --yes; do refused "cannot add a second set" cli volume add-brick "$V" "$H"/{e,f,g} force --create-brick-dir $flag; done
+    for flag in --dry-run --yes; do refused "cannot add a second disperse set" cli volume add-brick "$V" "$H"/{e,f,g} force --create-brick-dir $flag; done
     umount "$B/b"; must volume start "$V" force
     must volume add-brick "$V" "$H"/{e,f,g} force --create-brick-dir
     remount; intact "$M/d"

@@ -71,7 +71,7 @@ add idle replica 2 h2:$B/i
 must volume start idle
 on 1 bash -c 'mkdir /run/idle && mount -t glusterfs h1:/idle /run/idle && echo kept >/run/idle/f && umount /run/idle' || fail write
 must volume stop idle --yes
-refused 6 "while it is stopped" idle replica 3 h3:$B/i
+refused 6 "while the volume is stopped" idle replica 3 h3:$B/i
 add idle replica 3 h3:$B/i
 must_not "is new and has not finished healing" volume remove-brick idle replica 1 h1:$B/i h2:$B/i force --yes
 must volume start idle

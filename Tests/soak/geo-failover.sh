@@ -37,7 +37,7 @@ settle
 copied "without root"
 on 1 gluster volume geo-replication gv0 status detail | grep Active || fail "gluster shows no active worker"
 
-cli_on 3 geo-replication failback copy h1::gv0 --yes 2>&1 | grep "there was no failover" || fail "a failback without a failover"
+cli_on 3 geo-replication failback copy h1::gv0 --yes 2>&1 | grep "no failover took place" || fail "a failback without a failover"
 geo 3 failover copy
 change 3
 geo 1 accept gv0 "$(geo 3 key copy -o name)"

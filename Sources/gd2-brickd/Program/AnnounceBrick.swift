@@ -15,10 +15,10 @@ extension GD2Brickd {
                 """)
 
         @Option(help: "The volfile ID that clients use for the volume.") var volfileId: String
-        @Option(help: "The client xlator of the empty brick.") var client: String
+        @Option(help: "The empty brick's client xlator name.") var client: String
         @Option(help: "The host of the empty brick, as written in the volfile.") var host: String
         @Option(help: "The empty brick's path.") var brick: String
-        @Option(help: "The client xlator of a brick that has the data. Can be repeated.")
+        @Option(help: "The client xlator name of a brick to heal from. Can be repeated.")
         var source: [String] = []
         @Option(
             name: [.long, .customLong("folder")],

@@ -7,7 +7,7 @@ extension GD2Brickd {
     struct OnMount: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "on-mount",
-            abstract: "Mount a volume privately and run an internal operation on the mount.",
+            abstract: "Run an internal operation on a private mount of a volume.",
             discussion: """
                 The daemon runs this command automatically, for example to set directory quotas.
                 Example: gd2-brickd on-mount quota.set-limits --volfile-id=gv0 --client-pid=-5 \

@@ -40,15 +40,15 @@ public struct PmapConfiguration: DaemonConfiguration {
             + "GlusterFS management encryption. If empty, gd2-pmap uses the files in GlusterFS's "
             + "default directory or, if there are none, those in brickd-certificate-directory.",
         "brickd-certificate-directory":
-            "Directory with the management encryption certificates that gd2-brickd generates if "
-            + "you do not provide your own.",
+            "Directory with the certificates for management encryption. gd2-brickd generates "
+            + "them if you do not provide your own.",
         "require-encryption":
             "Whether to reject GlusterFS clients that connect over TCP without management "
             + "encryption (true or false).",
         "remote-queries":
-            "What GlusterFS's gluster --remote-host may read without authentication: off, "
-            + "volume-info (only volume info for a named volume), or all (also volume names, "
-            + "access lists, status and peers).",
+            "Queries that the original gluster command may run with --remote-host, without "
+            + "authentication: off (none), volume-info (only volume info for a named volume), "
+            + "or all (also volume names, access lists, status and peers).",
         "callers":
             "Table of additional Unix users that may call gd2-pmap. Each entry maps a user to a "
             + "gd2 program, such as gd2-rest, and gives the user that program's permissions.",

@@ -15,8 +15,8 @@ import Testing
         ]
         #expect(
             VolumeStatusCommand.missing([status, status]) == [
-                "warning: gd2-brickd of h2 does not answer; showing its last report",
-                "warning: h3 does not answer since 12 s; showing its last report",
+                "warning: gd2-brickd of h2 does not answer; showing the last reported status",
+                "warning: h3 does not answer since 12 s; showing the last reported status",
             ])
     }
 

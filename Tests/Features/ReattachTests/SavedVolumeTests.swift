@@ -143,7 +143,7 @@ private final class Core: QuietCore {
         other.head.id = VolumeID(high: 0, low: 2)
         let core = Core([1: record(try gv0(), on: 1)], stored: [other])
         let error = await #expect(throws: GD2Error.self) { try await core.attach() }
-        #expect(error?.message.contains("uses its name") == true)
+        #expect(error?.message.contains("its name is in use") == true)
     }
 
     @Test func theLatestOptionsWin() async throws {

@@ -7,7 +7,7 @@ extension API {
         query: [
             .text(
                 "daemon",
-                "Query this daemon (`shd`, `quotad` or `snapd`) for `memory` or `calls`.")
+                "The daemon to query: `shd`, `quotad` or `snapd`. Only for `memory` and `calls`.")
         ])
     public static let volumeDaemons = APIRoute<String, Void, [DaemonInfo]>(
         "VolumeDaemons", .get, "/v1/volumes/{volume}/daemons",

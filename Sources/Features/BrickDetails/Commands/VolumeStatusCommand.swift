@@ -72,7 +72,7 @@ struct VolumeStatusCommand: AsyncParsableCommand {
         var nodes: [String: MissingNode] = [:]
         for node in all.flatMap({ $0.missingNodes ?? [] }) { nodes[node.peerID] = node }
         return nodes.values.sorted { $0.name < $1.name }.map {
-            "warning: \($0.message); showing its last report"
+            "warning: \($0.message); showing the last reported status"
         }
     }
 

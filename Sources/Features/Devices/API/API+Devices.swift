@@ -8,7 +8,7 @@ extension API {
     public static let deviceInfo = APIRoute<(String, String), Void, [DeviceInfo]>(
         "DeviceInfo", .get, "/v1/devices/{peer}/**", "Get a device, as a list with one element.")
     public static let diskList = APIRoute<String, Void, [String]>(
-        "DiskList", .get, "/v1/disks/{peer}", "List the whole disks in a directory on a node.",
+        "DiskList", .get, "/v1/disks/{peer}", "List a node's whole disks in a `/dev` subdirectory.",
         query: [.text("folder", "A directory below `/dev`, such as `/dev/disk/by-id`. Required.")])
     public static let deviceAdd = APIRoute<String, DeviceAddReq, DeviceInfo>(
         "DeviceAdd", .post, "/v1/devices/{peer}", "Add a device to a node.", status: [201])
@@ -28,7 +28,7 @@ extension API {
         "CapacityLimitList", .get, "/v1/capacity-limits", "List capacity limits.")
     public static let capacityLimitSet = APIRoute<Void, CapacityLimit, Void>(
         "CapacityLimitSet", .post, "/v1/capacity-limits",
-        "Set the capacity limit of a group of volumes.")
+        "Set a capacity limit for a volume name or pattern.")
     public static let capacityLimitDelete = APIRoute<String, Void, Void>(
         "CapacityLimitDelete", .delete, "/v1/capacity-limits/{volumes}", "Delete a capacity limit.")
     public static let trashList = APIRoute<Void, Void, TrashInfo>(

@@ -19,7 +19,7 @@ struct CapacityLimitCommand: AsyncParsableCommand {
 
 struct CapacityLimitSetCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "set", abstract: "Set the capacity limit of a group of volumes.",
+        commandName: "set", abstract: "Set a capacity limit for a volume name or pattern.",
         discussion: """
             Example: glustercli device limit set 'web-*' --size 2T --count 50
             Creating or growing a volume by size fails if the group would exceed its limit.
@@ -69,7 +69,7 @@ struct CapacityLimitListCommand: AsyncParsableCommand {
 
 struct CapacityLimitDeleteCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "delete", abstract: "Delete the capacity limit of a group of volumes.",
+        commandName: "delete", abstract: "Remove the capacity limit for a volume name or pattern.",
         discussion: "Example: glustercli device limit delete 'web-*'")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

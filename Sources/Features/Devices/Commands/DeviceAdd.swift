@@ -25,7 +25,8 @@ struct DeviceAdd: AsyncParsableCommand {
     @Option(help: "How to create bricks: lvm, btrfs, zfs, xfs or loop (default: auto-detected).")
     var provisioner: String?
     @Option(
-        help: ArgumentHelp("Erase the disk first. Repeat its path to confirm.", valueName: "disk"))
+        help: ArgumentHelp(
+            "Erase the disk before adding it. To confirm, pass its path again.", valueName: "disk"))
     var wipe: String?
 
     func run() async throws {
@@ -78,7 +79,7 @@ struct DeviceAdd: AsyncParsableCommand {
             }
         }
         guard !empty.isEmpty else {
-            throw GD2Error(.notFound, "no empty disks found in \(named.device) on \(named.node)")
+            throw GD2Error(.notFound, "no empty disks found under \(named.device) on \(named.node)")
         }
         guard !change.dryRun else {
             try render(empty, as: common.output, names: empty) {

@@ -46,8 +46,8 @@ struct DeviceSettings: ParsableArguments {
     var tags: String?
     @Option(
         help: ArgumentHelp(
-            "The limit on total brick size, as a multiple of the device size.", valueName: "factor")
-    )
+            "The maximum combined size of the device's bricks, as a multiple of the device size.",
+            valueName: "factor"))
     var overcommit: Double?
 
     var tagList: [String]? { tags?.split { $0 == "," || $0.isWhitespace }.map(String.init) }

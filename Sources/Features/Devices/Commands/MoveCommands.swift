@@ -163,7 +163,7 @@ struct DeviceReplace: AsyncParsableCommand {
     @OptionGroup var disk: FailedOption
     @Option(
         help: ArgumentHelp(
-            "Erase the new disk first. Repeat its path to confirm.", valueName: "disk"))
+            "Erase the new disk first. To confirm, pass its path again.", valueName: "disk"))
     var wipe: String?
 
     func run() async throws {
@@ -227,7 +227,7 @@ struct DeviceMoves: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Flag(help: "Do not start any more moves. Devices that were being evacuated stay disabled.")
+    @Flag(help: "Start no new brick moves. Devices that were being evacuated stay disabled.")
     var stop = false
 
     func run() async throws {

@@ -20,7 +20,7 @@ struct VolumeGrow: AsyncParsableCommand {
     @Argument(help: "The capacity to add, such as 50G.", transform: { try SizeArgument($0) })
     var size: SizeArgument
     @Option(help: "The new total number of replica or disperse sets.") var distribute: Int?
-    @Flag(help: "Add bricks even if the volume then cannot survive the loss of one zone.")
+    @Flag(help: "Add bricks even if the volume would not survive the loss of one zone.")
     var force = false
 
     func run() async throws {

@@ -42,7 +42,7 @@ package final class DeviceStorage: BrickStorage {
         }
         guard fits else {
             throw GD2Error(
-                .conflict, "another operation has just used the device's free space; try again")
+                .conflict, "a concurrent operation used the device's free space; try again")
         }
     }
 

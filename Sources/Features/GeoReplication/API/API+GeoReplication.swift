@@ -59,7 +59,7 @@ extension API {
         access: RouteAccess(.admin, isScoped: false))
     public static let georepPromote = APIRoute<String, Void, Void>(
         "GeorepPromote", .post, "/v1/volumes/{volume}/promote",
-        "Fail over to a secondary volume: make it writable and block its primary.",
+        "Fail over to a secondary volume: make it writable and block access from the primary.",
         access: RouteAccess(.admin, isScoped: false))
     public static let georepDemote = APIRoute<String, Void, Void>(
         "GeorepDemote", .post, "/v1/volumes/{volume}/demote",

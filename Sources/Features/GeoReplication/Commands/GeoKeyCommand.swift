@@ -50,7 +50,7 @@ struct GeoAcceptCommand: AsyncParsableCommand {
     @Argument(help: "The name of the secondary volume.") var volume: String
     @Argument(help: "The key that \"geo-replication key\" prints at the primary site.") var key:
         [String]
-    @Option(help: "The account that the primary site logs in to. It must exist on all nodes.")
+    @Option(help: "The SSH user that the primary site logs in as. Must exist on all nodes.")
     var account = "root"
 
     func run() async throws {

@@ -12,7 +12,7 @@ import Synchronization
 final class ActiveWorkers: Sendable {
     var reconciler: ControlReconciler {
         .periodic(
-            "geo-failover", summary: "Chooses the active geo-replication worker of each subvolume."
+            "geo-failover", summary: "Chooses the active geo-replication worker for each set."
         ) {
             try await self.run(on: $0, $1)
         }

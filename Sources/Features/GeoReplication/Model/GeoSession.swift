@@ -84,7 +84,7 @@ package struct GeoSessions: Hashable, Sendable, Codable {
         let sessions = GeoSessions(of: volume)
         if sessions.isUnreadable == true {
             return volumeOptions.mapValues { _ in
-                "the geo-replication sessions cannot be read and may require this option"
+                "geo-replication may require this option (its sessions cannot be read)"
             }
         }
         guard let session = sessions.all.first else { return [:] }

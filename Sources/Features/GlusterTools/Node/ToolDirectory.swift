@@ -59,7 +59,7 @@ struct ToolDirectory {
             try durable.write("", to: name)
         } else if FileStatus("\(root)/\(name)") == nil {
             throw GD2Error(
-                .conflict, "this node rebooted after the command started; its result is lost")
+                .conflict, "the command's result was lost because this node rebooted")
         }
     }
 

@@ -31,7 +31,7 @@ struct AdoptBricks: StepAction {
         {
             throw GD2Error(
                 .conflict,
-                "a brick on \(host) is in use by a process that is not in glusterd's PID files; "
+                "a brick on \(host) is in use by a process that glusterd has no PID file for; "
                     + "stop that process (kill \(other))"
             )
         }

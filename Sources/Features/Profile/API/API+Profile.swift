@@ -15,8 +15,8 @@ extension API {
         "List the busiest files, measure the throughput of bricks, or clear the counters.",
         query: [
             .text("brick", "Query only this brick (`HOST:/PATH`)."),
-            .number("list-cnt", "Maximum number of files for each brick, up to 100 (default)."),
+            .number("list-cnt", "Number of files to list per brick (default and maximum: 100)."),
             .number("bs", "Block size in bytes for measuring `read-perf` or `write-perf`."),
-            .number("count", "Number of blocks to measure with `bs`, up to 256 MiB in total."),
+            .number("count", "Number of `bs`-byte blocks to read or write (256 MiB at most)."),
         ], access: RouteAccess(.operator))
 }

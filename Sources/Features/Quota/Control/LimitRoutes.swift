@@ -117,7 +117,7 @@ enum LimitRoutes {
     private static func noLimit(_ path: String, _ volume: Volume) -> GD2Error {
         GD2Error(
             .notFound,
-            "\(path) in volume \(volume.name) has no such limit; see "
+            "\(path) in volume \(volume.name) has no matching quota limit; see "
                 + "glustercli volume quota \(volume.name) list")
     }
 

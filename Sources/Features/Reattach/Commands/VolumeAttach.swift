@@ -6,7 +6,8 @@ import RESTAPI
 
 struct VolumeAttach: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "attach", abstract: "Reattach a volume after the store was restored.",
+        commandName: "attach",
+        abstract: "Recover a volume that is missing or outdated after a store restore.",
         discussion: """
             Example: glustercli volume attach gv0
             Writes the bricks and options that the volume's nodes last used back to the store. \
@@ -33,7 +34,7 @@ struct VolumeAttach: AsyncParsableCommand {
 struct VolumeAbandon: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "abandon",
-        abstract: "Abandon bricks that were added after the restored store snapshot was taken.",
+        abstract: "After a store restore, abandon bricks that were added since the store snapshot.",
         discussion: """
             Example: glustercli volume abandon gv0 --discard-data
             The volume keeps the topology in the restored store. If the store does not have the \
@@ -53,8 +54,8 @@ struct VolumeAbandon: AsyncParsableCommand {
             guard discard.discardData else {
                 throw GD2Error(
                     .invalid,
-                    "cannot abandon volume \(name) without --discard-data; to keep its files, run "
-                        + "glustercli volume attach \(name)")
+                    "cannot abandon volume \(name) without --discard-data; "
+                        + "to keep its files instead, run glustercli volume attach \(name)")
             }
             try await common.confirmLoss(of: request, if: discard.discardData)
             try await common.change(request)

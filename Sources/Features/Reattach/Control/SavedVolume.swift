@@ -69,7 +69,7 @@ struct SavedVolume: Sendable {
                 separator: ", ")
             throw GD2Error(
                 .notFound,
-                "no node has a deleted or outdated volume \(name.prefix(130))"
+                "no node has a deleted or outdated volume named \(name.prefix(130))"
                     + (unreachable.isEmpty ? "" : " (no response from \(unreachable))")
                     + "; see glustercli trash list and glustercli doctor")
         }
@@ -102,8 +102,9 @@ struct SavedVolume: Sendable {
         }) {
             throw GD2Error(
                 .conflict,
-                "cannot attach volume \(volume.name): volume \(other.name) uses its name; delete "
-                    + "that volume, then try again with the ID \(volume.id) instead of the name")
+                "cannot attach volume \(volume.name): its name is in use by volume \(other.name); "
+                    + "delete that volume, then try again with the ID \(volume.id) "
+                    + "instead of the name")
         }
         let peers = try await core.allPeers()
         let losses = try losses(outside: peers, isAccepted: discardsData)
@@ -120,7 +121,9 @@ struct SavedVolume: Sendable {
                     "volume \(volume.name) would be attached with bricks "
                         + bricks.joined(separator: ", "))
             ] + losses.map { .loss(in: "\(volume.name)", $0) },
-            notes: missing.map { "brick \(core.name(of: $0)) is unavailable and stays offline" }
+            notes: missing.map {
+                "brick \(core.name(of: $0)) is unavailable and would remain offline"
+            }
         )
     }
 
@@ -185,8 +188,8 @@ struct SavedVolume: Sendable {
         let next =
             running.isEmpty
             ? "add the node again"
-            : "to keep the volume's current bricks and discard any added since the store "
-                + "snapshot, run glustercli volume abandon"
+            : "to keep the volume's current bricks and discard the bricks added "
+                + "since the store snapshot, run glustercli volume abandon"
         throw GD2Error(
             .conflict,
             "cannot attach volume \(newest.name): \(loss); \(next); "

@@ -54,7 +54,9 @@ extension API {
         "BarrierEnable", .post, "/v1/volumes/{volume}/barrier/enable",
         "Enable the write barrier on a volume's bricks.",
         query: [
-            .text("exclusive", "If `true`, fail instead of renewing an already enabled barrier.")
+            .text(
+                "exclusive",
+                "If `true`, fail if the write barrier is already enabled, instead of renewing it.")
         ], access: RouteAccess(.operator))
     public static let barrierDisable = APIRoute<String, Void, Void>(
         "BarrierDisable", .post, "/v1/volumes/{volume}/barrier/disable",

@@ -16,7 +16,8 @@ enum BarrierRoutes {
                 return DryRunInfo(changes: [
                     PendingChange(
                         isUp ? .start : .stop, "volume/\(name)",
-                        "the barrier on volume \(name) would be \(isUp ? "enabled" : "disabled")")
+                        "the write barrier on volume \(name) would be "
+                            + (isUp ? "enabled" : "disabled"))
                 ])
             },
             answer: { call, core in
@@ -34,7 +35,8 @@ enum BarrierRoutes {
         request.isExclusive = isExclusive
         let answers = await core.perform(SnapshotCalls.barrier, request, on: peers)
         guard !answers.values.contains(where: { (try? $0.get()) == false }) else {
-            throw GD2Error(.conflict, "the barrier on volume \(volume.name) is already enabled")
+            throw GD2Error(
+                .conflict, "the write barrier on volume \(volume.name) is already enabled")
         }
         do {
             try core.requireAll(

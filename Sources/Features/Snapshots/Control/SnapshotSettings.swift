@@ -80,7 +80,9 @@ enum SnapshotSettings {
     private static func plan(_ keys: some Sequence<String>) -> DryRunInfo {
         DryRunInfo(
             changes: keys.sorted().map {
-                PendingChange(.set, "snapshots", "\(names.contains($0) ? $0 : hard) would change")
+                PendingChange(
+                    .set, "snapshots",
+                    "snapshot setting \(names.contains($0) ? $0 : hard) would change")
             })
     }
 

@@ -65,7 +65,8 @@ package enum StatedumpOperations {
     package static func requireBrickDump(in dumps: [StatedumpInfo], of name: String) throws {
         let bricks = dumps.filter { $0.process.hasPrefix("/") }
         if bricks.allSatisfy({ $0.path == nil }), let cause = bricks.first?.message {
-            throw GD2Error(.conflict, "cannot dump the bricks of volume \(name): \(cause)")
+            throw GD2Error(
+                .conflict, "cannot take a statedump of any brick of volume \(name): \(cause)")
         }
     }
 }

@@ -13,7 +13,7 @@ enum LogRotateRoute {
             let changes = try selectedBricks(body, of: volume).map { brick in
                 PendingChange(
                     .create, "volume/\(volume.name)",
-                    "brick \(core.peerName(brick.peer)):\(brick.path) would start a new log file")
+                    "the log of brick \(core.peerName(brick.peer)):\(brick.path) would be rotated")
             }
             return DryRunInfo(changes: changes)
         },

@@ -21,7 +21,8 @@ extension VolumeCore {
                 continue
             }
             do { encoded[key] = Array(try JSONEncoder().encode(record)) } catch {
-                throw GD2Error(.internal, "cannot encode a record of feature \(feature): \(error)")
+                throw GD2Error(
+                    .internal, "cannot encode a store record for the \(feature) feature: \(error)")
             }
         }
         try await storeRecords(encoded, feature, of: volume)

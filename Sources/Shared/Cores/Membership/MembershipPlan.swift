@@ -40,7 +40,7 @@ public struct MembershipPlan {
         let plan = MembershipPlan(Roster(members, candidates, settings))
         let roster = plan.roster
         guard !members.isEmpty, !candidates.isEmpty else {
-            return .wait("the lists of etcd members and nodes have not been loaded yet")
+            return .wait("the etcd member list or the node list has not been loaded yet")
         }
         guard roster.hasQuorum else {
             return .wait(
@@ -221,7 +221,7 @@ public struct MembershipPlan {
 
     private func waitFor(_ learner: Member) -> MembershipStep {
         wait(
-            "the store's non-voting member on \(roster.name(learner)) has still not "
+            "the store's non-voting member on \(roster.name(learner)) still has not "
                 + "\(learner.isStarted ? "responded" : "started") after "
                 + "\(Roster.text(learner.unhealthyFor))")
     }

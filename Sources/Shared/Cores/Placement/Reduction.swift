@@ -78,8 +78,8 @@ public enum ReductionError: Error, Equatable, CustomStringConvertible {
             "set \(set + 1) would lose \(lost) \(lost == 1 ? "brick" : "bricks"), but the new "
                 + "replica count requires removing \(needed) from each set"
         case .arbiterStays:
-            "an arbiter would remain, but arbiters hold no file data; include the arbiter of each "
-                + "set in the bricks to remove"
+            "an arbiter holds no file data and cannot remain at a lower replica count; "
+                + "add each set's arbiter to the list of bricks to remove"
         }
     }
 }

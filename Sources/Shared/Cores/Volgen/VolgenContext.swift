@@ -114,7 +114,7 @@ public enum VolgenError: Error, Equatable, CustomStringConvertible {
             "volume \(volume) has a brick on node \(peer), whose address is unknown"
         case .noSuchBrick(let index, let volume): "volume \(volume) has no brick \(index)"
         case .noThinArbiter(let volume):
-            "volume \(volume) has no thin arbiter in this cluster"
+            "volume \(volume) has no thin-arbiter brick managed by this cluster"
         case .noSelfHeal(let volume):
             "volume \(volume) has no redundancy, so there is nothing to heal"
         case .noDaemon(let kind):

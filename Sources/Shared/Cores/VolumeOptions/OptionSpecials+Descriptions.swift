@@ -36,11 +36,11 @@ extension OptionSpecials {
         "cluster.brick-multiplex":
             "Whether one process serves several bricks.",
         "cluster.enable-shared-storage":
-            "Whether every node mounts the volume gluster_shared_storage, for GlusterFS's tools.",
+            "Whether to mount gluster_shared_storage on all nodes, as snap_scheduler.py requires.",
         "cluster.max-bricks-per-process":
             "Maximum number of bricks per process when cluster.brick-multiplex is on.",
         "cluster.server-quorum-type":
-            "Set to server to apply cluster.server-quorum-action to this volume when a node "
+            "If set to server, cluster.server-quorum-action applies to this volume when a node "
             + "loses server quorum.",
         "cluster.server-quorum-action":
             "If set to stop-bricks, a node that loses server quorum stops the bricks of volumes "

@@ -24,8 +24,8 @@ extension BrickDirectory {
             throw refusal(
                 .conflict,
                 "\(text) has no brick ID (it has never run under this version of gd2), so gd2 "
-                    + "cannot check which of the volume's bricks it is; if you are sure that it is "
-                    + "the right brick, run the command again with force"
+                    + "cannot verify that it is the correct brick; "
+                    + "if you are sure that it is, run the command again with force"
             )
         }
         guard found == nil || ids.contains(where: { $0.bytes == found }) else {

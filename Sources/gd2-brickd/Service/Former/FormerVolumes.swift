@@ -262,7 +262,7 @@ actor FormerVolumes {
         do { try DurableFile.replace(file, with: Array(JSONEncoder().encode(record))) } catch {
             throw GD2Error(
                 .unavailable,
-                "cannot save the list of volume \(record.name)'s former bricks: \(error)")
+                "cannot save the list of former bricks for volume \(record.name): \(error)")
         }
     }
 }

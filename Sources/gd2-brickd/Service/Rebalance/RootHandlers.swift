@@ -57,7 +57,7 @@ enum RootHandlers {
         guard volume.topology.subvolumes.count == 1 else {
             throw GD2Error(
                 .unavailable,
-                "expected the volume to have one replica set or disperse set, but found several"
+                "this operation requires a volume with only one replica set or disperse set"
             )
         }
         return volume

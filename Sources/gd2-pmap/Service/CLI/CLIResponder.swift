@@ -127,8 +127,8 @@ actor CLIResponder {
     ) async throws -> [String: String] {
         guard !request.isDetailed else {
             throw CLIFailure(
-                "gd2 does not serve detailed status to the original gluster command; run this "
-                    + "command on a node with glustercli, or with the gluster command from gd2")
+                "detailed status is not available through the original gluster command; "
+                    + "on a node, use glustercli or gd2's own gluster command")
         }
         guard topologies.isCurrent else { throw CLIFailure.unavailable }
         guard let name = request.volume else {

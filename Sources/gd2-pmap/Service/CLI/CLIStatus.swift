@@ -33,8 +33,9 @@ struct CLIStatus {
         let all = brickRows + daemonRows
         guard !all.isEmpty || request.isTasksOnly else {
             throw CLIFailure(
-                "cannot get the status of volume \(volume.name): the requested bricks or "
-                    + "daemons are not on any reachable node; run glustercli doctor on a node")
+                "cannot get the status of volume \(volume.name): "
+                    + "no reachable node has the requested bricks or daemons; "
+                    + "run glustercli doctor on a node")
         }
         var values = tasks
         values["volname"] = "\(volume.name)"

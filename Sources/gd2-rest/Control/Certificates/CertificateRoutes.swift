@@ -49,7 +49,7 @@ struct CertificateRoutes: Sendable {
             try book.rotate(body)
             let text =
                 book.state.isRotating
-                ? "a new CA for clients would be trusted in addition to the old one"
+                ? "a new CA for clients would be added, and the old CA would remain trusted"
                 : "the old CA for clients would be retired"
             return DryRunInfo(changes: [PendingChange(.set, "cluster", text)])
         } answer: { body, _ in

@@ -79,8 +79,8 @@ struct CopyAdmission: Admission {
         if let info = infos.first(where: { $0.pendingEntries == BrickHealInfo.unknown }) {
             throw GD2Error(
                 .conflict,
-                "cannot examine \(info.name) of volume \(volume.name): \(info.status); check the "
-                    + "brick's node and disk")
+                "cannot examine brick \(info.name) of volume \(volume.name): \(info.status); "
+                    + "check the brick's node and disk")
         }
         if let info = infos.first(where: { $0.pendingEntries > 0 }) {
             throw GD2Error(

@@ -40,7 +40,7 @@ struct CopyRisk {
             isAccepted = removal.acceptedLoss == .anything
         case .unsafe(let defects):
             cause =
-                "the other bricks of its set are missing data, because "
+                "the other bricks in the same set are missing data, because "
                 + defects.map(describe).joined(separator: " and ")
             remedy =
                 defects.contains { $0.kind == .corrupted }

@@ -61,10 +61,10 @@ struct HealAnalyzer {
 
     private func splitBrain(_ file: HealNote, _ set: [Brick], _ clashes: [String]) -> String? {
         if clashes.contains(file.path) {
-            return "the replicas have different files with this name"
+            return "the replicas have conflicting files at this path"
         }
         if let name = clashes.first(where: { Self.parent(of: $0) == file.path }) {
-            return "the replicas have different files named \(name)"
+            return "the replicas have conflicting files at \(name)"
         }
         guard file.gfid <= horizon else { return nil }
         let accused = accused(file, set)
@@ -110,7 +110,7 @@ struct HealAnalyzer {
         }
         let names = offline.map(\.1.name).joined(separator: ", ")
         if blocked, !away.isEmpty {
-            return "its newest copy is on an offline brick (\(names))"
+            return "the newest copy is on an offline brick (\(names))"
         }
         if !away.isEmpty { return "a brick in its set is offline (\(names))" }
         return SelfHealDaemon.isOn(volume) ? nil : "the self-heal daemon is off"

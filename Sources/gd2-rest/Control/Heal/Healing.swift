@@ -64,7 +64,7 @@ enum Healing: String, CaseIterable {
         let name = "\(volume.name)"
         let text =
             switch healing {
-            case .index: "the pending entries of volume \(name) would be healed now"
+            case .index: "healing would start for the pending entries of volume \(name)"
             case .full: "all files of volume \(name) would be compared and healed"
             case .granularOn: "granular entry heal would be enabled for volume \(name)"
             case .granularOff: "granular entry heal would be disabled for volume \(name)"

@@ -91,8 +91,8 @@ extension Diagnosis {
         return Finding(
             code: .brickOffline, severity: .warning, object: .brick(place),
             why:
-                "this brick of volume \(volume.name) is stopped; its node also holds "
-                + "another replica",
+                "this brick of volume \(volume.name) is stopped, "
+                + "and another brick in its set is on the same node",
             next: "to keep the brick on this node, use glustercli volume reset-brick; "
                 + "to move it to another node for full redundancy, run",
             command: "glustercli volume replace-brick \(volume.name) \(place) NODE:/PATH")

@@ -109,7 +109,7 @@ struct JobRoutes: Sendable {
             return try await presenter.stored(id) ?? job
         }
         throw GD2Error(
-            .unavailable, "cannot cancel job \(id): its status keeps changing; try again")
+            .unavailable, "cannot cancel job \(id): it was updated during each attempt; try again")
     }
 
     private func planCancel(_ id: JobID) async throws -> DryRunInfo {

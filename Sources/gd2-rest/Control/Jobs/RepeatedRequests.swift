@@ -158,7 +158,7 @@ struct RepeatedRequests: Sendable {
     private static func unknownOutcome() throws -> StoredAnswer {
         let message =
             "the original request with this \(idempotencyHeader) continued in the background; "
-            + "check its result with glustercli job list; to repeat the request, use a new key"
+            + "check its result with glustercli job list, or use a new key to repeat the request"
         return try StoredAnswer(
             status: 409, json: ErrorResponse(errors: [ErrorResponse.Entry(message: message)]))
     }

@@ -19,7 +19,8 @@ final class TaskJobs: Sendable {
 
     var reconciler: ControlReconciler {
         ControlReconciler(
-            "job-progress", summary: "Updates the jobs of rebalances, brick moves and rollouts.",
+            "job-progress",
+            summary: "Records the progress of rebalance, brick move and rollout jobs.",
             schedule: .afterChanges(Limits.taskPause), deadline: .seconds(120), concurrency: 16
         ) { self.runs(on: $0.node) }
     }

@@ -24,7 +24,7 @@ extension NodeBricks {
         guard !unasked.isEmpty else { return [] }
         return [
             "the directories on \(unasked.joined(separator: ", ")) were not checked because "
-                + "gd2-brickd timed out; they will be checked when the change runs"
+                + "gd2-brickd timed out; they will be checked when you make the change"
         ]
     }
 
@@ -34,7 +34,7 @@ extension NodeBricks {
         switch await directoryState(of: brick) {
         case .missing, .empty: return []
         case .unreadable, nil:
-            return ["\(place) must be empty; this will be checked when the change runs"]
+            return ["\(place) must be empty; this will be checked when you make the change"]
         case .populated:
             throw GD2Error(.conflict, "brick \(place) is not empty; use an empty directory")
         }

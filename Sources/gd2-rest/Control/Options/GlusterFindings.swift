@@ -25,7 +25,7 @@ struct GlusterFindings: Sendable {
             guard assumed.opVersion != opVersion else { return nil }
             return FindingInfo(
                 code: "GLUSTER_UNSUPPORTED", severity: "warning", kind: "node", name: node.name,
-                why: "GlusterFS \(opVersion / 10_000) is not supported, and is treated as version "
+                why: "GlusterFS \(opVersion / 10_000) is not supported; gd2 treats it as version "
                     + "\(assumed.major)", next: "install GlusterFS \(supported), or upgrade gd2",
                 command: "glustercli cluster op-version")
         }
@@ -56,9 +56,9 @@ struct GlusterFindings: Sendable {
         return [
             FindingInfo(
                 code: "XLATORS_UNREADABLE", severity: "warning", kind: "node", name: node,
-                why: "cannot read the options of xlator \(first)\(others), so values are checked "
-                    + "against gd2's built-in limits instead", next: "check the GlusterFS packages",
-                command: "gd2-rest xlator-tables")
+                why: "cannot read the options of xlator \(first)\(others), so option values are "
+                    + "checked against gd2's built-in limits instead",
+                next: "check the GlusterFS packages", command: "gd2-rest xlator-tables")
         ]
     }
 }

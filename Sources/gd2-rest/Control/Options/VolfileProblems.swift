@@ -40,7 +40,7 @@ struct VolfileProblems: Sendable {
 
     private static func finding(_ problem: VolfileProblem, others: Int) -> FindingInfo {
         let restart =
-            "stop and start the volume, or enter and exit maintenance on one node at a time"
+            "stop and start the volume, or take each node into and out of maintenance in turn"
         let next =
             switch problem.kind {
             case .rejected: "fix the cause or undo the last option change; otherwise \(restart)"

@@ -237,8 +237,8 @@ enum RebalanceRoutes {
             PendingChange(
                 .start, "volume/\(volume.name)",
                 command == .fixLayout
-                    ? "the layout of volume \(volume.name) would be fixed so that new files use "
-                        + "all bricks; existing files would not be moved"
+                    ? "the directory layout of volume \(volume.name) would be updated so that new "
+                        + "files use all bricks; existing files would not be moved"
                     : "the files of volume \(volume.name) would be rebalanced across all bricks")
         ])
     }

@@ -53,7 +53,7 @@ extension RoleChoice.Reason {
         case .kept: "already holds the role"
         case .spread: "spreads the load"
         case .onlyChoice: "the other nodes are down, are excluded from roles or have no replica"
-        case .onlyExcluded: "the node is excluded from roles, but no other node is eligible"
+        case .onlyExcluded: "chosen despite being excluded, because no other node is eligible"
         case .noCandidate: "no brick is online"
         }
     }

@@ -33,8 +33,8 @@ struct MetadataRoute: Sendable {
         guard name == SharedStorage.volumeName, metadata[key] != nil else { return }
         throw GD2Error(
             .invalid,
-            "metadata key \(key) of volume \(name) is reserved; set \(SharedStorage.optionKey) "
-                + "instead")
+            "metadata key \(key) of volume \(name) is reserved; "
+                + "set the \(SharedStorage.optionKey) option instead")
     }
 
     private static func edited(_ volume: Volume, _ body: VolEditReq) throws(GD2Error)

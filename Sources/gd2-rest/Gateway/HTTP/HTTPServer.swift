@@ -112,7 +112,7 @@ struct HTTPServer: Service {
     private static func refused(_ log: Logger) -> @Sendable (DescriptorFault) -> Void {
         { fault in
             if fault == .notConnected {
-                log.debug("client disconnected before the connection was handed over")
+                log.debug("client disconnected before its socket was passed to gd2-rest")
             } else {
                 log.warning("rejected an invalid socket handover", metadata: ["reason": "\(fault)"])
             }

@@ -93,7 +93,7 @@ final class CARotationController: Service {
             return false
         }
         if isPast {
-            node.log.notice("CAs in the store are outdated; starting a CA rotation")
+            node.log.notice("the store has older CAs than this node; starting a CA rotation")
             try await begin(after: nil)
         } else if let known, known.phase != .done {
             try await step(known)

@@ -141,7 +141,7 @@ final class RevocationController: Sendable {
         if isRunning {
             return isEnough
                 ? "a CA rotation is in progress"
-                : "the removed node also has the new CA keys from the current rotation, "
+                : "the removed node also has the CA keys that this rotation is installing, "
                     + "so another rotation will follow automatically"
         }
         if node.peers.rotationRequest != nil {
@@ -155,7 +155,7 @@ final class RevocationController: Sendable {
         switch wait {
         case .members:
             return
-                "the CAs will be rotated automatically once the store's voters stop changing "
+                "the CAs will be rotated automatically after the pending voter changes finish "
                 + "(\(leadership.plan))"
         case .moment(let left):
             return "the CAs will be rotated automatically in \(max(1, left.components.seconds)) s"

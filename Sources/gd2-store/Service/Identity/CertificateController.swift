@@ -60,7 +60,7 @@ struct CertificateController: Service {
     private func checkClock(wasBehind: Bool) -> Bool {
         let now = Date()
         guard let begin = local.begin, now < begin else {
-            if wasBehind { log.notice("system clock is no longer behind the store's certificates") }
+            if wasBehind { log.notice("system clock has caught up; store certificates are valid") }
             return false
         }
         if !wasBehind {

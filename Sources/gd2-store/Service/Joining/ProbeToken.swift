@@ -83,7 +83,7 @@ final class ProbeTokenFile: Sendable {
         var status = stat()
         guard stat(path, &status) == 0 else {
             if errno == ENOENT { return nil }
-            throw unusable("the user gd2-store cannot access its directory")
+            throw unusable("the user gd2-store cannot access the file's directory")
         }
         guard status.st_mode & S_IFMT == S_IFREG, status.st_size <= Limits.probeTokenBytesMax else {
             throw unusable(

@@ -56,7 +56,8 @@ struct MemberReports: Sendable {
     ) -> [String] {
         var missing = stored.compactMap { member -> String? in
             guard let one = polled[member.peer], one.report == nil else { return nil }
-            return "version and size of \(peers.name(of: member.peer)): \(one.message)"
+            return "etcd version and database size of \(peers.name(of: member.peer)): "
+                + one.message
         }.sorted()
         guard !hasPlan else { return missing }
         let why: String
@@ -70,7 +71,7 @@ struct MemberReports: Sendable {
             why = "no reachable node is the leader (see glustercli peer status)"
         }
         missing.append(
-            "plan: \(why); the voter target shown here comes from the settings "
+            "plan: \(why); the \"Voters wanted\" count is based on the settings "
                 + "of \(peers.name(of: peers.own))"
         )
         return missing

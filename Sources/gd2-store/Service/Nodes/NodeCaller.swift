@@ -131,8 +131,8 @@ final class NodeCallers: Sendable {
                 : RPCError(
                     code: .unavailable,
                     message:
-                        "the node that received the request does not list node \(peer) as a "
-                        + "peer yet; try again, or see glustercli peer status")
+                        "the node that received the request does not recognize node \(peer) "
+                        + "as a peer yet; try again, or see glustercli peer status")
         }
     }
 }

@@ -94,7 +94,7 @@ final class SchemaGuard: Sendable {
         }
         if isNotable(refusal) {
             log.error(
-                "rejected a program with an incompatible schema",
+                "rejected a gd2 program that does not support the store's schema",
                 metadata: ["program": "\(reported.program)", "error": "\(refusal)"])
         }
         return refusal

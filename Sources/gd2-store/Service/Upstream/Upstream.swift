@@ -207,7 +207,7 @@ final class Upstream: Service, StoreRoute {
                 throw RPCError(
                     code: .deadlineExceeded,
                     message: "the request was interrupted when gd2-store switched to another "
-                        + "connection to the store; any change that you requested may still "
+                        + "connection to the store; if you requested a change, it may still "
                         + "have taken effect")
             }
             return value

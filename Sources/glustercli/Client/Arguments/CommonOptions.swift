@@ -46,7 +46,7 @@ package struct CommonOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Make the change only once, even if the command is repeated with this key.",
+            "A unique string that makes retries safe: the change is made only once per key.",
             valueName: "key"))
     var idempotencyKey: String?
 

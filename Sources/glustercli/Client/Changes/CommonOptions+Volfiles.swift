@@ -24,7 +24,7 @@ extension CommonOptions {
         throw GD2Error(
             .conflict,
             "the change to volume \(name) is saved, but \(rejected.message); fix the cause and "
-                + "check with glustercli doctor, or undo the change")
+                + "run glustercli doctor to verify the fix, or undo the change")
     }
 }
 

@@ -5,7 +5,8 @@ import RESTAPI
 
 struct AuthCanI: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "can-i", abstract: "Check whether an action is allowed, or list all actions.",
+        commandName: "can-i",
+        abstract: "Check whether you may run a command, or list your permissions.",
         discussion: """
             Example:
               glustercli auth can-i

@@ -25,7 +25,7 @@ struct CertificateCreate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try common.refuseKey(because: "its result is a secret that gd2 does not store")
+            try common.refuseKey(because: "it returns a secret that gd2 does not save for retries")
             let request = API.certificateCreate(body: CertificateReq(name: name))
             guard let made = try await common.apply(request, change)?.value else { return }
             let place = directory ?? made.name

@@ -15,7 +15,7 @@ struct Recovery {
         for note in try await common.client.dryRun(request).notes { writeError(note) }
         let source = snapshot.map { "snapshot \($0)" } ?? "this node's copy of the store"
         try common.confirm(
-            "Recover the cluster from \(source)? Configuration changes that it does not contain "
+            "Recover the cluster from \(source)? Any newer configuration changes "
                 + "will be lost. Continue only if the other voters are permanently gone.")
         let outcome = try await common.client.send(request).value
         try render(outcome, as: common.output, names: [outcome.message]) { outcome.message + "\n" }

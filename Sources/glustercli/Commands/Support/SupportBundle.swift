@@ -8,7 +8,7 @@ import RESTAPI
 struct SupportBundle: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "support-bundle",
-        abstract: "Archive the cluster's state and this node's logs.",
+        abstract: "Collect the cluster's state and this node's logs into an archive.",
         discussion: """
             Example:
               glustercli support-bundle /tmp/h1.tar.gz

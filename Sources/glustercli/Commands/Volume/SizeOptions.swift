@@ -12,7 +12,7 @@ struct SizeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "With --size, the number of replica or disperse sets to distribute files over. "
-                + "Defaults to the fewest that fit on the devices."))
+                + "Defaults to the smallest number for which the bricks fit on the devices."))
     var distribute: Int?
     @Option(help: "With --size, the maximum size of a brick.", transform: { try SizeArgument($0) })
     var maxBrickSize: SizeArgument?
@@ -31,7 +31,7 @@ struct SizeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "With --size, use only devices that support snapshots, "
-                + "and reserve this multiple of the volume's size (such as 1.5) on them.",
+                + "and reserve the volume's size multiplied by this factor, such as 1.5.",
             valueName: "factor"))
     var snapshotReserveFactor: Double?
     @Option(
@@ -47,7 +47,7 @@ struct SizeOptions: ParsableArguments {
         ]
         guard size != nil || others.allSatisfy({ $0 == nil }) else {
             throw ValidationError(
-                "flags that place or size bricks, such as --distribute and --tags, require --size")
+                "brick placement and sizing flags, such as --distribute and --tags, require --size")
         }
         guard snapshotReserveFactor?.isFinite != false else {
             throw ValidationError("--snapshot-reserve-factor must be a number such as 1.5")

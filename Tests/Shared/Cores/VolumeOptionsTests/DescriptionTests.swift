@@ -36,7 +36,7 @@ import VolumeOptions
 
     @Test(arguments: [
         ("cluster.rebal-throttle", "lazy, normal, aggressive or a number of threads"),
-        ("features.trash-dir", "a name other than . or .., without /"),
+        ("features.trash-dir", "a name (not . or ..) without slashes"),
         ("features.snapshot-directory", "a dot followed by 1 to 254 letters"),
         ("auth.allow", "comma-separated list of addresses without spaces"),
     ])

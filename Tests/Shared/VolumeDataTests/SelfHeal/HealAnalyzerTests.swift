@@ -65,7 +65,7 @@ import Testing
         let unreachable = try judged([[.data: [2]], [.data: [2]], nil])
         #expect(unreachable != nil && unreachable?.reason == nil, "a slow disk is not offline")
         let newest = try judged([[:], [:], [.data: [0, 1]]], offline: [2])
-        #expect(newest?.reason == "its newest copy is on an offline brick (b2)")
+        #expect(newest?.reason == "the newest copy is on an offline brick (b2)")
         let off = try judged(
             [[.data: [2]], [:], [:]], options: ["cluster.self-heal-daemon": "off"])
         #expect(off?.reason == "the self-heal daemon is off")
@@ -86,8 +86,8 @@ import Testing
         let judge = HealAnalyzer(volume, Self.infos(2), Dictionary(uniqueKeysWithValues: notes))
         let entries = Dictionary(
             uniqueKeysWithValues: judge.entries(of: 0).map { ($0.path, $0) })
-        #expect(entries["/d/same"]?.reason == "the replicas have different files with this name")
-        #expect(entries["/d"]?.reason == "the replicas have different files named /d/same")
+        #expect(entries["/d/same"]?.reason == "the replicas have conflicting files at this path")
+        #expect(entries["/d"]?.reason == "the replicas have conflicting files at /d/same")
         #expect(entries.values.allSatisfy { $0.isInSplitBrain == true })
     }
 

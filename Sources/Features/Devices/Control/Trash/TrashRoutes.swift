@@ -72,7 +72,7 @@ enum TrashRoutes {
     private static let configure = API.trashConfigure.change(
         plan: { request, _, core in
             let change = PendingChange(
-                .set, "trash", "the trash would keep bricks for \(request.keepSeconds) s")
+                .set, "trash", "the trash would keep bricks for \(request.keepSeconds) seconds")
             let isSame = try await valid(request) == TrashConfig.current(core)
             return DryRunInfo(changes: isSame ? [] : [change])
         },

@@ -35,8 +35,8 @@ extension DeviceSetup {
             do { group = try await pools.ownGroup(of: path) } catch {
                 throw GD2Error(
                     .conflict,
-                    "the disk's volume group cannot be determined (\(error.message)); if the disk "
-                        + "is unused, erase it with wipefs first"
+                    "cannot determine the disk's volume group (\(error.message)); "
+                        + "if the disk is unused, erase it with wipefs first"
                 )
             }
         }

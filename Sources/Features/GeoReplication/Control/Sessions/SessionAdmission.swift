@@ -56,8 +56,9 @@ struct SessionAdmission: Admission {
                 : "\(session.state == .paused ? "resume" : "start") the session and let it catch up"
             throw GD2Error(
                 .conflict,
-                "cannot remove \(places) from volume \(volume.name): geo-replication to "
-                    + "\(session.remote) has not copied all changes yet; \(next), or pass "
+                "cannot remove \(places) from volume \(volume.name): "
+                    + "some changes have not been copied to \(session.remote) yet; "
+                    + "\(next), or pass "
                     + "--discard-data to remove the bricks without copying those changes")
         }
         return losses

@@ -79,7 +79,7 @@ struct HostCheck {
                 .serverQuorum,
                 "cluster.server-quorum-type is set on \(Self.list(names)), but by default gd2 does "
                     + "not stop bricks on a node that has lost quorum",
-                next: "to keep that behavior, set this option after the import",
+                next: "to stop bricks on quorum loss, set this option after the import",
                 "glustercli volume set all cluster.server-quorum-action stop-bricks")
         ]
     }
@@ -112,7 +112,7 @@ struct HostCheck {
                 "use the corresponding setting in /etc/gd2, if you need it")
         case .unit:
             return warning(
-                .unitLeft, "\(path) does not apply to gd2's services or bricks",
+                .unitLeft, "the settings in \(path) do not apply to gd2's services or bricks",
                 "copy any settings that you need, such as dependencies on mounts, "
                     + "to the gd2-brickd unit",
                 "systemctl edit gd2-brickd")
@@ -123,10 +123,11 @@ struct HostCheck {
         case .reference:
             return warning(
                 .scriptBreaks, "\(path) depends on \(detail), which gd2 does not provide",
-                "change this file to use the gluster command, glustercli events or the journal")
+                "edit the file to use the gluster command, glustercli events or journalctl instead")
         case .filter:
             return warning(
-                .filterLeft, "gd2 does not run the volfile filter \(path), so its changes are lost",
+                .filterLeft,
+                "gd2 does not run the volfile filter \(path), so its changes will not be applied",
                 "replace the filter with volume options before the import")
         case .group:
             return warning(

@@ -64,7 +64,7 @@ struct NodeCheck: Sendable {
                 .node(
                     .idTwice, names[1],
                     "its glusterd UUID (glusterd.info) is also used by \(names[0])",
-                    next: "check which node the other peers list under this UUID",
+                    next: "on another node, check which host has this UUID",
                     "gluster pool list")
             }
     }

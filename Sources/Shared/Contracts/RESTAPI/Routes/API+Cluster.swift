@@ -21,10 +21,10 @@ extension API {
         "Start rotating the cluster's CAs.", status: [202])
     public static let clusterRoles = APIRoute<Void, Void, RolesInfo>(
         "ClusterRoles", .get, "/v1/cluster/roles",
-        "List the node roles of all volumes, and the node assigned to each role.")
+        "List the node roles (work that one node does for a volume) and which node holds each.")
     public static let clusterRolesExclude = APIRoute<Void, RoleExclusionReq, Void>(
         "ClusterRolesExclude", .post, "/v1/cluster/roles",
-        "Exclude a node from role assignment, or include it again.", status: [204])
+        "Prevent a node from being assigned node roles, or allow it again.", status: [204])
     public static let opVersion = APIRoute<Void, Void, OpVersionInfo>(
         "OpVersion", .get, "/v1/cluster/op-version",
         "Get the current and the highest possible op-version.")

@@ -15,8 +15,8 @@ extension API {
         "Permissions", .get, "/v1/permissions",
         "List all operations, and whether a user may call each one.",
         query: [
-            .text("user", "Check this user instead of the caller. Requires a cluster-wide admin."),
-            .text("volume", "Check the permissions for the volume with this name."),
+            .text("user", "The user to check (default: the caller). For cluster-wide admins only."),
+            .text("volume", "Check the user's permissions on the named volume."),
         ], access: RouteAccess(.viewer))
     public static let auditList = APIRoute<Void, Void, [AuditInfo]>(
         "AuditList", .get, "/v1/audit", "List audit records, newest first.",
@@ -24,7 +24,7 @@ extension API {
             .text("user", "List only the requests of this user."),
             .text("object", "List only records for this object, such as `volume/NAME`."),
             .text("action", "List only records with this operation ID, such as `VolumeStop`."),
-            .text("result", "List only this result: `begun`, `done`, `failed` or `denied`."),
+            .text("result", "Filter records by result: `begun`, `done`, `failed` or `denied`."),
             .text("since", "List only records at or after this time (RFC 3339)."),
             .number("limit", "Maximum number of records. Defaults to 100, and 0 means all."),
             .pageStart,

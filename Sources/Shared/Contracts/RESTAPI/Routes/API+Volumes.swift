@@ -9,7 +9,7 @@ extension API {
         "Get the status of a volume's bricks.")
     public static let volumeClients = APIRoute<String, Void, [ClientInfo]>(
         "VolumeClients", .get, "/v1/volumes/{volume}/clients",
-        "List the connected processes that fetched a volume's volfiles from this node.")
+        "List the processes that fetched a volume's volfile from this node and remain connected.")
     public static let volumeStatus = APIRoute<String, Void, VolumeStatus>(
         "VolumeStatus", .get, "/v1/volumes/{volume}/status", "Get the status and size of a volume.")
     public static let volumeCreate = APIRoute<Void, VolCreateReq, VolumeInfo>(
@@ -31,5 +31,5 @@ extension API {
         access: RouteAccess(.operator))
     public static let volfileProblems = APIRoute<String, Void, [VolfileProblem]>(
         "VolfileProblems", .get, "/v1/volumes/{volume}/volfile-problems",
-        "List the processes that have not applied a volume's options.")
+        "List the bricks and daemons that may not be running with a volume's current options.")
 }

@@ -27,5 +27,5 @@ extension QueryParameter {
     static let pageStart = text("continue", "Cursor from the previous page's `Link` header.")
     static let metadataKey = text("key", "List only items whose metadata has this key.")
     static let metadataValue = text(
-        "value", "List only items with this metadata value, under `key` if that is given.")
+        "value", "List only items with this metadata value. If `key` is set, match only that key.")
 }

@@ -10,7 +10,7 @@ public enum HandoverError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .failed(let call, let code): "\(call): \(String(cString: strerror(code)))"
-        case .refused: "the receiver is not accepting more connections"
+        case .refused: "the receiving process is not accepting more connections"
         }
     }
 }

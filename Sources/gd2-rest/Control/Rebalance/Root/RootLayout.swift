@@ -39,7 +39,7 @@ enum RootLayout {
         guard case .disperse = volume.topology.layout else { return }
         throw GD2Error(
             .conflict,
-            "cannot add a second set of bricks to volume \(volume.name): a brick on "
+            "cannot add a second disperse set to volume \(volume.name): a brick on "
                 + "\(core.peerName(missed.peer)) is unavailable; bring the brick back online or "
                 + "replace it first")
     }

@@ -19,7 +19,7 @@ enum RootTime {
     static func failure(in volume: Volume, _ reason: String) -> GD2Error {
         GD2Error(
             .unavailable,
-            "cannot repair the invalid timestamp of the root directory of volume \(volume.name) "
+            "cannot repair the invalid timestamp on the root directory of volume \(volume.name) "
                 + "(\(reason)); start the volume, make sure that it is writable, then try again")
     }
 }

@@ -82,8 +82,8 @@ extension ClusterState {
         else { return }
         throw GD2Error(
             .conflict,
-            "\(refusal): the store was restored from a snapshot that has an outdated brick "
-                + "list for this volume; "
+            "\(refusal): the cluster configuration was restored from a store snapshot "
+                + "that has an outdated brick list for this volume; "
                 + "run glustercli volume attach \(volume.name) first")
     }
 

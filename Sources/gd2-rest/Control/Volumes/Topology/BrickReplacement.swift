@@ -144,8 +144,8 @@ struct BrickReplacement: Sendable {
         guard let peer = request.newPeer, let path = request.newPath else {
             throw GD2Error(
                 .invalid,
-                "dst-peerid and dst-brickpath are required: gd2 chooses the new location only for "
-                    + "bricks on devices that it manages"
+                "dst-peerid and dst-brickpath are required; they can be omitted only for "
+                    + "a brick on a device that gd2 manages"
             )
         }
         let place = try state.brick(BrickReq(peerid: peer, path: path))

@@ -128,16 +128,16 @@ struct BrickReset: Sendable {
         guard let needed = WriteQuorum(of: volume)?.bricks else {
             throw GD2Error(
                 .conflict,
-                "\(refusal) \(reset.place): it has the only copy of its files, so they would "
+                "\(refusal) \(reset.place): it has the only copy of its files, which would "
                     + "become unavailable; use force to stop it anyway"
             )
         }
         guard left.count >= needed else {
             throw GD2Error(
                 .conflict,
-                "\(refusal) \(reset.place): its set would become unwritable, with "
-                    + "\(left.count.counted("brick")) online and \(needed) required; start the "
-                    + "set's offline bricks first, or use force"
+                "\(refusal) \(reset.place): its set would lose write quorum, with "
+                    + "\(left.count.counted("brick")) online and \(needed) required; "
+                    + "start the set's offline bricks first, or use force"
             )
         }
         return try await admitted(reset, as: .resetStart, request)

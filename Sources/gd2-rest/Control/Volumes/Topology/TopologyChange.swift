@@ -70,7 +70,7 @@ extension TopologyChange {
         let names = fencing.fenced.map(\.name).joined(separator: ", ")
         return [
             "if \(names) are started while cut off from the cluster, they could serve the "
-                + "volume with its old bricks; "
+                + "volume with an outdated brick list; "
                 + "start these nodes only when they can connect to the rest of the cluster"
         ]
     }

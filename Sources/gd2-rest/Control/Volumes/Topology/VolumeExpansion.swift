@@ -80,7 +80,7 @@ struct VolumeExpansion: Sendable {
         guard request.distribute ?? 0 == 0 else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): the distribute count applies only when you expand by size; "
+                "\(refusal): the distribute count can be used only together with a size; "
                     + "specify a size, or omit distribute and list the new bricks"
             )
         }
@@ -132,7 +132,7 @@ struct VolumeExpansion: Sendable {
                 "a disperse volume has no replica count; to add more disperse sets, "
                     + "omit the replica count"
             } else if hasArbiter {
-                "sets that have an arbiter cannot get more replicas; remove the arbiters first "
+                "replicas cannot be added to sets that have an arbiter; remove the arbiters first "
                     + "(glustercli volume remove-brick \(volume.name) replica 2 ARBITERS commit)"
             } else if volume.topology.thinArbiter != nil {
                 "it has a thin arbiter, which requires exactly two replicas"
@@ -157,7 +157,7 @@ struct VolumeExpansion: Sendable {
         guard volume.head.state == .stopped else { return }
         throw GD2Error(
             .conflict,
-            "\(refusal): a volume cannot heal new replicas while it is stopped; start the volume "
+            "\(refusal): new replicas cannot heal while the volume is stopped; start the volume "
                 + "(glustercli volume start \(volume.name)), or add force")
     }
 

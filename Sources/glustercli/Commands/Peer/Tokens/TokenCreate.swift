@@ -19,7 +19,7 @@ struct TokenCreate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try common.refuseKey(because: "its result is a secret that gd2 does not store")
+            try common.refuseKey(because: "it returns a secret that gd2 does not save for retries")
             let request = API.joinTokenCreate(
                 body: TokenCreateReq(validSeconds: try TimeText.seconds(valid), uses: uses))
             if change.dryRun { return try await common.plan(request) }

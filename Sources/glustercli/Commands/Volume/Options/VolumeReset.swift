@@ -14,7 +14,7 @@ struct VolumeReset: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var forced: ForceOption
-    @Argument(help: "The volume's name, or all for the cluster's options.", completion: .volumes)
+    @Argument(help: "The volume's name, or \"all\" for cluster options.", completion: .volumes)
     var name: String
     @Argument(
         help: ArgumentHelp(
