@@ -46,7 +46,7 @@ struct GlusterCall: Hashable {
             case "--wignore": ignoresWarnings = true
             case "--wignore-partition": ignoresPartitionWarning = true
             case "--xml": isXML = true
-            case "--mode=script": isScript = true
+            case "--mode=script", "--yes": isScript = true
             case "--version": answer = Self.version
             case "--help": answer = GlusterHelp.index
             case "--print-logdir": answer = "/var/log/glusterfs\n"

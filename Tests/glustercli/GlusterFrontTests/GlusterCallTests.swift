@@ -15,6 +15,11 @@ import Testing
         #expect(call.options == ["--mode=script", "--timeout=600"])
     }
 
+    /// A prompt that cannot be answered recommends this flag.
+    @Test func yesSkipsPrompts() throws {
+        #expect(try GlusterCall(["volume", "stop", "gv0", "--yes"]).options == ["--mode=script"])
+    }
+
     @Test(arguments: ["--timeout=0", "--timeout=x", "--zml"])
     func rejectsInvalidOptions(_ option: String) {
         #expect(throws: GD2Error.self) { try GlusterCall([option, "volume", "info"]) }
