@@ -78,7 +78,7 @@ test_reset_of_all_options() {
 
 test_removal_before_copy() {
     volumes "$H"/{a,b}; paused_with_changes; drain "$H/b"
-    refused "has not copied" cli volume remove-brick "$V" "$H/b" commit
+    refused "have not been copied" cli volume remove-brick "$V" "$H/b" commit
 }
 
 test_evacuation_before_copy() {

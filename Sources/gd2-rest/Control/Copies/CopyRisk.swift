@@ -64,7 +64,7 @@ struct CopyRisk {
             removal.kind == .stop
             ? ""
             : ", or pass --discard-data to accept the data loss"
-                + (isOnDevice ? " (with device commands, use --failed for a dead disk)" : "")
+                + (isOnDevice ? " (for a dead disk, use glustercli device replace --failed)" : "")
         return GD2Error(
             .conflict,
             "cannot \(verb) brick \(places) of volume \(removal.volume.name): \(cause); \(remedy)"

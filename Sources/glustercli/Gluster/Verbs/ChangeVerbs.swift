@@ -104,7 +104,7 @@ extension GlusterVerb {
                 "\(failure.message); the volume was not stopped again, because another request "
                     + "has changed it")
         } catch {
-            return Refusal("\(failure.message); stopping the volume again also failed: \(error)")
+            return Refusal("\(failure.message); cannot stop the volume to undo the start: \(error)")
         }
         return Refusal(
             "\(failure.message); the volume was stopped again; use force to start it without that "
