@@ -39,6 +39,17 @@ must wait volume gv0 --for healed --timeout 300
 add gv0 replica 3 h3:$B/a
 wait_for 30 online online gv0 || fail "not all bricks are online"
 
+say "a replica and an arbiter in one step"
+must volume create single h1:$B/single force
+must volume start single
+on 1 bash -c "mkdir /run/single && mount -t glusterfs h1:/single /run/single && mkdir /run/single/d && echo kept >/run/single/d/f &&
+    umount /run/single" || fail write
+add single replica 3 arbiter 1 h{2,3}:$B/single
+must volume set single cluster.heal-timeout 5
+wait_for 90 heal same sums 1 $B/single 2 $B/single || fail "the new replica is not healed"
+wait_for 90 heal same names 1 $B/single 3 $B/single || fail "the new arbiter is not healed"
+must volume stop single --yes
+
 say "an arbiter for each of two sets"
 cli_on 1 volume create gv1 replica 2 h1:$B/r h2:$B/r h2:$B/s h3:$B/s force --create-brick-dir || fail create
 cli_on 1 volume set gv1 cluster.heal-timeout 5 || fail "heal-timeout"

@@ -54,6 +54,7 @@ import Testing
         arguments: [
             (2, 3, false, [[0, 1, 4], [2, 3, 5]]), (2, 4, false, [[0, 1, 4, 5], [2, 3, 6, 7]]),
             (2, 3, true, [[0, 1, 4], [2, 3, 5]]), (1, 2, false, [[0, 2], [1, 3]]),
+            (1, 3, true, [[0, 2, 3], [1, 4, 5]]),
         ])
     func addsReplicasToEachSet(
         old: Int, new: Int, hasArbiter: Bool, indices: [[Int]]
@@ -77,8 +78,8 @@ import Testing
             layout: .replicate(copies: hasArbiter ? 2 : new, arbiter: hasArbiter), force: false,
             using: &generator)
         #expect(expansion.topology.subvolumes.map { $0.map(\.index) } == indices)
-        #expect(
-            expansion.topology.bricks.filter(\.isArbiter) == (hasArbiter ? expansion.added : []))
+        let arbiters = expansion.topology.bricks.filter(\.isArbiter).map(\.index)
+        #expect(arbiters == (hasArbiter ? indices.compactMap(\.last) : []))
     }
 
     @Test func addsAFourthReplicaToASetOfThree() async throws {

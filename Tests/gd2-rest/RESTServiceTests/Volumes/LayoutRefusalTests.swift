@@ -24,7 +24,7 @@ import Testing
 
     private static let cases: [(SubvolumeLayout, String, String, String)] = [
         (three, "expand", bricks("n10") + #","replica":17"#, "at most 16"),
-        (three, "expand", bricks("n10") + #","replica":3,"arbiter":1"#, "sets of two replicas"),
+        (three, "expand", bricks("n10") + #","replica":3,"arbiter":1"#, "two data bricks"),
         (three, "expand", bricks("n10", "n1") + #","replica":4"#, "expected 1 in total, got 2"),
         (three, "expand", bricks("n7") + #","replica":4"#, "several bricks on the same node"),
         (arbiter, "expand", bricks("n10") + #","replica":4"#, "sets that have an arbiter"),

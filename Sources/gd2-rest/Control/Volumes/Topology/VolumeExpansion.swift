@@ -136,10 +136,8 @@ struct VolumeExpansion: Sendable {
                     + "(glustercli volume remove-brick \(volume.name) replica 2 ARBITERS commit)"
             } else if volume.topology.thinArbiter != nil {
                 "it has a thin arbiter, which requires exactly two replicas"
-            } else if wantsArbiter, copies != 2 || ![0, 2, 3].contains(replica) {
-                "an arbiter can only be added to sets of two replicas (replica 3 arbiter 1); "
-                    + "this volume's sets have "
-                    + (copies == 1 ? "one" : "\(copies)")
+            } else if wantsArbiter, copies > 2 || ![0, 2, 3].contains(replica) {
+                "an arbiter requires exactly two data bricks in each set (replica 3 arbiter 1)"
             } else if !wantsArbiter, replica < copies {
                 "it already has \(copies.counted("replica")); to reduce the replica count, use "
                     + "glustercli volume remove-brick"
