@@ -35,6 +35,16 @@ enum GlusterHealInfo {
                 "Volume \(volume.name) is not started (Or) All the bricks are not running.",
                 errno: 107, cluster)
         }
+        // While all bricks are online, the listing omits recently written dispersed files, and
+        // glfsheal may have been waiting for the heal of one of those.
+        if given.common.output == .table, view != .splitBrain, !GlusterHeal.isReplicated(volume),
+            bricks.allSatisfy({ $0.isConnected && $0.totalEntries == 0 })
+        {
+            throw failure(
+                "cannot check whether volume \(volume.name) is healed: glfsheal failed or timed "
+                    + "out; try again, or see /var/log/glusterfs/glfsheal-\(volume.name).log",
+                errno: 11, cluster)
+        }
         guard isXML else {
             return try await given.show(action.operation(on: given.name, usesGlfshealStatus: true))
         }
