@@ -10,10 +10,13 @@ site 1
 
 geo() { cli geo-replication "$1" "$V" "localhost::$V-copy" "${@:2}"; }
 gluster_geo() { gluster volume geo-replication "$V" "localhost::$V-copy" "$@"; }
-secondary() {
+secondary_without_key() {
     mkdir -p "$M-copy" "$B/copy"
     V=$V-copy create "$H/copy/brick"
     V=$V-copy M=$M-copy start
+}
+secondary() {
+    secondary_without_key
     must geo-replication accept "$V-copy" "$(cli geo-replication key "$V" -o name)"
 }
 volumes() { create "$@"; start; secondary; }
@@ -43,6 +46,52 @@ test_secondary_has_files() {
     refused "has files" gluster_geo create push-pem
     refused "has files" geo create --dry-run
     gluster_geo create push-pem force || fail "force is refused"
+}
+
+# The passwordless login that glusterd's procedure requires. It lasts for one case.
+allow_login() { # USER
+    export GR_SSH_IDENTITY_KEY=$B/login
+    ssh-keygen -q -t ed25519 -N "" -f "$B/login" &&
+        runuser -u "$1" -- sh -c 'umask 077; mkdir -p ~/.ssh; cat >>~/.ssh/authorized_keys' <"$B/login.pub" || fail "no login"
+}
+pushed_keys() { grep -c "^command=.* gd2-copy-$(cli volume info "$V-copy" -o json | jq -r '(arrays[0] // .).id')" /root/.ssh/authorized_keys; }
+
+test_push_pem() {
+    create "$H/a"; start; secondary_without_key; write old
+    refused "Passwordless ssh login has not been setup" gluster_geo create push-pem
+    allow_login root
+    echo precious >"$M-copy/report"
+    refused "has files" gluster_geo create push-pem
+    refused "has files" gluster_geo create no-verify
+    equal "keys after a refusal" 0 "$(pushed_keys)"
+    rm "$M-copy/report" || fail "a refused command made the secondary read-only"
+
+    gluster system:: execute gsec_create && gluster_geo create ssh-port 22 push-pem || fail "cannot create the session"
+    refused Read-only touch "$M-copy/report"
+    gluster_geo config use_meta_volume true && gluster_geo start || fail "cannot start the session"
+    eventually 90 is_copied old
+    test -s "$(gluster_geo config log-file)" || fail "config names the wrong log"
+
+    refused "already created" gluster_geo create push-pem
+    gluster_geo create push-pem force || fail "cannot create the session again"
+    equal keys 1 "$(pushed_keys)"
+    equal state Started "$(cli geo-replication status "$V" -o json | jq -r '.[0].monitor_status')"
+
+    must geo-replication failover "$V-copy" --yes
+    refused "failover" gluster_geo create push-pem force
+    equal "keys after a failover" 0 "$(pushed_keys)"
+}
+
+test_push_pem_without_root() {
+    create "$H/a"; start; secondary_without_key; write old; allow_login geo
+    cp -a /etc/glusterfs "$B/etc" && mount --bind "$B/etc" /etc/glusterfs || fail "no private glusterd.vol"
+    gluster-mountbroker setup /run/broker users && gluster-mountbroker add "$V-copy" geo || fail mountbroker
+    eventually 60 runuser -u geo -- /usr/sbin/gluster system:: mount geo "volfile-id=$V-copy"
+    gluster volume geo-replication "$V" "geo@localhost::$V-copy" create push-pem || fail "cannot create the session"
+    bash /usr/lib/*/glusterfs/set_geo_rep_pem_keys.sh geo "$V" "$V-copy" || fail "cannot authorize the key"
+    gluster volume geo-replication "$V" "geo@localhost::$V-copy" start || fail "cannot start the session"
+    eventually 90 is_copied old
+    must geo-replication delete "$V" "geo@localhost::$V-copy" --yes
 }
 
 test_small_secondary() {

@@ -12,7 +12,7 @@ package enum GlusterFront {
     }
 
     /// The original GlusterFS CLI, which the Debian package diverts.
-    private static let original = "/usr/sbin/gluster.distrib"
+    static let original = "/usr/sbin/gluster.distrib"
     private static let socket = "/run/gd2/rest.sock"
 
     /// Executes the original CLI if glusterd is running on this node or gd2 is not. Otherwise,

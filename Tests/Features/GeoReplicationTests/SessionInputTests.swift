@@ -60,6 +60,9 @@ struct SessionInputTests {
         ("rsync-options", ""),
         ("sync-jobs", "0"), ("sync-jobs", "many"), ("ssh-port", "65536"), ("checkpoint", "soon"),
         ("ssh-command", "/bin/sh"), ("log-level", "INFO\nssh-command = sh"),
+        ("gluster-command-dir", "/tmp"), ("remote-gsyncd", "/usr/lib/../glusterfs/gsyncd"),
+        ("sync-method", "tarssh"), ("use-meta-volume", "maybe"),
+        ("changelog-archive-format", "../x"),
     ])
     func otherValuesAreRefused(name: String, value: String) {
         #expect(throws: GD2Error.self) { try GeoOption.changed([:], by: [name: value]) }
@@ -69,5 +72,15 @@ struct SessionInputTests {
         let listed = GeoOption.listed(["sync-jobs": "5"])
         #expect(listed.filter(\.modified).map { [$0.value, $0.defaultValue] } == [["5", "3"]])
         #expect(listed.first { $0.name == "ssh-port" }?.value == "22")
+    }
+
+    @Test func optionsOfSetupScriptsAreAcceptedButManagedOnesAreNotStored() throws {
+        let stored = [
+            "gluster-command-dir": "/usr/sbin/", "special-sync-mode": "recover",
+            "remote-gsyncd": "/usr/lib/x86_64-linux-gnu/glusterfs/gsyncd", "rsync-options": "-W",
+        ]
+        var specs: [String: String?] = ["use_meta_volume": "true", "sync-method": "rsync"]
+        for (name, value) in stored { specs[name] = value }
+        #expect(try GeoOption.changed([:], by: specs) == stored)
     }
 }

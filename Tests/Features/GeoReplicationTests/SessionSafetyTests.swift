@@ -36,6 +36,36 @@ import Testing
         #expect(core.current.queries.contains(Self.reset))
     }
 
+    @Test func forceRefreshesASessionWithoutResettingIt() async throws {
+        var session = GeoVolumes.session()
+        (session.hosts, session.options) = (["far1"], ["sync-jobs": "2"])
+        let core = try GeoVolumes([session])
+        await #expect(throws: GD2Error.self) { try await create(core) }
+        try await create(core, force: true)
+        let all = GeoSessions(of: core.current.volume).all
+        #expect(all.map(\.hosts) == [["far1", "far2"]])
+        #expect(all.first?.state == .started && all.first?.options == session.options)
+        #expect(!core.current.queries.contains(Self.reset))
+    }
+
+    @Test(arguments: [(GeorepSession.State.started, "far2"), (.paused, "far2"), (.stopped, "far1")])
+    func forceChangesTheHostOnlyOfAStoppedSession(state: GeorepSession.State, host: String)
+        async throws
+    {
+        var session = GeoVolumes.session(state)
+        session.hosts = ["far2"]
+        let core = try GeoVolumes([session])
+        try? await create(core, force: true)
+        #expect(GeoSessions(of: core.current.volume).all.map(\.remote) == ["\(host)::copy"])
+    }
+
+    @Test func aRejectedLoginHasAReason() async throws {
+        let core = try GeoVolumes()
+        core.state.withLock { $0.refusal = "root@far1: Permission denied (publickey)" }
+        let error = await #expect(throws: GD2Error.self) { try await create(core) }
+        #expect(error?.fields["reason"] == GeorepCreateReq.missingKey)
+    }
+
     @Test func changelogsAreRequiredWhileASessionExists() throws {
         #expect(GeoSessions.requiredOptions(try GeoVolumes.volume()).isEmpty)
         let required = GeoSessions.requiredOptions(try GeoVolumes.volume([GeoVolumes.session()]))

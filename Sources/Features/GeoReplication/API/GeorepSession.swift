@@ -15,6 +15,7 @@ public struct GeorepCreateReq: Hashable, Sendable, Codable {
     /// Copy only the changes since the failover, from this promoted volume to its former primary.
     public var isFailback: Bool?
     /// Accept a secondary volume that has files or cannot be checked. Its files may be lost.
+    /// An existing session to that volume gets the new address and keeps its state and options.
     public var force: Bool?
 
     public init(
@@ -37,6 +38,11 @@ public struct GeorepCreateReq: Hashable, Sendable, Codable {
         case sshPort = "ssh-port"
         case force
     }
+}
+
+extension GeorepCreateReq {
+    /// The field `reason` of the error if the secondary rejects the SSH login.
+    package static let missingKey = "missing-key"
 }
 
 /// A node of the secondary site.

@@ -9,20 +9,13 @@ extension AcceptedKeys {
         let mark = "gd2-copy-\(keys.volume)"
         switch keys.change {
         case .add(let key):
-            try await Gsyncd.prepare(on: node)
+            try await prepare(for: keys.user, on: node)
             let command = "command=\"\(Gsyncd(directories: node.directories).forcedCommand)\""
             // sshd uses the first line that has the key, which an older version may have written.
             try await run(
                 editing, ["/ gd2-copy-/s|command=\"[^\"]*\"|\(command)|"], as: keys.user, node)
             let line = "\(command),restrict \(key) \(mark)"
             try await run(adding, [line], as: keys.user, node)
-            try await run(
-                logs,
-                [
-                    node.directories.logs + "/geo-replication-secondaries", keys.user,
-                    node.directories.gluster + "/geo-replication",
-                ], as: "root",
-                node)
         case .suspend:
             try await run(editing, ["s/^command=.* \(mark)$/#&/"], as: keys.user, node)
             let name = try await node.knownVolume(keys.volume).name
@@ -31,6 +24,16 @@ extension AcceptedKeys {
         case .resume: try await run(editing, ["/ \(mark)$/s/^#//"], as: keys.user, node)
         }
         return true
+    }
+
+    /// Sets up what gsyncd needs when another site logs in as `user`.
+    static func prepare(for user: String, on node: any NodeTools) async throws(GD2Error) {
+        try await Gsyncd.prepare(on: node)
+        let arguments = [
+            node.directories.logs + "/geo-replication-secondaries", user,
+            node.directories.gluster + "/geo-replication",
+        ]
+        try await run(logs, arguments, as: "root", node)
     }
 
     /// Runs the script as the user, because the home directory may contain symlinks that the user

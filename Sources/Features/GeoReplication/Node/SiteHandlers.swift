@@ -1,4 +1,5 @@
 import Feature
+import FeatureAPI
 import FeatureModel
 import Formats
 import FoundationEssentials

@@ -68,6 +68,10 @@ enum ToolHandlers {
             }
             return .done(output: "")
         case .authorize(let user, _):
+            // A key that `create push-pem` has pushed from a site with gd2.
+            if order.contents.contains(" gd2-copy-") {
+                try await AcceptedKeys.prepare(for: user, on: node)
+            }
             // The script reads the signed keys from its input, instead of a local file that may
             // have changed. It runs as the user, because it follows links in the home directory.
             let switching = user == "root" ? [] : ["/sbin/runuser", "-u", user, "--"]

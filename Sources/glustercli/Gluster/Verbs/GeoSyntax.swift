@@ -1,5 +1,4 @@
 import FeatureAPI
-import FeatureCommands
 import Glibc
 
 /// The arguments of `volume geo-replication` (GlusterFS cli/src/cli-cmd-parser.c).
@@ -17,7 +16,10 @@ struct GeoSyntax {
     /// The primary volume and the secondary. Only `status` can have fewer than two.
     private(set) var names: [String]
     let action: Action
-    private(set) var port = GeoOperations.defaultSSHPort
+    private(set) var port: Int?
+    /// `push-pem`.
+    private(set) var pushesKey = false
+    private var skipsVerification = false
     private(set) var isForced = false
     /// The option and value of `config`, or else `detail` or `reset-sync-time`.
     private(set) var rest: [String] = []
@@ -47,8 +49,8 @@ struct GeoSyntax {
             switch (word, action) {
             case ("detail", .status), ("reset-sync-time", .delete): rest = [word]
             case ("force", _) where action != .status: isForced = true
-            // The secondary site accepts the key with its own command, so there is nothing to push.
-            case ("push-pem", .create), ("no-verify", .create): break
+            case ("push-pem", .create): pushesKey = true
+            case ("no-verify", .create): skipsVerification = true
             case ("ssh-port", .create):
                 guard let number = Int(tail.popFirst() ?? ""), number > 0 else {
                     throw SyntaxRefusal("Please enter an integer value for ssh_port")
@@ -58,6 +60,9 @@ struct GeoSyntax {
             }
         }
     }
+
+    /// `no-verify` waives only the SSH login. Overwriting the secondary's files needs `force`.
+    var needsLogin: Bool { pushesKey || !skipsVerification }
 
     // MARK: Session state
 

@@ -29,8 +29,14 @@ enum GlusterGeo {
             }
             let found = try await session(volume, remote, cluster)
             if let blocker = request.blocker(in: found?.state) { throw Refusal(blocker) }
-            if isConfig { return try await config(request.names, request.rest, given, cluster) }
-            if !request.isDone(in: found?.state) { try await change(request, given.common) }
+            if isConfig, let found {
+                return try await config(request.names, request.rest, of: found, given, cluster)
+            }
+            if request.action == .create {
+                try await GeoCreation(request, existing: found, given.common).run()
+            } else if !request.isDone(in: found?.state) {
+                try await change(request, given.common)
+            }
         } catch var refusal as Refusal {
             refusal.xml = xml
             throw refusal
@@ -53,9 +59,6 @@ enum GlusterGeo {
         let (volume, remote) = (request.names[0], request.names[1])
         if let transition = GeoOperations.Transition(rawValue: request.action.rawValue) {
             try await common.change(GeoOperations.change(volume, remote, transition))
-        } else if request.action == .create {
-            try await common.change(
-                GeoOperations.create(volume, remote, port: request.port, force: request.isForced))
         } else {
             try await common.change(
                 GeoOperations.delete(volume, remote, resetsSyncTime: !request.rest.isEmpty))
@@ -63,8 +66,8 @@ enum GlusterGeo {
     }
 
     private static func config(
-        _ names: [String], _ arguments: [String], _ given: GlusterArguments,
-        _ cluster: GlusterCluster
+        _ names: [String], _ arguments: [String], of session: GeorepSession,
+        _ given: GlusterArguments, _ cluster: GlusterCluster
     ) async throws -> Reply {
         if let name = arguments.first, name.hasPrefix("!") || arguments.count > 1 {
             let value = name.hasPrefix("!") ? nil : arguments.dropFirst().joined(separator: " ")
@@ -79,9 +82,10 @@ enum GlusterGeo {
                 xml: [XML("geoRep", [XML("config", [XML("message", message)])])])
         }
         let wanted = arguments.first?.replacing("-", with: "_")
-        let options = try await cluster.get(API.georepConfigGet(names[0], names[1]))
+        var all = try await cluster.get(API.georepConfigGet(names[0], names[1]))
             .map { XML($0.name.replacing("-", with: "_"), $0.value) }
-            .filter { wanted == nil || $0.name == wanted }
+        all.append(XML("log_file", session.logFile))
+        let options = all.filter { wanted == nil || $0.name == wanted }.sorted { $0.name < $1.name }
         if let name = arguments.first, options.isEmpty {
             throw Refusal(
                 "unknown option \(name); list the options with gluster volume geo-replication "
@@ -177,6 +181,12 @@ enum GlusterGeo {
 }
 
 extension GeorepSession {
+    /// `log-file` in GlusterFS's gsyncd.conf.
+    fileprivate var logFile: String {
+        let name = "\(volume)_\(remoteHosts.first?.host ?? "")_\(remoteVolume)"
+        return "/var/log/glusterfs/geo-replication/\(name)/gsyncd.log"
+    }
+
     fileprivate var xml: XML {
         let name = "\(workers.first?.peerID ?? ""):ssh://\(remote):\(remoteVolumeID)"
         return XML(

@@ -10,10 +10,12 @@ struct SessionCreation {
     let session: GeoSession
     /// Whether the secondary volume is known to be empty.
     private let isEmpty: Bool
+    /// The ID of the secondary in the session that `force` replaces.
+    private let replacedID: String?
     private let core: any VolumeCore
 
-    /// `remoteID` comes from GD2's client, which queries the secondary itself and pushes the key
-    /// only after it has created the session.
+    /// `remoteID` comes from `gluster` or GD2's client, which query the secondary themselves and
+    /// push the key only after they have created the session.
     init(_ spec: GeorepCreateReq, remoteID: String?, _ core: any VolumeCore) async throws(GD2Error)
     {
         self.core = core
@@ -49,11 +51,19 @@ struct SessionCreation {
                 "secondary volume \(remote.volume) on \(remote.host) is not started; start it first"
             )
         }
-        if let old = GeoSessions(of: volume).all.first(where: { $0.volumeID == found.id }) {
-            throw GD2Error(
-                .conflict, "volume \(volume.name) is already geo-replicated to \(old.remote)")
-        }
-        if spec.isFailback == true {
+        // The requested host comes first, because it is part of the session's name.
+        let others = found.hosts.filter { $0 != remote.host }
+        var session = GeoSession(
+            user: remote.user, volume: remote.volume, volumeID: found.id,
+            hosts: [remote.host] + others)
+        session.isFailback = spec.isFailback
+        let old = try Self.replaced(by: session, of: volume, isForced: spec.force == true)
+        replacedID = old?.volumeID
+        if let old, old.volumeID == found.id {
+            (session.state, session.options, session.active) = (old.state, old.options, old.active)
+            // The session continues, so it must keep its sync time.
+            isEmpty = false
+        } else if spec.isFailback == true {
             guard found.isIndexed != false else {
                 throw GD2Error(
                     .conflict,
@@ -68,14 +78,29 @@ struct SessionCreation {
                 remote, for: volume, isForced: spec.force == true, core)
             if spec.force != true { try await SecondarySpace.check(remote, for: volume, core) }
         }
-        // The requested host comes first, because it is part of the session's name.
-        let others = found.hosts.filter { $0 != remote.host }
-        var session = GeoSession(
-            user: remote.user, volume: remote.volume, volumeID: found.id,
-            hosts: [remote.host] + others)
-        if port != 22 { session.options["ssh-port"] = "\(port)" }
-        session.isFailback = spec.isFailback
+        session.options["ssh-port"] = port == 22 ? nil : "\(port)"
         self.session = session
+    }
+
+    /// Returns the session with the same secondary volume or address. As in glusterd, `force`
+    /// replaces that session, unless it is running and would get another address or volume
+    /// (glusterd-geo-rep.c, `glusterd_op_stage_gsync_create`).
+    private static func replaced(by new: GeoSession, of volume: Volume, isForced: Bool)
+        throws(GD2Error) -> GeoSession?
+    {
+        let matches = GeoSessions(of: volume).all.filter {
+            $0.volumeID == new.volumeID || $0.remote == new.remote
+        }
+        guard let old = matches.first else { return nil }
+        let conflict = "volume \(volume.name) is already geo-replicated to \(old.remote)"
+        guard isForced, matches.count == 1, old.isFailback != true, new.isFailback != true else {
+            throw GD2Error(.conflict, conflict)
+        }
+        let isSame = old.volumeID == new.volumeID && old.remote == new.remote
+        guard isSame || old.state == .created || old.state == .stopped else {
+            throw GD2Error(.conflict, "\(conflict); stop that session first")
+        }
+        return old
     }
 
     /// Queries the secondary volume from every node, because each node must be able to reach it.
@@ -105,7 +130,8 @@ struct SessionCreation {
                         + "\(core.peerName(peer)): \(error.message)"
                         + (isMissingKey
                             ? "; the secondary must first accept this volume's key "
-                                + "(glustercli geo-replication key \(volume.name))" : ""))
+                                + "(glustercli geo-replication key \(volume.name))" : ""),
+                    fields: isMissingKey ? ["reason": GeorepCreateReq.missingKey] : [:])
             }
         }
         guard let found else {
@@ -120,6 +146,7 @@ struct SessionCreation {
         if session.isFailback == true { try await Promotion.seed(session, of: volume, core) }
         let current = try await core.volume("\(volume.id)")
         var sessions = GeoSessions(of: current)
+        sessions.all.removeAll { $0.volumeID == replacedID }
         sessions.all.append(session)
         let changed = try await core.setGeoSessions(sessions, of: current, for: call)
         let all = await SessionReport(changed, core).all()
