@@ -14,6 +14,7 @@ for multiplex in off on; do
     for brick in a b; do
         pid=$(on 1 cat "/run/gluster/vols/$multiplex-v/$host-run-bricks-$multiplex-$brick.pid") &&
             g volume status $multiplex-v "$host:/run/bricks/$multiplex-$brick" | grep -w "$pid" || fail "wrong PID file for brick $brick"
+        on 1 test -s "/var/log/glusterfs/bricks/run-bricks-$multiplex-$brick.log" || fail "no log for brick $brick"
     done
     wait_for 20 "the self-heal daemon" on 1 pgrep -F "/run/gluster/shd/$multiplex-v/$multiplex-v-shd.pid" || fail "no PID file for shd"
     g volume stop $multiplex-v || fail stop

@@ -24,6 +24,8 @@ protocol Multiplexer: Sendable {
     func list(_ bricks: [BrickPath], in place: SharedProcessID) throws
     /// Makes the process stop before the brick's disk is unmounted at shutdown.
     func keepMounted(_ brick: BrickPath, for place: SharedProcessID) async
+    /// Makes a brick's log a link to the log `shared`, or removes that link if `shared` is nil.
+    func link(_ log: String, to shared: String?)
 }
 
 /// Uses the RPCs in GlusterFS's glusterfsd-mgmt.c (v10.3).
@@ -89,5 +91,10 @@ struct GlusterMultiplexer: Multiplexer {
 
     func keepMounted(_ brick: BrickPath, for place: SharedProcessID) async {
         await launcher.end(place.unit, before: "\(brick)", disk: BrickDirectory(path: brick).device)
+    }
+
+    func link(_ log: String, to shared: String?) {
+        guard let shared else { return BrickLogLink.remove(at: log) }
+        BrickLogLink.create(at: log, to: shared, unixSeconds: time(nil))
     }
 }

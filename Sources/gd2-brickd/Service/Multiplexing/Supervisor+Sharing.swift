@@ -36,12 +36,16 @@ extension Supervisor {
 
     /// Returns once the brick is serving clients, or nil if the brick needs its own process.
     func startShared(_ role: ProcessRole) async throws -> SharedBrick? {
-        guard let slot = slots[role], case .brick(let brick, let volume) = slot.desired.program,
-            let group = group(of: slot.desired)
+        guard let slot = slots[role], case .brick(let brick, let volume) = slot.desired.program
         else { return nil }
+        guard let group = group(of: slot.desired) else {
+            host.multiplexer.link(command.log(of: brick), to: nil)
+            return nil
+        }
         slots[role]?.attempts += 1
         try preparePlace(of: brick, volume, role)
-        let process = try processWithRoom(in: group, portKey: portKey(role, "\(group)"))
+        let process = try processWithRoom(
+            in: group, for: volume, portKey: portKey(role, "\(group)"))
         // Set the port now, so that the firewall opens it while the brick starts.
         slots[role]?.port = process.place.port
         let id = VolfileID.text(of: brick, in: volume, group: group)
@@ -50,6 +54,7 @@ extension Supervisor {
         let start = SharedProcess.Start(
             path: brick.path, volfileID: id, spec: spec, isEncrypted: volume.encryptsAll)
         for await outcome in process.add(start) {
+            host.multiplexer.link(command.log(of: brick), to: command.log(of: process.place))
             do { return try outcome.get() } catch {
                 throw GD2Error(
                     error.code, "\(error.message); see \(command.log(of: process.place))")
@@ -58,16 +63,32 @@ extension Supervisor {
         throw ProcessError.noProcess
     }
 
-    private func processWithRoom(in group: ProcessGroup, portKey: String?) throws -> SharedProcess {
+    /// Differently tuned volumes get separate processes, so that a crash under one workload spares
+    /// the others. Unlike glusterd, gd2 stops separating them before that costs much memory.
+    private func processWithRoom(in group: ProcessGroup, for volume: Volume, portKey: String?)
+        throws -> SharedProcess
+    {
         let limit = min(options.bricksPerProcess, max(1, openFiles / Limits.filesOfABrick))
         let fitting = sharedProcesses.values.filter {
             $0.place.group == group && $0.hasRoom(limit: limit)
+        }.sorted { $0.place.port < $1.place.port }
+        if let process = fitting.first(where: { serves($0, volumeLike: volume) }) { return process }
+        if sharedProcesses.count >= Limits.tunedProcesses, let process = fitting.first {
+            return process
         }
-        if let process = fitting.min(by: { $0.place.port < $1.place.port }) { return process }
         let reservation = try host.reservePort(but: takenPorts(but: nil), key: portKey)
         let place = SharedProcessID(
             group: group, port: reservation.port, runDirectory: command.configuration.runDirectory)
         return keep(SharedProcess(place, reservation: reservation, host: host))
+    }
+
+    /// Includes bricks that are still starting.
+    private func serves(_ process: SharedProcess, volumeLike volume: Volume) -> Bool {
+        slots.all.values.contains { slot in
+            guard slot.port == process.place.port, case .brick(_, let other) = slot.desired.program
+            else { return false }
+            return volume.isTuned(like: other)
+        }
     }
 
     /// Attaches to a running process, or to one brick of a shared process. Returns nil if it has

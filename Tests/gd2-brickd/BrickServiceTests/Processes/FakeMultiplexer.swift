@@ -12,6 +12,8 @@ final class FakeMultiplexer: Multiplexer {
         var attached: [String] = []
         var detached: [String] = []
         var dropped: Set<String> = []
+        /// The shared log of each brick log.
+        var links: [String: String] = [:]
         var refuses = false
         var hangs = false
     }
@@ -40,4 +42,5 @@ final class FakeMultiplexer: Multiplexer {
         state.withLock { $0.lists[place] = bricks.isEmpty ? nil : bricks }
     }
     func keepMounted(_ brick: BrickPath, for place: SharedProcessID) async {}
+    func link(_ log: String, to shared: String?) { state.withLock { $0.links[log] = shared } }
 }

@@ -56,15 +56,42 @@ extension SupervisorTests {
 
     @Test(arguments: [
         ("server.root-squash", [2, 2]), ("features.acl", [2, 2]), ("auth.allow", [4]),
-        ("performance.io-cache", [4]),
+        ("performance.io-cache", [2, 2]), ("performance.client-io-threads", [4]), ("user.a", [4]),
     ])
-    func onlyProcessWideOptionsKeepVolumesApart(key: String, counts: [Int]) async throws {
+    func differentOptionsKeepVolumesApart(key: String, counts: [Int]) async throws {
         let supervisor = supervisor([])
         try await with(supervisor) {
             var other = try volume("b", 2)
             other.options[key] = "on"
             await supervisor.update(multiplexed([try volume("a", 1), other]))
             try await expect(supervisor, has: counts)
+        }
+    }
+
+    @Test func tuningSeparatesVolumesOnlyUpToALimit() async throws {
+        let supervisor = supervisor([])
+        try await with(supervisor) {
+            let volumes = try (1...10).map { (number: UInt64) -> Volume in
+                var tuned = try volume("v\(number)", number)
+                tuned.options["performance.cache-size"] = "\(number)GB"
+                return tuned
+            }
+            await supervisor.update(multiplexed(volumes))
+            try await expect("all bricks start") { await supervisor.ports.count == 20 }
+            #expect(host.launches.count == BrickService.Limits.tunedProcesses)
+        }
+    }
+
+    @Test func brickLogsLinkToTheSharedLogOnlyWhileShared() async throws {
+        let (supervisor, volume) = (supervisor([]), try volume("a"))
+        try await with(supervisor) {
+            await supervisor.update(multiplexed([volume]))
+            try await expect(supervisor, has: [2])
+            #expect(host.shared.now.links.values.count { $0.contains("/bricks/shared-") } == 2)
+            await supervisor.update(state([volume]), changed: [])
+            await supervisor.restartIfNeeded(.brick(volume.id, index: 0))
+            try await expect(supervisor, has: [1, 1])
+            #expect(host.shared.now.links.count == 1)
         }
     }
 
