@@ -10,6 +10,8 @@ public struct GraphBuilder {
     public internal(set) var xlators: [Xlator] = []
     /// Maps each xlator type that debug xlators can be placed above to its `debug.*` value.
     var debugPositions: [String: String] = [:]
+    /// The release of the process that gets the graph.
+    var release = GlusterRelease.v10
 
     init(volume: Volume, context: VolgenContext, table: OptionTable) {
         self.volume = volume.openingBeforeReading
@@ -73,13 +75,22 @@ public struct GraphBuilder {
             }
             let fixed = asHealer ? Self.forcedForSelfHeal[entry.key] : forced[entry.key]
             guard let option = entry.option,
-                let value = fixed ?? set(entry.key) ?? entry.mapDefault
+                let value = fixed ?? written(entry.key) ?? entry.mapDefault
             else { continue }
             // glusterd writes this into every replica set, and clients then fail to mount (afr.c,
             // `init`).
             if option == "read-subvolume", !xlator.subvolumes.contains(value) { continue }
             xlator[option] = value
         }
+    }
+
+    /// Returns an option's explicit value for the volfile. The two options for groups keep their
+    /// spelling, as with glusterd (tests/bugs/glusterd/issue-3781.t).
+    func written(_ key: String) -> String? {
+        guard key == "client.send-gids" || key == "server.manage-gids",
+            let typed = volume.typedOptions[key], OptionKind.bool(typed) != nil
+        else { return set(key) }
+        return typed
     }
 
     /// The user's values for these options apply to clients only; the self-heal daemon must heal.

@@ -72,9 +72,12 @@ extension GraphBuilder {
         applyTLS(to: &client)
         if context.tls.isClients { applyCertificate(to: &client) }
         // Clients do not need to send groups if the bricks resolve them.
-        let groups = isOn("server.manage-gids") ? "false" : set("client.send-gids") ?? "true"
+        // Only glusterd 10 writes the default (glusterd-volgen.c, `client_graph_builder`).
+        let usual = release == .v10 ? "true" : nil
+        let groups = isOn("server.manage-gids") ? "false" : written("client.send-gids") ?? usual
         if connection.hasMap {
-            var forced = connection.sendsGroups ? ["client.send-gids": groups] : [:]
+            var forced: [String: String] = [:]
+            if connection.sendsGroups { forced["client.send-gids"] = groups }
             if context.tls.isClients { forced["client.ssl"] = "on" }
             applyMap(to: &client, forced: forced)
         }

@@ -14,6 +14,8 @@ public struct Volgen: Sendable {
     ) throws(VolgenError) -> Volfile {
         let needed = clientOpVersion(of: volume)
         var graph = GraphBuilder(volume: volume, context: context, table: table)
+        let release = GlusterRelease.closest(to: audience.opVersion)
+        graph.release = release
         switch role {
         case .client:
             guard needed <= audience.opVersion else {
@@ -21,7 +23,7 @@ public struct Volgen: Sendable {
             }
             try graph.addClient(isTrusted: audience.isTrusted)
         case .brick(let index):
-            graph.addBrick(try brick(index, of: volume), release: .closest(to: audience.opVersion))
+            graph.addBrick(try brick(index, of: volume), release: release)
         case .thinArbiter:
             guard let brick = volume.topology.thinArbiter?.brick else {
                 throw .noThinArbiter(volume: volume.name)

@@ -41,4 +41,22 @@ import VolumeOptions
         }
         #expect(accepting.map(\.major) == [major])
     }
+
+    @Test func version11ClientsGetSendGIDsOnlyIfItIsSet() throws {
+        let golden = try GoldenCase("rep3")
+        func written(_ volume: Volume, _ opVersion: Int) throws -> String? {
+            try Volgen().volfile(
+                of: volume, for: .client, audience: Audience(isTrusted: true, opVersion: opVersion),
+                context: golden.context
+            ).xlators[0]["send-gids"]
+        }
+        var volume = golden.volume
+        #expect(try written(volume, 100_000) == "true")
+        #expect(try written(volume, 110_000) == nil)
+        volume.options["client.send-gids"] = "on"
+        volume.noteSpellings(["client.send-gids": "yes"])
+        #expect(try written(volume, 110_000) == "yes")
+        volume.options["server.manage-gids"] = "on"
+        #expect(try written(volume, 110_000) == "false")
+    }
 }
