@@ -19,7 +19,12 @@ enum RootMountHandlers {
         },
         NodeHandler(RootCalls.lookUpTop) { outage, node throws(GD2Error) in
             var mount = try await outage.mount(of: node.knownVolume(outage.volume))
-            mount.options += ["--use-readdirp=no", "--xlator-option=*-md-cache.md-cache-timeout=0"]
+            // FUSE, md-cache and DHT each default to READDIRP, which stats every file in the root.
+            mount.options += [
+                "--use-readdirp=no", "--xlator-option=*-md-cache.force-readdirp=no",
+                "--xlator-option=*-dht.use-readdirp=no",
+                "--xlator-option=*-md-cache.md-cache-timeout=0",
+            ]
             return try await node.run(RootCalls.lookUpTop, outage, on: mount)
         },
     ]
