@@ -127,8 +127,8 @@ struct NodeCheck: Sendable {
                 kind: "cluster",
                 name: nil,
                 why:
-                    "cluster.brick-multiplex is on, and gd2 cannot take over multiplexed brick "
-                    + "processes",
+                    "cluster.brick-multiplex is on, but gd2 can neither take over multiplexed "
+                    + "brick processes nor import the option",
                 next: "check that each node has enough memory for one process per brick",
                 command: "gluster volume status all mem")
         ]
