@@ -19,6 +19,7 @@ t volume get gv0 cluster.min-free-disk
 t --xml volume get gv0 performance.cache-siz
 t volume set gv0 user.a 1 user.a 2
 t volume get gv0 user.a
+gluster volume set gv0 cluster.brick-multiplex on 2>&1 | grep -o 'Not a valid option for single volume'
 status --xml volume set gv0 user.a
 gluster volume set help | grep -A1 -x 'Option: cluster.min-free-disk'
 gluster volume set help-xml | grep -o '</description><name>cluster.min-free-disk</name></option>'

@@ -46,9 +46,12 @@ enum GlusterHelp {
     }
 
     /// Returns the error for a glusterd command that gd2 does not implement.
-    static func missing(_ noun: String) -> String? {
-        guard noun == "nfs-ganesha" else { return nil }
-        return "gluster nfs-ganesha: not supported; see the NFS-Ganesha manual to set it up"
+    static func missing(_ command: String) -> String? {
+        let advice = [
+            "nfs-ganesha": "see the NFS-Ganesha manual to set it up",
+            "system:: fsm": "gd2 has no peer state machine, so use glustercli events",
+        ]
+        return advice[command].map { "gluster \(command): not supported; \($0)" }
     }
 
     private static func text(_ page: Page) -> String {

@@ -65,6 +65,9 @@ struct GlusterVerb: Sendable {
         }
         let name = tokens.joined(separator: " ")
         guard let verb = verbs.first(where: { $0.name == name }) else {
+            if let missing = GlusterHelp.missing("\(noun) \(arguments[1])") {
+                throw Refusal(missing)
+            }
             throw unknown(arguments, 1)
         }
         let count = arguments.count - 2

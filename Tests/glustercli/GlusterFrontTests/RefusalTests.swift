@@ -1,3 +1,4 @@
+import FeatureAPI
 import GD2Error
 import Testing
 
@@ -43,5 +44,27 @@ import Testing
                 </cliOutput>
 
                 """)
+    }
+
+    @Test func aClusterOptionOnAVolumeNamesGlustersCommand() throws {
+        let refusal = #expect(throws: Refusal.self) {
+            try GlusterVerb.requireSettable(["cluster.brick-multiplex": "on"])
+        }
+        #expect(refusal?.message.contains("'gluster volume set all cluster.brick-") == true)
+        try GlusterVerb.requireSettable(["group": "virt", "user.a": "b", "auth.allow": "*"])
+    }
+
+    @Test func aFailedStartIsUndoneOnlyWithoutClients() {
+        func brick(_ kinds: [String]?) -> BrickDetail {
+            var detail = BrickDetail(name: "h1:/b")
+            detail.clients = kinds?.map {
+                BrickClient(address: "", kind: $0, readBytes: 0, writtenBytes: 0, opVersion: 0)
+            }
+            return detail
+        }
+        let idle = [brick(["gd2-shd", "gd2-brickd"]), brick(nil)]
+        #expect(GlusterVerb.stopBlocker(idle, running: 1) == nil)
+        #expect(GlusterVerb.stopBlocker(idle, running: 2) != nil)
+        #expect(GlusterVerb.stopBlocker([brick(["gd2-shd", "fuse"])], running: 1) != nil)
     }
 }

@@ -1,5 +1,6 @@
 import CLIClient
 import CLICommands
+import FeatureAPI
 import GD2Client
 import GD2Error
 import Glibc
@@ -50,7 +51,7 @@ extension GlusterVerb {
             do { _ = try await given.common.change(start.request) } catch let error
                 as GD2Error where !force && error.fields["reason"] == "brick-failed"
             {
-                throw await undoStart(of: given.name, after: error, given.common)
+                throw await undoStart(of: given.name, after: error, cluster)
             }
             return try await done("Start", arguments[0], cluster)
         },
@@ -80,7 +81,7 @@ extension GlusterVerb {
                         + "deletion.")
             }
             // glusterd-volume-ops.c, `glusterd_op_stage_delete_volume`.
-            guard try await cluster.peers().allSatisfy(\.isConnected) else {
+            if try await hasPeerDown(volume, cluster) {
                 throw Refusal("Some of the peers are down")
             }
             try await cluster.common.perform(VolumeOperations.delete(arguments[0]))
@@ -88,15 +89,45 @@ extension GlusterVerb {
         },
     ]
 
+    /// A node still counts as connected for a moment after it stops. If one of the volume's nodes
+    /// does not respond, this waits for its status to change.
+    private static func hasPeerDown(_ volume: VolumeInfo, _ cluster: GlusterCluster) async throws
+        -> Bool
+    {
+        var isDown = false
+        _ = try await Polling(limit: .seconds(5), pause: .milliseconds(200)).wait {
+            isDown = try await !cluster.peers().allSatisfy(\.isConnected)
+            if isDown { return true }
+            let daemons = try await cluster.get(API.volumeDaemons(volume.id))
+            return daemons.allSatisfy { $0.message == nil }
+        }
+        return isDown
+    }
+
+    /// Returns why a volume that has just started must not be stopped, or nil if it has no clients.
+    /// `running` is the number of bricks that are not known to be offline.
+    static func stopBlocker(_ bricks: [BrickDetail], running: Int) -> String? {
+        let lists = bricks.compactMap(\.clients)
+        if lists.joined().contains(where: { !$0.kind.hasPrefix("gd2-") }) {
+            return "clients have mounted it"
+        }
+        return lists.count < running ? "some bricks did not report their clients" : nil
+    }
+
     /// With glusterd, a volume whose brick fails stays stopped, and scripts repeat the command
-    /// (tests/bugs/glusterfs-server/bug-889996.t). A volume that has changed since the start, for
-    /// example through `start force`, is left running.
+    /// (tests/bugs/glusterfs-server/bug-889996.t). A volume is left running if it may have clients,
+    /// or has changed since the start, for example through `start force`.
     private static func undoStart(
-        of name: String, after failure: GD2Error, _ common: CommonOptions
+        of name: String, after failure: GD2Error, _ cluster: GlusterCluster
     ) async -> Refusal {
         guard let tag = failure.fields["etag"] else { return Refusal(failure.message) }
         do {
-            var client = try common.client
+            let bricks = try await cluster.get(API.volumeBricksStatus(name))
+            let details = try await cluster.get(API.brickDetails(name, "clients"))
+            if let blocker = stopBlocker(details, running: bricks.count { $0.online != false }) {
+                return Refusal("\(failure.message); the volume stays started, because \(blocker)")
+            }
+            var client = try cluster.common.client
             client.ifMatch = tag
             try await client.send(VolumeOperations.stop(name, force: false).request)
         } catch let error as GD2Error where error.code == .preconditionFailed {

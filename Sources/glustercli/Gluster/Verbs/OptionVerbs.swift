@@ -71,8 +71,14 @@ extension GlusterVerb {
         },
     ]
 
-    /// Rejects settings that glusterd rejects, but that glustercli and the REST API accept.
-    private static func requireSettable(_ options: [String: String]) throws {
+    /// Rejects, with glusterd's phrases, the options that `gluster` cannot set on a volume.
+    static func requireSettable(_ options: [String: String]) throws {
+        // glusterd-op-sm.c, `glusterd_op_stage_set_volume`.
+        if let key = options.keys.sorted().first(where: GlusterOptions.isGlobal) {
+            throw Refusal(
+                "Not a valid option for single volume. Use 'gluster volume set all \(key) <VALUE>'."
+            )
+        }
         // glusterd-op-sm.c, `glusterd_check_bitrot_cmd`. The full names are accepted.
         if let key = ["scrub", "scrub-throttle"].first(where: { options[$0] != nil }) {
             throw Refusal(
