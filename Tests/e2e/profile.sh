@@ -1,4 +1,5 @@
 # Profile, top, statedump and status report on the bricks of a two-node replicated volume in gluster's format.
+# Advise classifies real workloads, and its commands work as printed.
 . Tests/e2e/nodes.sh
 cluster_start 2
 B=/run/bricks
@@ -12,6 +13,7 @@ refused() { # STATUS PATTERN ARGS...
 refused 2 "is not started" profile gv0 info
 cli_on 1 volume start gv0 || fail start
 refused 2 "profiling is not enabled" profile gv0 info
+refused 2 "run glustercli volume profile gv0 start" advise gv0
 refused 2 "unknown top operation" top gv0 close
 cli_on 1 volume profile gv0 start || fail "profile start"
 on 1 bash -c 'mkdir -p /run/mnt && mount -t glusterfs h1:/gv0 /run/mnt' || fail mount
@@ -30,6 +32,39 @@ on 1 bash -c "ls -A $B/a | grep -q stats-perf" && fail "the measurement left its
 cli_on 1 volume top gv0 clear | grep -c "^Cleared stats for brick" | grep -qx 2 || fail "top clear"
 cli_on 1 volume profile gv0 info clear | grep -c "^Cleared stats" | grep -qx 2 || fail "profile clear"
 [ -z "$(writes)" ] || fail "the bricks still count from before"
+
+advised() { # JQ-CONDITION
+    cli_on 1 volume advise gv0 -o json >/run/advice && jq -e "$1" /run/advice >/dev/null || { cat /run/advice; fail "advice is not $1"; }
+}
+workload() { # STEP...
+    local step
+    must volume profile gv0 info clear >/dev/null
+    for step in "$@"; do on 1 python3 Tests/bench/workloads.py "$step" /run/mnt >/dev/null || fail "workload $step"; done
+}
+run_printed() { # HEADING: runs the command below this heading of /run/printed
+    local words
+    read -ra words < <(grep -A 1 -x "$1" /run/printed | tail -n 1)
+    [ "${words[0]:-}" = glustercli ] || fail "no command below $1"
+    must "${words[@]:1}"
+}
+advised '.verdict == "too-little-data" and .command == null'
+if ! short; then
+    workload large
+    advised '.workload == "large-files" and .verdict == "defaults"'
+    workload prepare
+    workload image
+    advised '.workload == "vm-images" and .verdict == "defaults"'
+fi
+# By default, every lookup of a missing name reaches the bricks, however fast the steps run.
+workload create missing missing
+advised '.workload == "small-files" and .group == "metadata-cache" and .["missing-bricks"] == []'
+must volume advise gv0 >/run/printed
+cat /run/printed
+run_printed "To apply:"
+advised '.verdict == "already-applied" and .["applied-groups"] == ["metadata-cache"]'
+run_printed "To undo:"
+advised '.verdict == "apply-group"'
+
 cli_on 1 volume profile gv0 stop || fail "profile stop"
 refused 2 "profiling is not enabled" profile gv0 info
 
@@ -54,4 +89,15 @@ cli_on 1 volume stop gv0 -y >/dev/null || fail stop
 refused 2 "is not started" status gv0 mem
 cli_on 1 volume status all mem >/dev/null || fail "a stopped volume is in the way of the others"
 on 1 umount /run/mnt
+
+# The profile is partial while a node is down.
+must volume start gv0
+must volume profile gv0 start
+is_whole() { cli_on 1 volume advise gv0 -o json | jq -e '.["missing-bricks"] == []'; }
+wait_for 30 "both profiles" is_whole || fail "a brick has no profile"
+off 2
+is_partial() { cli_on 1 volume advise gv0 | grep -A 1 "partial, without 1 brick" | grep -q "h2:$B/a"; }
+wait_for 60 "partial profile" is_partial || fail "not partial: $(cli_on 1 volume advise gv0 2>&1)"
+boots 2
+settle
 say "done"

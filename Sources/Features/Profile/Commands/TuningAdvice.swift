@@ -1,0 +1,186 @@
+import FeatureAPI
+import GD2Error
+import RESTAPI
+
+/// The result of `volume advise`.
+///
+/// The figures come from Tests/bench/groups.sh and the caveats from Tests/bench/groups-stale.sh.
+/// Change them together with docs/operators/options.md.
+struct TuningAdvice: Hashable, Sendable, Encodable {
+    enum Verdict: String, Hashable, Sendable, Encodable {
+        case applyGroup = "apply-group"
+        case alreadyApplied = "already-applied"
+        /// No group was measured to help this workload.
+        case defaults
+        /// The group suits the workload, but not the volume's other options.
+        case keepOptions = "keep-options"
+        case tooLittleData = "too-little-data"
+    }
+
+    /// The only group that saved requests without hiding new files from other clients.
+    private static let cache = "metadata-cache"
+    /// The share of cacheable requests from which the group is worth its caveat.
+    private static let worthwhilePercent = 10
+
+    let volume: String
+    let workload: ProfileWorkload
+    let shares: ProfileSummary.Shares?
+    let requests: Int
+    let seconds: Int64
+    let missingBricks: [ProfileSummary.MissingBrick]
+    /// The groups whose options all have the group's values on the volume.
+    let appliedGroups: [String]
+    private(set) var verdict = Verdict.defaults
+    private(set) var group: String?
+    private(set) var command: String?
+    /// Nil if turning the group off would also reset options that were set before.
+    private(set) var undo: String?
+    private(set) var reasons: [String] = []
+    private(set) var caveats: [String] = []
+
+    enum CodingKeys: String, CodingKey {
+        case volume, workload, shares, requests, seconds, verdict, group, command, undo
+        case reasons, caveats
+        case missingBricks = "missing-bricks"
+        case appliedGroups = "applied-groups"
+    }
+
+    /// Throws if no data brick returned a profile.
+    init(
+        _ profiles: [BrickProfileInfo], of info: VolumeInfo, groups: [OptionGroupInfo]
+    ) throws(GD2Error) {
+        let summary = ProfileSummary(profiles, of: info)
+        guard summary.bricks > 0 else {
+            let example = summary.missing.first.map { " (\($0.name): \($0.message))" } ?? ""
+            throw GD2Error(
+                .unavailable,
+                "cannot read the profile of volume \(info.name): no data brick returned "
+                    + "statistics\(example); run glustercli volume status \(info.name)")
+        }
+        volume = info.name
+        workload = summary.workload
+        shares = summary.shares
+        requests = summary.requests
+        seconds = summary.seconds
+        missingBricks = summary.missing
+        appliedGroups = groups.filter { group in
+            !group.options.isEmpty
+                && group.options.allSatisfy { Self.isSet($0, in: info.options) }
+        }.map(\.name)
+        decide(summary, info.options, groups.first { $0.name == Self.cache }?.options ?? [])
+        addGeneralCaveats(summary, info.options)
+    }
+
+    /// Groups spell booleans in several ways, but volumes store them as `on` or `off`.
+    private static func isSet(_ option: OptionGroupInfo.Option, in options: [String: String])
+        -> Bool
+    {
+        let booleans = [
+            "enable": "on", "yes": "on", "true": "on", "disable": "off", "no": "off",
+            "false": "off",
+        ]
+        guard let value = options[option.name] else { return false }
+        return value == option.onValue || value == booleans[option.onValue]
+    }
+
+    private mutating func decide(
+        _ summary: ProfileSummary, _ options: [String: String], _ cache: [OptionGroupInfo.Option]
+    ) {
+        switch workload {
+        case .unknown:
+            verdict = .tooLittleData
+            reasons.append(
+                "the busiest brick counted \(summary.busiestOperations) of the "
+                    + "\(ProfileSummary.minimumOperations) file operations that are needed")
+        case .smallFiles, .mixed:
+            considerCache(cache, options, cacheablePercent: summary.cacheablePercent)
+        case .vmImages:
+            reasons.append(
+                "no group helped random I/O in the benchmark: virt sent 6% more requests than the "
+                    + "defaults, and db-workload sent the same number")
+            guard options["features.shard"] != "on" else { return }
+            caveats.append(
+                "virt and distributed-virt have purposes other than speed, such as healing images "
+                    + "in shards; sharding affects only new files, and disabling it later makes "
+                    + "their data unreadable")
+        case .largeFiles:
+            reasons.append(
+                "no group helped sequential I/O in the benchmark: virt sent 79% more requests than "
+                    + "the defaults, and db-workload sent the same number")
+        }
+    }
+
+    private mutating func considerCache(
+        _ cache: [OptionGroupInfo.Option], _ options: [String: String], cacheablePercent: Int
+    ) {
+        let disabled = cache.filter { options[$0.name] == "off" }.map(\.name)
+        if !cache.isEmpty, disabled.isEmpty, cache.allSatisfy({ options[$0.name] != nil }) {
+            verdict = .alreadyApplied
+            reasons.append("every option of \(Self.cache) is set, and no other group is suitable")
+            return
+        }
+        reasons.append("\(cacheablePercent)% of the requests are lookups that a cache might save")
+        if cacheablePercent < Self.worthwhilePercent {
+            reasons.append("no group saved requests for creating or writing files in the benchmark")
+        } else if let blocker = Self.blocker(cache, disabled: disabled, options) {
+            verdict = .keepOptions
+            reasons.append(blocker)
+        } else {
+            suggestCache(cache, options)
+        }
+    }
+
+    /// Returns why the group must not be suggested for a volume with these options.
+    private static func blocker(
+        _ group: [OptionGroupInfo.Option], disabled: [String], _ options: [String: String]
+    ) -> String? {
+        if group.isEmpty { return "this cluster has no group \(cache)" }
+        if options["features.shard"] == "on" {
+            return "\(cache) was not measured on sharded volumes"
+        }
+        guard !disabled.isEmpty else { return nil }
+        return "\(cache) would enable \(disabled.joined(separator: " and ")), which this volume "
+            + "disables; applications may depend on that"
+    }
+
+    private mutating func suggestCache(
+        _ cache: [OptionGroupInfo.Option], _ options: [String: String]
+    ) {
+        verdict = .applyGroup
+        group = Self.cache
+        command = "glustercli volume set \(volume) group \(Self.cache)"
+        if cache.allSatisfy({ options[$0.name] == nil }) {
+            undo = "glustercli volume set \(volume) profile.\(Self.cache) off"
+        }
+        reasons.append(
+            "in the benchmark, \(Self.cache) cut a repeated stat of 200 files from 618 requests to "
+                + "3, and the whole small-file workload by 8%")
+        caveats += [
+            "the group helps only if clients return to the same files within 10 min, which a "
+                + "profile does not show",
+            "a client that is not notified of another client's change can use the old file for 10 "
+                + "min, as when a rename replaces a file that has hard links; skip the group if "
+                + "clients must see each other's changes immediately",
+        ]
+        for option in cache {
+            guard let value = options[option.name], value != option.onValue else { continue }
+            caveats.append("the group changes \(option.name) from \(value) to \(option.onValue)")
+        }
+    }
+
+    private mutating func addGeneralCaveats(_ summary: ProfileSummary, _ options: [String: String])
+    {
+        if options["performance.nl-cache"] == "on" {
+            caveats.append(
+                "performance.nl-cache is on, which can hide a file that another client has renamed")
+        }
+        if options["features.shard"] == "on" {
+            caveats.append("leave features.shard on: existing files cannot be read without it")
+        }
+        if summary.hasOlderBlocks {
+            caveats.append(
+                "most I/O sizes date from before profiling started; for a fresh profile, run "
+                    + "glustercli volume profile \(volume) info clear")
+        }
+    }
+}
