@@ -1,5 +1,5 @@
 # On three nodes, the real bitd and scrubber detect a file that was modified directly on a brick. Clients read it from
-# the other replicas, and it is recovered from them.
+# the other replicas, and `repair` replaces it.
 . Tests/e2e/nodes.sh
 cluster_start 3
 cli_on 1 volume create gv0 replica 3 h{1,2,3}:/run/bricks/a force --create-brick-dir || fail create
@@ -27,7 +27,7 @@ wait_for 60 scrubbers scrubbers || { status; fail "not all scrubbers answer"; }
 say "a file is signed, and changes on the disk of h2"
 on 1 mkdir -p /run/mnt
 on 1 mount -t glusterfs h1:/gv0 /run/mnt || fail mount
-on 1 sh -c 'mkdir /run/mnt/d && echo precious >/run/mnt/d/f' || fail write
+on 1 sh -c 'mkdir /run/mnt/d && echo precious >/run/mnt/d/f && ln /run/mnt/d/f /run/mnt/link' || fail write
 signed() { on "$1" getfattr -n trusted.bit-rot.signature /run/bricks/a/d/f; }
 for i in 1 2 3; do
     wait_for 200 "signature on h$i" signed $i || { on $i tail -n 30 /var/log/glusterfs/bitd-gv0.log; fail "h$i does not sign the file"; }
@@ -40,7 +40,7 @@ cli_on 3 volume bitrot gv0 scrub ondemand && fail "a paused scrubber is started"
 cli_on 3 volume bitrot gv0 scrub resume || fail resume
 scrub() { cli_on 3 volume bitrot gv0 scrub ondemand; }
 wait_for 30 scrub scrub || { scrub; fail "scrub ondemand"; }
-found() { [ "$(status 1 -o name)" = h2:/run/bricks/a/d/f ]; }
+found() { status 1 -o name | grep -Ex 'h2:/run/bricks/a/(d/f|link)'; }
 wait_for 90 "the corrupted file" found || { status; on 2 tail -n 30 /var/log/glusterfs/scrub-gv0.log; fail "the file is not found"; }
 status
 finding() { cli_on 1 doctor -o json | jq -e '.findings | any(.code == "FILES_CORRUPTED" and .name == "gv0")'; }
@@ -49,17 +49,51 @@ cli_on 1 doctor
 [ "$(on 1 cat /run/mnt/d/f)" = precious ] || fail "the mount reads the corrupted copy"
 must_not "h2:/run/bricks/a has 1 corrupted file" volume remove-brick gv0 replica 1 h{1,3}:/run/bricks/a commit
 
-say "recovered as docs/operators/bitrot.md says"
-gfid=$(status 1 -o json | jq -r '.nodes[].corrupted[].gfid')
-on 2 rm /run/bricks/a/d/f "/run/bricks/a/.glusterfs/${gfid:0:2}/${gfid:2:2}/$gfid" || fail "the copy is not removed"
-on 1 sh -c 'mkdir /run/fresh && mount -t glusterfs h1:/gv0 /run/fresh && stat /run/fresh/d/f && umount /run/fresh' || fail "a fresh mount"
-healed() { [ "$(on 2 cat /run/bricks/a/d/f)" = precious ]; }
+say "no repair while another copy is corrupted but not marked"
+idle() { status | grep -x 'State of scrub: Active (Idle)'; }
+wait_for 60 "the end of the scrub" idle || fail "the scrub does not end"
+on 3 sh -c 'printf X | dd of=/run/bricks/a/d/f conv=notrunc status=none' || fail damage
+must_not "h3:/run/bricks/a is corrupted too" volume bitrot gv0 repair --dry-run
+must_not "h3:/run/bricks/a is corrupted too" volume bitrot gv0 repair
+on 3 sh -c 'printf p | dd of=/run/bricks/a/d/f conv=notrunc status=none' || fail "undo the damage"
+
+say "repaired by the command that doctor prints"
+cli_on 1 volume bitrot gv0 repair --dry-run; [ $? = 3 ] || fail "repair --dry-run"
+on 2 grep -x Xrecious /run/bricks/a/d/f || fail "the dry run changed the copy"
+read -ra cure < <(cli_on 1 doctor -o json | jq -r '.findings[] | select(.code == "FILES_CORRUPTED") | .command')
+must "${cure[@]:1}"
+healed() { [ "$(on 2 cat /run/bricks/a/{d/f,link})" = $'precious\nprecious' ]; }
 wait_for 60 heal healed || fail "the file is not copied back"
-clean() { scrub && [ "$(status 1 -o json | jq '[.nodes[]["error-count"] | tonumber] | add')" = 0 ]; }
-wait_for 60 clean clean || { status; fail "the file is still reported"; }
+on 2 test /run/bricks/a/d/f -ef /run/bricks/a/link || fail "the hard link has become a separate file"
+on 2 grep -rx Xrecious /run/bricks/a/.glusterfs/gd2-corrupted || fail "the corrupted copy is not kept"
+cured() { cli_on 1 doctor -o json | jq -e '.findings | all(.code != "FILES_CORRUPTED" and .code != "SCRUB_UNKNOWN")'; }
+wait_for 20 cure cured || { cli_on 1 doctor; fail "doctor still reports the file"; }
+clean() { [ "$(status 1 -o json | jq -c '[.nodes[]["error-count"]]')" = '["0","0","0"]' ]; }
+wait_for 30 clean clean || { status; fail "the scrubber still reports the file"; }
 on 1 umount /run/mnt
 
 end_if_short
+say "a fragment of a shard is repaired"
+must volume create ec disperse 3 redundancy 1 h{1,2,3}:/run/bricks/e force --create-brick-dir
+must volume set ec features.shard on
+must volume set ec features.shard-block-size 4MB
+must volume start ec
+must volume bitrot ec enable
+must volume bitrot ec signing-time 2
+must volume bitrot ec scrub-throttle aggressive
+on 1 sh -c 'mount -t glusterfs h1:/ec /run/mnt && head -c 5M /dev/urandom >/run/mnt/big && umount /run/mnt' || fail write
+shard=$(on 2 sh -c 'echo /run/bricks/e/.shard/*.1')
+wait_for 200 "the shard's signature" on 2 getfattr -n trusted.bit-rot.signature "$shard" || fail "the shard is not signed"
+sum=$(on 2 sha256sum "$shard")
+on 2 dd if=/dev/zero of="$shard" bs=512 count=1 conv=notrunc status=none || fail damage
+listed() { cli_on 1 volume bitrot ec scrub status -o name | grep -x "h2:$shard"; }
+must volume bitrot ec scrub ondemand
+wait_for 90 "the corrupted shard" listed || fail "the shard is not found"
+must volume bitrot ec repair
+rebuilt() { [ "$(on 2 sha256sum "$shard")" = "$sum" ]; }
+wait_for 60 "the fragment" rebuilt || fail "the fragment is not rebuilt"
+must volume bitrot ec disable
+
 say "disabled"
 cli_on 1 volume bitrot gv0 disable || fail disable
 ended() { for i in 1 2 3; do on $i pgrep -f 'gd2-(bitd|scrub)' && return 1; done; return 0; }

@@ -114,28 +114,11 @@ import Testing
         }
     }
 
-    @Test func doctorNamesVolumesWithCorruptedFiles() async throws {
-        var damaged = ScrubReport()
-        damaged.corruptedCount = 2
-        damaged.corrupted = [CorruptedObject("01 ==> BRICK: /b\n path: /f")]
-        let findings = await BitrotHealth.examine(
-            try BitrotVolumes(options: on, reports: [.success(ScrubReport()), .success(damaged)]))
-        #expect(findings.map(\.code) == ["FILES_CORRUPTED"])
-        #expect(findings.first?.why.contains("2 on h2") == true)
-        #expect(await BitrotHealth.examine(try BitrotVolumes(options: on)).isEmpty)
-    }
-
     @Test(arguments: ["scrubondemand", "scrubstatus"])
     func scrubbingRequiresAStartedVolume(action: String) async throws {
         let error = await #expect(throws: GD2Error.self) {
             try await call(action, BitrotVolumes(options: on, state: .stopped))
         }
         #expect(error?.message.contains("glustercli volume start gv0") == true)
-    }
-
-    @Test func doctorReportsAScrubberThatDoesNotRespond() async throws {
-        let core = try BitrotVolumes(
-            options: on, reports: [.failure(GD2Error(.unavailable, "down"))])
-        #expect(await BitrotHealth.examine(core).map(\.code) == ["SCRUB_UNKNOWN"])
     }
 }

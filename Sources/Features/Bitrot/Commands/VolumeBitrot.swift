@@ -7,13 +7,14 @@ import RESTAPI
 struct VolumeBitrot: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bitrot",
-        abstract: "Detect files that were corrupted on disk (bitrot).",
+        abstract: "Detect and repair files that were corrupted on disk (bitrot).",
         discussion: """
             Example:
               glustercli volume bitrot gv0 enable
               glustercli volume bitrot gv0 scrub-frequency weekly
               glustercli volume bitrot gv0 scrub ondemand
               glustercli volume bitrot gv0 scrub status
+              glustercli volume bitrot gv0 repair --dry-run
             When bitrot detection is enabled, each file is signed two minutes after its last \
             write. A periodic scrub compares all signed files with their signatures. Reads of a \
             corrupted replica are blocked, so clients use the other replicas.
@@ -22,6 +23,7 @@ struct VolumeBitrot: AsyncParsableCommand {
               scrub status              show the results from each node
               scrub ondemand            check all files now
               scrub pause, scrub resume
+              repair                    move corrupted copies aside and heal them
               scrub-throttle VALUE      lazy, normal or aggressive
               scrub-frequency VALUE     hourly, daily, weekly, biweekly or monthly
               signing-time SECONDS      delay between a file's last write and its signing
@@ -36,6 +38,9 @@ struct VolumeBitrot: AsyncParsableCommand {
     func run() async throws {
         try await running {
             try checkVolumeName(name)
+            if action.lowercased() == "repair", value == nil {
+                return try await common.repairCorrupted(in: name, change)
+            }
             try await common.apply(BitrotAction(action, value).operation(on: name), change)
         }
     }

@@ -3,6 +3,7 @@ import FeatureModel
 
 extension ControlPart {
     static let bitrot = ControlPart(
-        .bitrot, routes: BitrotRoutes.all, reconcilers: [ScrubSchedule.reconciler],
+        .bitrot, routes: BitrotRoutes.all + [BitrotRepair.route],
+        reconcilers: [ScrubSchedule.reconciler],
         roles: ScrubSchedule.roles, examine: BitrotHealth.examine)
 }

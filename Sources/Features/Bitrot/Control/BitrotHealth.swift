@@ -1,34 +1,102 @@
 import Feature
 import FeatureAPI
 import FeatureModel
+import Formats
+import GD2Error
 import GlusterModel
 
 /// The doctor checks for bitrot detection.
 enum BitrotHealth {
+    private static let filesNamed = 3
+
     static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
         guard let volumes = try? await core.volumes() else { return [] }
         let scrubbed = volumes.filter { $0.head.state == .started && BitrotOption.isOn($0) }
-        return await core.findings(of: scrubbed) { await finding(of: $0, core) }
+        return await scrubbed.gather { volume in
+            let answers = await reports(of: volume, core)
+            let found = [corruption(answers, volume, core), gap(answers, volume, core)]
+            return found.compactMap(\.self)
+        }
     }
 
-    private static func finding(
-        of volume: Volume, _ core: any VolumeCore
-    ) async -> FeatureFinding? {
-        let status = await BitrotRoutes.status(of: volume, core)
-        let damaged = status.nodes.filter { !$0.corrupted.isEmpty }
-        guard !damaged.isEmpty else {
-            guard let node = status.missing.first else { return nil }
+    private typealias Answers = [(key: PeerID, value: Result<CorruptionReport, GD2Error>)]
+
+    /// Skips nodes without online bricks, which are reported in a separate finding.
+    private static func reports(of volume: Volume, _ core: any VolumeCore) async -> Answers {
+        let online = core.reportedOnline(of: volume)
+        let peers = Set(volume.topology.bricks.filter { online.contains($0.id) }.map(\.peer))
+        var answers = await core.query(
+            BitrotCalls.corrupted, CorruptionQuery(volume: volume.id, limit: filesNamed), on: peers)
+        // Older versions do not support the query.
+        let older = answers.filter {
+            if case .failure(let error) = $0.value { error.code == .conflict } else { false }
+        }
+        if !older.isEmpty {
+            let statuses = await core.query(BitrotCalls.status, volume.id, on: Set(older.keys))
+            for (peer, status) in statuses {
+                answers[peer] = status.map { report($0, of: volume.bricks(of: peer)) }
+            }
+        }
+        return answers.sorted { $0.key < $1.key }
+    }
+
+    private static func report(_ status: ScrubReport, of bricks: [Brick]) -> CorruptionReport {
+        var report = CorruptionReport()
+        report.count = status.corruptedCount
+        for file in status.corrupted {
+            guard let brick = bricks.first(where: { "\($0.path)" == file.brick }) else { continue }
+            report.files.append(
+                CorruptionReport.File(
+                    gfid: file.gfid, brick: brick.index, path: file.path.isEmpty ? nil : file.path))
+        }
+        return report
+    }
+
+    private static func corruption(_ answers: Answers, _ volume: Volume, _ core: any VolumeCore)
+        -> FeatureFinding?
+    {
+        let reports = answers.compactMap { try? $0.value.get() }
+        let count = reports.reduce(0) { $0 + min(max($1.count, 0), Int(Int32.max)) }
+        guard count > 0 else { return nil }
+        let names = reports.flatMap(\.files).prefix(filesNamed).map { $0.label(in: volume, core) }
+        let more = count > names.count ? " and \(count - names.count) more" : ""
+        var finding = FeatureFinding(
+            code: "FILES_CORRUPTED", isError: true, volume: volume.name,
+            why: "the bitrot scrubber found \(count.counted("corrupted file"))"
+                + (names.isEmpty ? "" : ": " + names.joined(separator: ", ") + more),
+            next: "check the disks, and replace the corrupted copies with good ones",
+            command: "glustercli volume bitrot \(volume.name) repair")
+        if volume.topology.layout == .distribute {
+            finding.next =
+                "the volume has no other copies; delete the files through a mount and restore "
+                + "them from a backup or a snapshot"
+            finding.command = "glustercli volume bitrot \(volume.name) scrub status"
+        }
+        return finding
+    }
+
+    /// Reports the first node on which corrupted files would go unnoticed.
+    private static func gap(_ answers: Answers, _ volume: Volume, _ core: any VolumeCore)
+        -> FeatureFinding?
+    {
+        for (peer, answer) in answers {
+            var (next, action) = ("check that the node and its scrubber are running", "status")
+            let cause: String
+            switch answer.map(\.fault) {
+            case .success(nil): continue
+            case .success(.stopped?): cause = "its scrubber is not running"
+            case .success(.disconnected?):
+                cause = "its scrubber is not connected to all bricks"
+                if BitrotOption.isScrubbed(volume) {
+                    (next, action) = ("start a scrub, which restarts the scrubber", "ondemand")
+                }
+            case .failure(let error): cause = error.message
+            }
             return FeatureFinding(
                 code: "SCRUB_UNKNOWN", isError: false, volume: volume.name,
-                why: "cannot check \(node.name) for corrupted files: \(node.message)",
-                next: "check that the node and its scrubber are running",
-                command: "glustercli volume bitrot \(volume.name) scrub status")
+                why: "cannot check \(core.peerName(peer)) for corrupted files: \(cause)",
+                next: next, command: "glustercli volume bitrot \(volume.name) scrub \(action)")
         }
-        let places = damaged.map { "\($0.errorCount) on \($0.name)" }
-        return FeatureFinding(
-            code: "FILES_CORRUPTED", isError: true, volume: volume.name,
-            why: "the bitrot scrubber found corrupted files: " + places.joined(separator: ", "),
-            next: "check the disks, and restore the files from healthy replicas",
-            command: "glustercli volume bitrot \(volume.name) scrub status")
+        return nil
     }
 }

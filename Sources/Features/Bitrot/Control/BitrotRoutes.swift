@@ -74,7 +74,7 @@ enum BitrotRoutes {
         return volume
     }
 
-    private static func running(
+    static func running(
         _ call: RouteCall, _ core: any VolumeCore
     ) async throws(GD2Error) -> Volume {
         let volume = try await enabled(call, core)

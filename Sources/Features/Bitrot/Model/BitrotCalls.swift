@@ -6,6 +6,10 @@ package import GlusterModel
 package enum BitrotCalls {
     package static let status = NodeQuery<VolumeID, ScrubReport>("bitrot.scrub-status")
     package static let scrubNow = NodeAction<VolumeID, Bool>("bitrot.scrub-now")
+    /// Reads the disks of the online bricks, so it works without the scrubber.
+    package static let corrupted = NodeQuery<CorruptionQuery, CorruptionReport>("bitrot.corrupted")
+    /// The response is keyed by brick index.
+    package static let copies = NodeQuery<ScrubbedCopy.Query, [Int: ScrubbedCopy]>("bitrot.copies")
 }
 
 /// The status that one node's scrubber reports for a volume.

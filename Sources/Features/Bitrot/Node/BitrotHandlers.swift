@@ -3,31 +3,27 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// Forwards ``BitrotCalls`` to the scrubber of this node.
+/// The node's side of ``BitrotCalls``.
 enum BitrotHandlers {
-    static func all(_ threads: StubThreads) -> [NodeHandler] {
-        [
+    static func all(_ scrubber: Scrubber) -> [NodeHandler] {
+        let inspector = CopyInspector()
+        return [
             NodeHandler(BitrotCalls.status) { id, node throws(GD2Error) in
-                let volume = try await node.knownVolume(id)
-                if BitrotOption.isOn(volume) { try await threads.require(for: volume, on: node) }
-                return ScrubReport(try await ask("status", id, node))
+                try await scrubber.status(of: node.knownVolume(id), on: node)
             },
             NodeHandler(BitrotCalls.scrubNow) { id, node throws(GD2Error) in
-                _ = try await ask("ondemand", id, node)
+                try await scrubber.scrub(node.knownVolume(id), on: node)
                 return true
             },
+            NodeHandler(BitrotCalls.corrupted) { query, node throws(GD2Error) in
+                let volume = try await node.knownVolume(query.volume)
+                var report = try await inspector.corrupted(query, of: volume, on: node)
+                report.fault = await scrubber.fault(of: volume, on: node)
+                return report
+            },
+            NodeHandler(BitrotCalls.copies) { query, node throws(GD2Error) in
+                try await inspector.copies(query, on: node)
+            },
         ]
-    }
-
-    /// `GLUSTERD_NODE_BITROT`.
-    private static let nodeBitrot: UInt32 = 11
-
-    private static func ask(
-        _ value: String, _ id: VolumeID, _ node: any NodeTools
-    ) async throws(GD2Error) -> [String: String] {
-        let volume = try await node.knownVolume(id)
-        return try await node.callDaemon(
-            BitrotDaemon.scrubber.kind, of: volume, operation: nodeBitrot,
-            name: volume.head.volfileName.description, input: ["scrub-value": value])
     }
 }

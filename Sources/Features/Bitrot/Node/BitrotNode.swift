@@ -3,8 +3,10 @@ import Feature
 extension NodePart {
     static let bitrot: NodePart = {
         let threads = StubThreads()
+        let scrubber = Scrubber(threads)
         return NodePart(
-            handlers: BitrotHandlers.all(threads),
-            reconcilers: [SigningReconciler(threads).reconciler])
+            steps: [SetAsideCorrupted(), RecreateCorrupted()],
+            handlers: BitrotHandlers.all(scrubber), mounted: [FileLookup.work],
+            reconcilers: [SigningReconciler(threads).reconciler, scrubber.reconciler])
     }()
 }
