@@ -25,6 +25,8 @@ final class DeviceSite: QuietCore {
         var refusal: GD2Error?
         var fences: [[String]?] = []
         var departed: [DepartedBrick] = []
+        var offline: Set<PeerID> = []
+        var former: [FormerVolume] = []
     }
 
     let state = Mutex(State())
@@ -107,6 +109,11 @@ final class DeviceSite: QuietCore {
     }
     func volumes() async throws(GD2Error) -> [Volume] { state.withLock { $0.volumes } }
     func departedBricks() async -> [DepartedBrick] { state.withLock { $0.departed } }
+    func reportedOnline(of volume: Volume) -> Set<BrickID> {
+        let offline = state.withLock { $0.offline }
+        let started = volume.topology.allBricks.filter(volume.isUp)
+        return Set(started.filter { !offline.contains($0.peer) }.map(\.id))
+    }
     func peers() async throws(GD2Error) -> [PeerID: Peer] { state.withLock { $0.peers } }
     func allPeers() async throws(GD2Error) -> Set<PeerID> { Set(try await peers().keys) }
     func peer(_ name: String) async throws(GD2Error) -> Peer {
@@ -177,6 +184,10 @@ final class DeviceSite: QuietCore {
     func send<Kind, Argument, Answer>(
         _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
+        let former = state.withLock { $0.former }
+        if !former.isEmpty, let answer = former as? Answer {
+            return peers.reduce(into: [:]) { $0[$1] = .success(answer) }
+        }
         let usages = state.withLock { state in
             state.requested.formUnion(peers)
             return (argument as? [Device] ?? []).reduce(into: [String: DeviceUsage]()) {

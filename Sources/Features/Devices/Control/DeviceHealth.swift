@@ -1,50 +1,153 @@
 import Feature
 import FeatureModel
 import Formats
+import GD2Error
 import GlusterModel
 
 /// Reports devices that are nearly full or have failed, under the first volume on each device.
-enum DeviceHealth {
+struct DeviceHealth {
+    private typealias Advice = (next: String, command: String)
+
     private static let highPercent = 80
     static let fullPercent = 95
 
+    private let entry: DeviceInventory.Entry
+    private let inventory: DeviceInventory
+    private let core: any VolumeCore
+
     @Sendable static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
+        // An unreachable store is reported in a separate finding.
         guard let volumes = try? await core.volumes(),
-            volumes.contains(where: { $0.topology.capacity != nil }),
-            let inventory = try? await DeviceInventory(core)
+            let first = volumes.lazy.filter({ $0.topology.capacity != nil }).map(\.name).min()
         else { return [] }
+        var inventory: DeviceInventory
+        do { inventory = try await DeviceInventory(core) } catch {
+            return [
+                FeatureFinding(
+                    code: "DEVICE_FILLS", isError: false, volume: first,
+                    why: "cannot check the devices: \(error.message)", next: "check the store",
+                    command: "glustercli device list")
+            ]
+        }
         let used = inventory.entries.values.filter { !$0.bricks.isEmpty }
-        let usages = await core.deviceUsage(of: used.map(\.device))
-        return used.compactMap { finding(of: $0, usages[$0.device.key]) }
+        for (key, usage) in await core.deviceUsage(of: used.map(\.device)) {
+            inventory.entries[key]?.usage = usage
+        }
+        return await inventory.sorted.gather { [inventory] entry in
+            let health = DeviceHealth(entry: entry, inventory: inventory, core: core)
+            return await health.finding().map { [$0] } ?? []
+        }
     }
 
-    static func finding(of entry: DeviceInventory.Entry, _ usage: DeviceUsage?) -> FeatureFinding? {
+    /// The arguments that identify the device in a command.
+    private var arguments: String { "\(entry.node.shellWord) \(entry.device.path.shellWord)" }
+    private var showCommand: String { "glustercli device show \(arguments)" }
+
+    private func finding() async -> FeatureFinding? {
         let volumes = Set(entry.bricks.map(\.volume))
-        guard let volume = volumes.min() else { return nil }
-        let others =
-            volumes.count == 1
-            ? "" : " (shared with \((volumes.count - 1).counted("other volume")))"
-        let label = "\(entry.node) \(entry.device.path)"
-        // Unreachable nodes are reported in a separate finding.
-        let seen = usage?.isKnown == true ? usage?.problem : nil
+        guard let volume = volumes.min(), let usage = entry.usage else { return nil }
+        let others = volumes.count - 1
+        let device =
+            "device \(entry.name)"
+            + (others == 0 ? "" : " (shared with \(others.counted("other volume")))")
+        let seen = usage.isKnown ? usage.problem : nil
         if let problem = seen ?? (entry.device.state == .failed ? "it is marked as failed" : nil) {
-            return FeatureFinding(
+            let advice = failureAdvice()
+            var finding = FeatureFinding(
                 code: "DEVICE_FAILED", isError: true, volume: volume,
-                why: "device \(entry.name)\(others) is unusable: \(problem)",
-                next: "mount or attach the disk, or rebuild its bricks on other devices",
-                command: "glustercli device remove \(label) --failed")
+                why: "\(device) is unusable: \(problem)", next: advice.next,
+                command: advice.command)
+            finding.bricks = Set(entry.bricks.map(\.brick.id))
+            return finding
         }
-        if usage?.didQueryFail == true, let problem = usage?.problem {
+        guard usage.isKnown else {
+            guard usage.didQueryFail == true || !isNodeDown else { return nil }
             return FeatureFinding(
                 code: "DEVICE_FILLS", isError: false, volume: volume,
-                why: "cannot check the usage of device \(entry.name)\(others): \(problem)",
-                next: "check LVM on \(entry.node)", command: "lvs")
+                why: "cannot check the usage of \(device): \(usage.problem ?? "")",
+                next: "check that the disks of \(entry.node) respond", command: showCommand)
         }
-        guard let percent = usage?.percent, percent >= highPercent else { return nil }
+        guard usage.percent >= Self.highPercent else { return nil }
+        let advice = await spaceAdvice()
         return FeatureFinding(
-            code: "DEVICE_FILLS", isError: percent >= fullPercent, volume: volume,
-            why: "device \(entry.name)\(others) is \(percent)% full",
-            next: "empty the trash, delete snapshots or files, or move bricks to a new device",
-            command: "glustercli device show \(label)")
+            code: "DEVICE_FILLS", isError: usage.percent >= Self.fullPercent, volume: volume,
+            why: "\(device) is \(usage.percent)% full", next: advice.next, command: advice.command)
+    }
+
+    /// True if the node should run bricks but runs none, which is reported in a separate finding.
+    private var isNodeDown: Bool {
+        let bricks = inventory.entries.values.filter { $0.device.peer == entry.device.peer }
+            .flatMap(\.bricks).filter { inventory.volumes[$0.volume]?.isUp($0.brick) == true }
+        return !bricks.isEmpty
+            && !bricks.contains { name, brick in
+                inventory.volumes[name].map { core.reportedOnline(of: $0).contains(brick.id) }
+                    == true
+            }
+    }
+
+    private func failureAdvice() -> Advice {
+        let mount = "mount or attach the disk"
+        let moves = evacuation(as: .failed)
+        if let move = moves.first(where: { $0.to == nil }) {
+            return (
+                "\(mount); cannot rebuild the brick of volume \(move.volume.name) on another "
+                    + "device: \(move.blocker ?? "")", showCommand
+            )
+        }
+        if let move = moves.first(where: { !isRestOfSetOnline($0.brick, of: $0.volume) }) {
+            return (
+                "\(mount); it may have the only current copy of some files, because other bricks "
+                    + "of volume \(move.volume.name) are offline", showCommand
+            )
+        }
+        return (
+            "\(mount), or rebuild its bricks on other devices",
+            "glustercli device remove \(arguments) --failed"
+        )
+    }
+
+    private func isRestOfSetOnline(_ brick: Brick, of volume: Volume) -> Bool {
+        let online = core.reportedOnline(of: volume)
+        let set = volume.topology.subvolumes.first { $0.contains(brick) } ?? []
+        return set.allSatisfy { $0 == brick || online.contains($0.id) }
+    }
+
+    private func spaceAdvice() async -> Advice {
+        if let volume = await largestInTrash() {
+            return (
+                "delete the former bricks of volume \(volume.name) from the trash, unless you "
+                    + "still need their files", "glustercli trash empty \(volume.id)"
+            )
+        }
+        // The move helps only if the target stays below the threshold with full bricks.
+        let hasRoom = evacuation(as: .disabled).allSatisfy { move in
+            guard let to = move.to else { return false }
+            let allocated = Int(min(100 * to.share() * to.device.overcommit, 100))
+            return max(allocated, to.usage?.percent ?? 0) < Self.highPercent
+        }
+        guard hasRoom else {
+            return ("delete snapshots or files, or add a larger device", showCommand)
+        }
+        return (
+            "delete snapshots or files, or move the bricks to devices with more space",
+            "glustercli device evacuate \(arguments)"
+        )
+    }
+
+    /// The volume whose bricks in the trash are allocated the most space on this device.
+    private func largestInTrash() async -> FormerVolume? {
+        func bytes(_ volume: FormerVolume) -> UInt64 {
+            let spaces = volume.trash.compactMap(\.brick.space)
+            return spaces.filter { $0.device == entry.device.path }.reduce(0) { $0 &+ $1.bytes }
+        }
+        let volumes = await FormerSurvey(of: [entry.device.peer], core).records.map(\.volume)
+        return volumes.filter { bytes($0) > 0 }.max { bytes($0) < bytes($1) }
+    }
+
+    /// The moves that would empty the device if it had this state.
+    private func evacuation(as state: Device.State) -> [MovePlan.Move] {
+        var inventory = inventory
+        inventory.entries[entry.device.key]?.device.state = state
+        return MovePlan([entry.device.key: MoveOrder()], inventory).moves
     }
 }

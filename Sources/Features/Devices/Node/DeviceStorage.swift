@@ -1,3 +1,4 @@
+import Disks
 package import Feature
 import FeatureModel
 package import GD2Error
@@ -14,6 +15,9 @@ package final class DeviceStorage: BrickStorage {
     private let made = Mutex<[BrickID: BrickSpace]>([:])
     /// The state of each brick's file system after it was last resized.
     private let fitted = Mutex<[BrickID: [UInt64]]>([:])
+    /// The trash sweeper, `trash empty` and a step can all remove the same brick. The providers
+    /// check and then act, so their calls are idempotent only if they do not overlap.
+    private let removals = KeyedLock<BrickID>()
 
     package func make(_ brick: Brick, _ input: JSONValue?, on node: any NodeTools)
         async throws(GD2Error)
@@ -77,13 +81,19 @@ package final class DeviceStorage: BrickStorage {
         made.withLock { $0[brick.id] = nil }
         fitted.withLock { $0[brick.id] = nil }
         try await work(on: brick, node) { space, provider throws(GD2Error) in
-            try await provider.close(space)
+            try await removals.run(for: brick.id) { () async throws(GD2Error) in
+                try await provider.close(space)
+            }
         }
     }
 
     package func remove(_ brick: Brick, on node: any NodeTools) async throws(GD2Error) {
         try await work(on: brick, node) { space, provider throws(GD2Error) in
-            do throws(GD2Error) { try await provider.remove(space) } catch {
+            do throws(GD2Error) {
+                try await removals.run(for: brick.id) { () async throws(GD2Error) in
+                    try await provider.remove(space)
+                }
+            } catch {
                 // A failed disk must not prevent its bricks from being replaced.
                 guard space.kind != .lvm, await DirectoryFacts.problem(of: space.device) != nil
                 else {

@@ -24,12 +24,14 @@ public struct Btrfs: Sendable {
         try await run("qgroup", "limit", "\(bytes)", path)
     }
 
-    /// Also succeeds if the subvolume does not exist.
+    /// Also succeeds if the subvolume does not exist, or if another process deletes it meanwhile.
     public func remove(_ path: String, from mount: String) async throws(GD2Error) {
         guard try pathExists(path) else { return }
         // The qgroup commands only tidy up, and fail if quotas have been turned off.
         try? await run("qgroup", "limit", "none", path)
-        try await run("subvolume", "delete", path)
+        do { try await run("subvolume", "delete", path) } catch {
+            if try pathExists(path) { throw error }
+        }
         // Linux keeps the group of a subvolume at least until its blocks are freed, so this removes
         // the groups of earlier subvolumes.
         try? await run("qgroup", "clear-stale", mount)

@@ -5,7 +5,7 @@ import GD2Error
 public struct LogicalVolume: Hashable, Sendable {
     static let columns =
         "vg_name,lv_name,lv_size,segtype,pool_lv,lv_kernel_major,lv_kernel_minor,data_percent,"
-        + "metadata_percent,lv_health_status,lv_when_full"
+        + "metadata_percent,lv_health_status,lv_when_full,lv_metadata_size,vg_free"
 
     public var group: String
     public var name: String
@@ -19,6 +19,10 @@ public struct LogicalVolume: Hashable, Sendable {
     /// Empty if the volume is healthy; `partial` if a disk is missing.
     public var health = ""
     public var failsWhenFull = false
+    /// The size of a pool's metadata; nil for other volumes.
+    public var metadataBytes: UInt64?
+    /// The unallocated space of the volume's group.
+    public var groupFreeBytes: UInt64?
 
     public init(group: String, name: String, bytes: UInt64) {
         (self.group, self.name, self.bytes) = (group, name, bytes)
@@ -53,6 +57,8 @@ public struct LogicalVolume: Hashable, Sendable {
         metadataPercent = try Self.percent(row["metadata_percent"])
         health = row["lv_health_status"] ?? ""
         failsWhenFull = row["lv_when_full"] == "error"
+        metadataBytes = row["lv_metadata_size"].flatMap { UInt64($0) }
+        groupFreeBytes = row["vg_free"].flatMap { UInt64($0) }
     }
 
     private static func percent(_ text: String?) throws(GD2Error) -> Double? {

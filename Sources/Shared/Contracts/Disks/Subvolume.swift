@@ -20,7 +20,7 @@ public struct Subvolume: Sendable {
     /// BTRFS_SUPER_MAGIC (linux/magic.h).
     private static let magic = 0x9123_683E
     /// BTRFS_FIRST_FREE_OBJECTID (linux/btrfs_tree.h): the inode of each subvolume's root.
-    private static let rootInode: ino_t = 256
+    static let rootInode: ino_t = 256
 
     /// Whether `path` is on btrfs.
     public static func isPossible(at path: String) -> Bool {
@@ -55,7 +55,9 @@ public struct Subvolume: Sendable {
     /// another subvolume.
     public func remove() -> Int32 {
         if access(path, F_OK) != 0, errno == ENOENT { return 0 }
-        return inParent { gd2_btrfs_remove($0, name) }
+        let result = inParent { gd2_btrfs_remove($0, name) }
+        // Another process may have deleted the subvolume meanwhile.
+        return result != 0 && errno == ENOENT ? 0 : result
     }
 
     private func inParent(_ call: (Int32) -> Int32) -> Int32 {

@@ -6,14 +6,16 @@ import HostSystem
 /// together with its last snapshot.
 extension ZFSPool {
     private static let retiredPrefix = "gd2-retired-"
+    /// Keyed by pool, because each removal also destroys the datasets that others have retired.
+    private static let removals = KeyedLock<String>()
 
     /// Removes the dataset that is, or would be, mounted at `directory`. Also succeeds if there is
     /// none.
     public func remove(mountedAt directory: String) async throws(GD2Error) {
-        guard let dataset = try await dataset(mountedAt: directory) else {
-            return try await sweep()
+        try await Self.removals.run(for: name) { () async throws(GD2Error) in
+            if let found = try await dataset(mountedAt: directory) { try await retire(found.name) }
+            try await sweep()
         }
-        try await remove(dataset.name)
     }
 
     public func dataset(mountedAt directory: String) async throws(GD2Error) -> ZFSDataset? {
@@ -23,29 +25,27 @@ extension ZFSPool {
     /// Also succeeds if the dataset does not exist. `successor` is a clone that has replaced the
     /// dataset. The clone takes over the snapshots up to and including its origin.
     public func remove(_ dataset: String, successor: String? = nil) async throws(GD2Error) {
-        if let successor {
-            // A failed promotion only delays freeing the space used by deleted snapshots.
-            await attempt("promote", successor) { try await promote(successor, over: dataset) }
+        try await Self.removals.run(for: name) { () async throws(GD2Error) in
+            if let successor {
+                // A failed promotion only delays freeing the space used by deleted snapshots.
+                await attempt("promote", successor) { try await promote(successor, over: dataset) }
+            }
+            if try await datasets()[dataset] != nil { try await retire(dataset) }
+            try await sweep()
         }
-        if try await datasets()[dataset] != nil {
-            let suffix = String(UInt64.random(in: 0...(.max)), radix: 16)
-            let name = ZFSDataset.sibling(of: dataset, Self.retiredPrefix + suffix)
-            try await unmount(dataset)
-            try await rename(dataset, to: name)
-            try await shrink(name)
-        }
-        try await sweep()
     }
 
     /// Also succeeds if the snapshot does not exist. If it has clones, ZFS destroys it with the
     /// last of them.
     public func removeSnapshot(named name: String) async throws(GD2Error) {
-        if let snapshot = try await snapshot(named: name) {
-            try await run(["destroy", "-d", snapshot])
-            let holder = Self.holder(of: snapshot)
-            if Self.isRetired(holder) { try await shrink(holder) }
+        try await Self.removals.run(for: self.name) { () async throws(GD2Error) in
+            if let found = try await snapshot(named: name) {
+                try await run(["destroy", "-d", found])
+                let holder = Self.holder(of: found)
+                if Self.isRetired(holder) { try await shrink(holder) }
+            }
+            try await sweep()
         }
-        try await sweep()
     }
 
     public static func holder(of snapshot: String) -> String {
@@ -54,6 +54,14 @@ extension ZFSPool {
 
     private static func isRetired(_ dataset: String) -> Bool {
         dataset.split(separator: "/").dropFirst().last?.hasPrefix(retiredPrefix) == true
+    }
+
+    private func retire(_ dataset: String) async throws(GD2Error) {
+        let suffix = String(UInt64.random(in: 0...(.max)), radix: 16)
+        let retired = ZFSDataset.sibling(of: dataset, Self.retiredPrefix + suffix)
+        try await unmount(dataset)
+        try await rename(dataset, to: retired)
+        try await shrink(retired)
     }
 
     /// Each promotion reverses one link in the chain of origins (zfs-promote(8)).

@@ -1,5 +1,6 @@
 import Feature
 import GD2Error
+import Glibc
 import NodeTesting
 import Synchronization
 import Testing
@@ -57,6 +58,33 @@ import Testing
         let node = Node("", status: status, errors: "Input/output error")
         await #expect(throws: GD2Error.self) { try await XFS(on: node).formatIfBlank("/nowhere") }
         #expect(node.commands.withLock { $0.count } == 1)
+    }
+
+    /// A node on which `btrfs` fails, optionally because another process has deleted its target.
+    private struct FailingBtrfs: QuietNode {
+        var deletes: Bool
+
+        func runOutside(_ program: String, _ arguments: [String], within deadline: Duration)
+            async throws(GD2Error) -> ClientRun
+        {
+            if deletes, arguments.first == "subvolume" { rmdir(arguments[2]) }
+            return ClientRun(status: 1, output: "", errors: "ERROR: Could not statfs")
+        }
+    }
+
+    @Test func aSubvolumeThatVanishesCountsAsRemoved() async throws {
+        let path = "/tmp/gd2-subvolume-\(UInt64.random(in: 0...(.max)))"
+        try #require(mkdir(path, 0o700) == 0)
+        defer { rmdir(path) }
+        await #expect(throws: GD2Error.self) {
+            try await Btrfs(on: FailingBtrfs(deletes: false)).remove(path, from: "/tmp")
+        }
+        try await Btrfs(on: FailingBtrfs(deletes: true)).remove(path, from: "/tmp")
+    }
+
+    @Test func onlyASubvolumeHasALimitedUsage() {
+        #expect(Btrfs.limitedUsage(ofSubvolumeAt: "/proc") == nil)
+        #expect(Btrfs.uuidText(UInt8(8)..<24) == "08090a0b-0c0d-0e0f-1011-121314151617")
     }
 
     @Test func aFailedLookupIsNotAMissingFile() throws {

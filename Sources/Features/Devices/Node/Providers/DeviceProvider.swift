@@ -67,11 +67,19 @@ extension DeviceProvider {
     }
 
     func unmount(_ space: DeviceSpace) async throws(GD2Error) {
-        // `isMounted` is unreliable here, because XFS fails every call once its disk has failed.
+        if try await isUnmounted(space) { return }
+        do { try await run("/bin/umount", space.directory) } catch {
+            // A program that outlived the previous gd2-brickd may have unmounted the directory.
+            guard try await isUnmounted(space) else { throw error }
+        }
+    }
+
+    /// `DeviceSpace.isMounted` is unreliable here, because XFS fails every call once its disk has
+    /// failed.
+    private func isUnmounted(_ space: DeviceSpace) async throws(GD2Error) -> Bool {
         let found = try await node.runOutside("/bin/findmnt", ["-M", space.directory])
         // findmnt(8) also exits with 1 after an error, but then prints a message.
-        if found.status == 1, found.errors.isEmpty { return }
-        try await run("/bin/umount", space.directory)
+        return found.status == 1 && found.errors.isEmpty
     }
 
     func removeDirectory(of space: DeviceSpace) async throws(GD2Error) {

@@ -1,0 +1,58 @@
+import Feature
+import FeatureModel
+import GlusterModel
+import Synchronization
+import Testing
+
+@testable import FeatureControl
+
+@Suite struct DeviceHealthTests {
+    private let site: DeviceSite
+    private let volume: Volume
+
+    init() async throws {
+        let site = try await DeviceSite(nodes: 3, each: 10 * gib)
+        self.site = site
+        volume = try await site.create("v", 9 * gib)
+    }
+
+    private func findings(withFirst usage: DeviceUsage) async -> [FeatureFinding] {
+        site.state.withLock { $0.usages[Device.key(DeviceSite.id(1), "/d1")] = usage }
+        return await DeviceHealth.examine(site)
+    }
+
+    @Test func aFailedDeviceIsRemovedOnlyIfItsBricksCanBeRebuilt() async throws {
+        let failed = DeviceUsage(problem: "the disk is not responding")
+        let first = try #require(await findings(withFirst: failed).first)
+        #expect(first.code == "DEVICE_FAILED" && first.next.contains("cannot rebuild"))
+        #expect(first.command == "glustercli device show n1 /d1")
+        #expect(first.bricks == Set(volume.bricks(of: DeviceSite.id(1)).map(\.id)))
+        try await site.add(1, "/d2", 10 * gib)
+        let commands = await findings(withFirst: failed).map(\.command)
+        #expect(commands == ["glustercli device remove n1 /d1 --failed"])
+        site.state.withLock { $0.offline = [DeviceSite.id(2)] }
+        #expect(await findings(withFirst: failed).map(\.command) == [first.command])
+    }
+
+    @Test func theAdviceForAFullDeviceDependsOnTheCause() async throws {
+        #expect(await findings(withFirst: DeviceUsage(free: gib, percent: 79)).isEmpty)
+        let full = DeviceUsage(free: gib, percent: 80)
+        try await site.add(1, "/d2", 10 * gib)
+        #expect(await findings(withFirst: full).map(\.command) == ["glustercli device show n1 /d1"])
+        try await site.add(1, "/d3", 100 * gib)
+        let moving = await findings(withFirst: full).map(\.command)
+        #expect(moving == ["glustercli device evacuate n1 /d1"])
+        var old = FormerVolume(id: VolumeID(high: 0, low: 7), name: volume.name)
+        old.trash = volume.bricks(of: DeviceSite.id(1)).map { .init($0, since: 0) }
+        site.state.withLock { [old] in $0.former = [old] }
+        let emptying = await findings(withFirst: full).map(\.command)
+        #expect(emptying == ["glustercli trash empty \(old.id)"])
+    }
+
+    @Test func aTimeoutIsReportedUnlessTheNodeIsDown() async {
+        let unknown = DeviceUsage(problem: "timed out", isKnown: false)
+        #expect(await findings(withFirst: unknown).first?.why.hasPrefix("cannot check") == true)
+        site.state.withLock { $0.offline = [DeviceSite.id(1)] }
+        #expect(await findings(withFirst: unknown).isEmpty)
+    }
+}
