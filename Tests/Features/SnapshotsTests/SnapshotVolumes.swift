@@ -16,6 +16,8 @@ final class SnapshotVolumes: QuietCore {
         var problem: String?
         /// If set, the bricks are on LVM, in thin pools named vg/pool.
         var poolUse: Double?
+        var poolGrowth: PoolGrowth?
+        var offline: Set<Int> = []
         var fileSystem = "xfs"
         var schema = 4
         var isMigrating = false
@@ -67,6 +69,10 @@ final class SnapshotVolumes: QuietCore {
         guard gate.schema > current.schema else { return }
         throw GD2Error(.conflict, "\(gate.name) needs schema \(gate.schema)")
     }
+    func reportedOnline(of volume: Volume) -> Set<BrickID> {
+        let started = volume.topology.bricks.filter(volume.isUp)
+        return Set(started.filter { !current.offline.contains($0.index) }.map(\.id))
+    }
     func peerName(_ peer: PeerID) -> String { "h\(peer.low)" }
     func place(of brick: Brick) -> String { "h\(brick.peer.low):\(brick.path)" }
 
@@ -98,9 +104,11 @@ final class SnapshotVolumes: QuietCore {
             return offer
         }
         let mount = BrickDisk.Mount(directory: "/d", type: current.fileSystem, options: "rw")
-        return SnapshotSupport(
+        var offer = SnapshotSupport(
             problem: problem, disk: BrickDisk(group: "vg", volume: "b", mount: mount),
             pool: "vg/pool", poolUse: use)
+        offer.poolGrowth = current.poolGrowth
+        return offer
     }
 
     func send<Kind, Argument, Answer>(

@@ -52,6 +52,8 @@ package struct SnapshotSupport: Hashable, Sendable, Codable {
     /// The thin pool of `disk`, and how much of its data or metadata is used, in percent.
     package var pool: String?
     package var poolUse: Double?
+    /// Nil unless the pool is nearly full and its volume group has enough free space.
+    package var poolGrowth: PoolGrowth?
     /// True if the brick is filled and has no pending heals. Nil from older versions.
     package var isHealed: Bool?
 
@@ -59,6 +61,19 @@ package struct SnapshotSupport: Hashable, Sendable, Codable {
         problem: String? = nil, disk: BrickDisk? = nil, pool: String? = nil, poolUse: Double? = nil
     ) {
         (self.problem, self.disk, self.pool, self.poolUse) = (problem, disk, pool, poolUse)
+    }
+}
+
+/// How much a thin pool must grow to end the warning about its usage.
+package struct PoolGrowth: Hashable, Sendable, Codable {
+    /// `doctor` warns at or above this usage.
+    package static let highPercent = 80.0
+
+    package var dataMiB: UInt64
+    package var metadataMiB: UInt64
+
+    package init(dataMiB: UInt64, metadataMiB: UInt64) {
+        (self.dataMiB, self.metadataMiB) = (dataMiB, metadataMiB)
     }
 }
 

@@ -11,6 +11,8 @@ import HostSystem
 enum SnapshotHandlers {
     static let all = [offers, places, barrier, status, missing, canEmpty]
 
+    private static let reports = GroupReports()
+
     private static let offers = NodeHandler(SnapshotCalls.offers) { id, node throws(GD2Error) in
         guard let volume = await node.volume(id) else {
             throw GD2Error(
@@ -19,7 +21,7 @@ enum SnapshotHandlers {
         let online = await node.onlineBricks(of: volume)
         let bricks = volume.bricks(of: node.peer)
         var offers = try await OfferFinder(
-            paths: await node.brickPaths(), node: node
+            paths: await node.brickPaths(), node: node, reports: reports
         ).offers(for: bricks)
         for brick in bricks where volume.head.state == .started {
             if offers[brick.index]?.problem == nil, !online.contains(brick.index) {
@@ -104,7 +106,8 @@ enum SnapshotHandlers {
         // An inactive volume has no device file.
         for name in Set(devices.compactMap { $0.split(separator: "/").dropFirst().first }) {
             let group = VolumeGroup(String(name), on: node)
-            devices.subtract(try await group.volumes().keys.map(group.device))
+            let volumes = try await reports.volumes(of: group.name, on: node)
+            devices.subtract(volumes.keys.map(group.device))
         }
         let directories = try await onDisk { () throws(GD2Error) -> [String] in
             var gone: [String] = []

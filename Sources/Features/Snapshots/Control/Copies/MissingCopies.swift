@@ -8,11 +8,14 @@ struct MissingCopies {
     var warning: String
     /// True if too few copies remain, even if the unreachable ones come back.
     var isLost: Bool
+    /// The bricks whose copies are known to be missing.
+    var gone: [Brick]
 
-    /// Returns the incomplete snapshots by name. Sends one request to each node.
-    static func find(in snapshots: [String: Snapshot], _ core: any VolumeCore)
-        async throws(GD2Error) -> [String: MissingCopies]
-    {
+    /// Returns the incomplete snapshots by name. Sends one request to each node, except for those
+    /// in `down`, whose copies count as present.
+    static func find(
+        in snapshots: [String: Snapshot], skipping down: Set<PeerID> = [], _ core: any VolumeCore
+    ) async throws(GD2Error) -> [String: MissingCopies] {
         let members = try await core.allPeers()
         var paths: [PeerID: [String]] = [:]
         for snapshot in snapshots.values {
@@ -20,10 +23,11 @@ struct MissingCopies {
                 paths[brick.peer, default: []].append(path(of: brick, snapshot))
             }
         }
-        let answers = await Array(paths).gather { peer, paths in
+        let answers = await Array(paths.filter { !down.contains($0.key) }).gather { peer, paths in
             await core.query(SnapshotCalls.missing, paths, on: [peer]).map { ($0.key, $0.value) }
         }
-        let byPeer = Dictionary(answers) { $1 }
+        var byPeer = Dictionary(answers) { $1 }
+        for peer in down { byPeer[peer] = .success([]) }
         return snapshots.compactMapValues { MissingCopies(of: $0, byPeer, core) }
     }
 
@@ -46,6 +50,7 @@ struct MissingCopies {
         }
         let causes = gone.map { "the copy of \(core.name(of: $0)) is missing" } + unknown
         guard let first = causes.first else { return nil }
+        self.gone = gone
         isLost = snapshot.blockers { gone.contains($0) } != nil
         let more = causes.count > 1 ? " (and \(causes.count - 1) more)" : ""
         warning = first + more + (isLost ? "; too few copies remain to read the snapshot" : "")

@@ -1,47 +1,74 @@
 import Feature
 import FeatureModel
+import Formats
 import GD2Error
 import GlusterModel
 
 /// Warns before a thin pool with snapshots fills up, which would make all its bricks fail.
 enum PoolHealth {
-    private static let highPercent = 80.0
+    private struct Pool {
+        var name: String
+        var node: String
+        var percent: Double
+        var growth: PoolGrowth?
+    }
+
     /// New snapshots are refused at or above this usage.
     static let fullPercent = 95.0
 
+    /// Skips the nodes in `down`, and the pools of devices, which `DeviceHealth` reports.
     static func finding(
-        of volume: Volume, _ core: any VolumeCore
+        of volume: Volume, skipping down: Set<PeerID>, _ core: any VolumeCore
     ) async -> FeatureFinding? {
-        let peers = Set(volume.topology.bricks.map(\.peer))
-        var pools: [String: Double] = [:]
+        let bricks = volume.topology.bricks.filter { $0.space == nil && !down.contains($0.peer) }
+        guard !bricks.isEmpty else { return nil }
+        let answers = await core.query(SnapshotCalls.offers, volume.id, on: Set(bricks.map(\.peer)))
+        var pools: [String: Pool] = [:]
         var failure: String?
-        for (peer, answer) in await core.query(SnapshotCalls.offers, volume.id, on: peers) {
-            if case .failure(let error) = answer {
-                failure =
-                    "cannot check the thin pools on \(core.peerName(peer)): \(error.message)"
+        for brick in bricks {
+            let node = core.peerName(brick.peer)
+            if case .failure(let error) = answers[brick.peer] {
+                failure = "cannot check the thin pools on \(node): \(error.message)"
             }
-            for offer in ((try? answer.get()) ?? [:]).values {
-                guard let pool = offer.pool else { continue }
-                guard let use = offer.poolUse else {
-                    failure = "LVM reports no usage for thin pool \(pool) on \(core.peerName(peer))"
-                    continue
-                }
-                guard use >= highPercent else { continue }
-                pools["\(pool) on \(core.peerName(peer))"] = use
+            guard case .success(let offers) = answers[brick.peer], let offer = offers[brick.index],
+                let name = offer.pool
+            else { continue }
+            guard let percent = offer.poolUse, (0...100).contains(percent) else {
+                failure = "LVM reports no usage for thin pool \(name) on \(node)"
+                continue
             }
+            guard percent >= PoolGrowth.highPercent else { continue }
+            pools["\(name) on \(node)"] = Pool(
+                name: name, node: node, percent: percent, growth: offer.poolGrowth)
         }
-        guard let highest = pools.values.max() else {
+        let sorted = pools.sorted { $0.key < $1.key }
+        guard let fullest = sorted.map(\.value).max(by: { $0.percent < $1.percent }) else {
             return failure.map {
                 FeatureFinding(
                     code: "THIN_POOL_FILLS", isError: false, volume: volume.name, why: $0,
                     next: "check LVM on that node", command: "lvs")
             }
         }
-        let uses = pools.sorted { $0.key < $1.key }.map { "\($0.key) is \(Int($0.value))% full" }
-        return FeatureFinding(
-            code: "THIN_POOL_FILLS", isError: highest >= fullPercent, volume: volume.name,
+        let uses = sorted.map { "\($0.key) is \(Int($0.value.percent))% full" }
+        var finding = FeatureFinding(
+            code: "THIN_POOL_FILLS", isError: fullest.percent >= fullPercent, volume: volume.name,
             why: "thin pool \(uses.joined(separator: ", "))",
-            next: "extend the pool (lvextend), or delete snapshots",
+            next: "delete snapshots, or add a disk to the volume group on \(fullest.node) "
+                + "(vgextend) so that the pool can grow",
             command: "glustercli snapshot list \(volume.name)")
+        if let growth = fullest.growth {
+            finding.next = "extend the pool by running this command on \(fullest.node)"
+            finding.command = command(growth, pool: fullest.name)
+        }
+        return finding
+    }
+
+    private static func command(_ growth: PoolGrowth, pool: String) -> String {
+        var arguments = ["lvextend"]
+        if growth.dataMiB > 0 { arguments += ["--size", "+\(growth.dataMiB)m"] }
+        if growth.metadataMiB > 0 {
+            arguments += ["--poolmetadatasize", "+\(growth.metadataMiB)m"]
+        }
+        return (arguments + [pool.shellWord]).joined(separator: " ")
     }
 }

@@ -1,5 +1,6 @@
 import Feature
 import FeatureModel
+import Formats
 import GD2Error
 import GlusterModel
 
@@ -7,41 +8,68 @@ import GlusterModel
 enum SnapshotHealth {
     static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
         // An unreachable store is reported in a separate finding.
-        guard let volumes = try? await core.volumes(),
-            let owners = try? await Set(core.takenNames(Snapshot.feature).values)
+        guard let owners = try? await Set(core.takenNames(Snapshot.feature).values),
+            !owners.isEmpty, let volumes = try? await core.volumes()
         else { return [] }
         return await volumes.filter { owners.contains($0.id) }.gather { await examine($0, core) }
     }
 
     private static func examine(_ volume: Volume, _ core: any VolumeCore) async -> [FeatureFinding]
     {
-        do {
+        let online = core.reportedOnline(of: volume)
+        let started = volume.topology.bricks.filter(volume.isUp)
+        // A node that runs none of its bricks is reported in a separate finding.
+        let down = Set(started.map(\.peer))
+            .subtracting(started.filter { online.contains($0.id) }.map(\.peer))
+        var findings: [FeatureFinding] = []
+        do throws(GD2Error) {
             let snapshots = try await SnapshotCatalog(core: core).snapshots(of: volume)
-            var findings: [FeatureFinding] = []
-            if snapshots.values.contains(where: { $0.disks?.values.contains { !$0.isZFS } == true }
-            ),
-                let pools = await PoolHealth.finding(of: volume, core)
+            let disks = snapshots.values.compactMap(\.disks).flatMap(\.values)
+            if disks.contains(where: { !$0.isZFS }),
+                let pools = await PoolHealth.finding(of: volume, skipping: down, core)
             {
                 findings.append(pools)
             }
-            let incomplete = try await MissingCopies.find(in: snapshots, core).sorted {
-                $0.key < $1.key
+            let incomplete = try await MissingCopies.find(in: snapshots, skipping: down, core)
+            if let found = finding(incomplete, snapshots, of: volume, online: online) {
+                findings.append(found)
             }
-            guard let (name, missing) = incomplete.first(where: \.value.isLost) ?? incomplete.first
-            else { return findings }
-            let more = incomplete.count > 1 ? "; \(incomplete.count) snapshots are affected" : ""
-            let why = "in snapshot \(name), \(missing.warning)\(more)"
-            return findings + [finding(volume, why, isError: missing.isLost)]
         } catch {
-            return [finding(volume, "cannot check its snapshots: \(error.message)", isError: false)]
+            findings.append(
+                FeatureFinding(
+                    code: "SNAPSHOT_INCOMPLETE", isError: false, volume: volume.name,
+                    why: "cannot check its snapshots: \(error.message)", next: "check the store",
+                    command: "glustercli snapshot list \(volume.name)"))
         }
+        return findings
     }
 
-    private static func finding(_ volume: Volume, _ why: String, isError: Bool) -> FeatureFinding {
-        FeatureFinding(
-            code: "SNAPSHOT_INCOMPLETE", isError: isError, volume: volume.name, why: why,
-            next: "bring the missing disk or node back online, "
-                + "or take a new snapshot and delete the incomplete ones",
-            command: "glustercli snapshot list \(volume.name)")
+    private static func finding(
+        _ incomplete: [String: MissingCopies], _ snapshots: [String: Snapshot], of volume: Volume,
+        online: Set<BrickID>
+    ) -> FeatureFinding? {
+        let sorted = incomplete.sorted { $0.key < $1.key }
+        guard let (name, missing) = sorted.first(where: \.value.isLost) ?? sorted.first
+        else { return nil }
+        let more = sorted.count > 1 ? "; \(sorted.count) snapshots are affected" : ""
+        var finding = FeatureFinding(
+            code: "SNAPSHOT_INCOMPLETE", isError: missing.isLost, volume: volume.name,
+            why: "in snapshot \(name), \(missing.warning)\(more)",
+            next: "bring the missing disk or node back online",
+            command: "glustercli snapshot status \(name.shellWord)")
+        // The disk of an offline brick may only be unmounted.
+        let offline = volume.topology.bricks.filter { !online.contains($0.id) }
+        let lost = missing.gone.filter { brick in
+            !offline.contains { $0.peer == brick.peer && $0.path == brick.path }
+        }
+        if snapshots[name]?.blockers(among: { lost.contains($0) }) != nil {
+            finding.next = "delete the snapshot, unless you can attach the old disks again"
+            finding.command = "glustercli snapshot delete \(name.shellWord)"
+        } else if !lost.isEmpty, lost.count == missing.gone.count {
+            finding.next =
+                "the remaining copies are still readable; take a new snapshot, and delete "
+                + "\(name) when you no longer need it"
+        }
+        return finding
     }
 }

@@ -10,6 +10,7 @@ struct OfferFinder {
     let node: any NodeTools
     /// Whether the bricks may not exist yet. On btrfs, they would be created as subvolumes.
     var isPlan = false
+    var reports = GroupReports()
 
     private enum Place {
         case missing
@@ -25,7 +26,7 @@ struct OfferFinder {
         var volumes: [LogicalVolume] = []
         var groups: Set<String> = []
         for case .lvm(_, let group, _, _) in places where groups.insert(group).inserted {
-            volumes += try await VolumeGroup(group, on: node).volumes().values
+            volumes += try await reports.volumes(of: group, on: node).values
         }
         var offers: [Int: SnapshotSupport] = [:]
         for (brick, place) in zip(bricks, places) {
@@ -55,9 +56,11 @@ struct OfferFinder {
                     + "snapshot would roll back both"
             }
             let pool = volumes.first { $0.group == volume.group && $0.name == poolName }
-            return SnapshotSupport(
+            var offer = SnapshotSupport(
                 problem: problem, disk: disk, pool: "\(volume.group)/\(poolName)",
                 poolUse: pool?.usedPercent)
+            offer.poolGrowth = pool.flatMap { PoolGrowth(of: $0) }
+            return offer
         }
     }
 
