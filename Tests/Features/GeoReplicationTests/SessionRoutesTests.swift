@@ -97,7 +97,7 @@ struct SessionRoutesTests {
         }
         core.state.withLock { $0.workers = lines }
         let finding = try #require(await SessionHealth.examine(core).first)
-        #expect(!finding.isError && finding.why.contains("h1:/d and 1 more"))
+        #expect(!finding.isError && finding.why.contains("h1:/d/1 and 1 more"))
         core.state.withLock { $0.workers = [lines[0]] }
         #expect(await SessionHealth.examine(core).first?.isError == true)
     }

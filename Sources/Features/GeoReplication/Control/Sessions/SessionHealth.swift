@@ -1,6 +1,8 @@
 import Feature
 import FeatureAPI
 import FeatureModel
+import FoundationEssentials
+import GD2Error
 import GlusterModel
 
 /// The doctor's checks for sessions.
@@ -21,28 +23,70 @@ enum SessionHealth {
         let volumes = all.filter {
             $0.head.state == .started && !GeoSessions(of: $0).all.isEmpty
         }
-        return await unreadable
-            + core.findings(of: volumes) { volume in
-                await SessionReport(volume, core).all().lazy.compactMap { finding(of: $0, volume) }
-                    .first
-            }
+        return await unreadable + volumes.gather { await examine($0, core) }
     }
 
-    private static func finding(
-        of session: GeorepSession, _ volume: Volume
+    /// Returns at most one finding for each code.
+    private static func examine(_ volume: Volume, _ core: any VolumeCore) async -> [FeatureFinding]
+    {
+        let sessions = GeoSessions(of: volume).all.filter { $0.state != .created }
+        guard !sessions.isEmpty else { return [] }
+        let bricks = volume.topology.bricks
+        let answers = await core.query(GeoCalls.workers, volume.id, on: Set(bricks.map(\.peer)))
+        let now = Int(Date.now.timeIntervalSince1970)
+        var (faulty, behind) = ([FeatureFinding](), [FeatureFinding]())
+        for session in sessions {
+            var lines: [Int: GeoCalls.WorkerLine] = [:]
+            for brick in bricks {
+                guard case .success(let all) = answers[brick.peer] else { continue }
+                lines[brick.index] = all.first {
+                    $0.remote == session.volumeID && $0.brick == brick.index
+                }
+            }
+            if let found = fault(of: session, lines, volume, core) {
+                faulty.append(found)
+            } else if let found = SessionBacklog(session, of: volume).finding(lines, now: now) {
+                behind.append(found)
+            }
+        }
+        if behind.isEmpty, let found = failedCheck(answers, volume, core) { behind.append(found) }
+        return Array(faulty.prefix(1)) + Array(behind.prefix(1))
+    }
+
+    private static func fault(
+        of session: GeoSession, _ lines: [Int: GeoCalls.WorkerLine], _ volume: Volume,
+        _ core: any VolumeCore
     ) -> FeatureFinding? {
-        let faulty = session.workers.filter { $0.status == "Faulty" }
+        let faulty = volume.topology.bricks.filter { lines[$0.index]?.worker.status == "Faulty" }
         guard let first = faulty.first else { return nil }
         let others = faulty.count == 1 ? "" : " and \(faulty.count - 1) more"
         return FeatureFinding(
             code: "GEO_REPLICATION_FAULTY",
-            isError: !session.workers.contains { $0.status == "Active" }, volume: volume.name,
+            isError: !lines.values.contains { $0.worker.status == "Active" }, volume: volume.name,
             why:
                 "geo-replication to \(session.remote) is failing on "
-                + "\(first.host):\(first.brick)\(others)",
+                + "\(core.name(of: first))\(others)",
             next:
                 "check that the secondary is reachable, and see gsyncd.log under "
-                + "/var/log/glusterfs/geo-replication on \(first.host)",
+                + "/var/log/glusterfs/geo-replication on \(core.peerName(first.peer))",
             command: "glustercli geo-replication status \(volume.name)")
+    }
+
+    /// Ignores nodes without online bricks, which are reported in a separate finding.
+    private static func failedCheck(
+        _ answers: [PeerID: Result<[GeoCalls.WorkerLine], GD2Error>], _ volume: Volume,
+        _ core: any VolumeCore
+    ) -> FeatureFinding? {
+        let online = core.reportedOnline(of: volume)
+        for brick in volume.topology.bricks where online.contains(brick.id) {
+            guard case .failure(let error) = answers[brick.peer] else { continue }
+            let node = core.peerName(brick.peer)
+            return FeatureFinding(
+                code: "GEO_REPLICATION_BEHIND", isError: false, volume: volume.name,
+                why: "cannot check geo-replication on \(node): \(error.message)",
+                next: "check that gd2-brickd and the disks of \(node) respond",
+                command: "glustercli geo-replication status \(volume.name)")
+        }
+        return nil
     }
 }
