@@ -55,8 +55,8 @@ let features: KeyValuePairs<String, [String]> = [
     "Bitrot": [], "BlockVolumes": [], "BrickDetails": [], "Devices": [], "GeoReplication": [],
     "Gfproxy": ["API", "Control", "Node", "Commands"], "GlusterdImport": [],
     "GlusterTools": ["Commands"], "Hooks": ["API", "Control", "Commands"],
-    "Locks": [], "Profile": [], "Quota": [], "Reattach": ["Node"], "Rollout": [],
-    "SharedStorage": ["API", "Commands"], "Snapshots": [], "Statedump": [],
+    "Locks": [], "Profile": [], "Quota": [], "Reattach": ["Node"], "Repair": ["Node"],
+    "Rollout": [], "SharedStorage": ["API", "Commands"], "Snapshots": [], "Statedump": [],
 ]
 let featureParts = ["API", "Model", "Control", "Node", "Commands"]
 
@@ -284,7 +284,7 @@ let package = Package(
         contract("StoreMirror", ["HostSystem", "StoreAPI", collections]),
 
         // Features
-        feature("FeatureAPI", ["RESTAPI"]),
+        feature("FeatureAPI", ["Formats", "GlusterModel", "RESTAPI"]),
         feature(
             "FeatureModel", ["BrickFormat", "FeatureAPI", "VolumeData"], resources: gsyncdScripts),
         feature("FeatureControl", ["FeatureModel"]),

@@ -6,14 +6,16 @@ package enum FeatureCommands {
     package static var top: [any ParsableCommand.Type] {
         [
             BlockCommand.self, DeviceCommand.self, GeoReplicationCommand.self, ImportCommand.self,
-            RolloutCommand.self, SnapshotsCommand.self, TrashCommand.self,
+            RepairCommand.self, RolloutCommand.self, SnapshotsCommand.self, TrashCommand.self,
+            WhatIfCommand.self,
         ]
     }
 
     /// Subcommands of `glustercli volume`.
     package static var volume: [any ParsableCommand.Type] {
         [
-            VolumeAbandon.self, VolumeAttach.self, VolumeBarrier.self, VolumeBitrot.self,
+            VolumeAbandon.self, VolumeAdvise.self, VolumeAttach.self, VolumeBarrier.self,
+            VolumeBitrot.self,
             VolumeClearLocks.self, VolumeGrow.self, VolumeProfile.self, VolumeQuota.self,
             VolumeStatedump.self, VolumeStatusCommand.self, VolumeTop.self,
         ]

@@ -8,7 +8,7 @@ public enum Features {
         BuiltIn.features + [
             .bitrot, .profile, .statedump, .brickDetails, .glusterdImport, .quota, .snapshots,
             .geoReplication, .locks, .hooks, .devices, .blockVolumes, .rollout, .reattach,
-            .glusterTools, .sharedStorage, .gfproxy,
+            .glusterTools, .sharedStorage, .gfproxy, .repair,
         ]
 
     /// This build, with the gates of all features.

@@ -14,6 +14,10 @@ extension QuietCore {
     public func bricks(
         _ places: [BrickReq], of volume: Volume
     ) async throws(GD2Error) -> [Brick] { [] }
+    public func emit(_ events: [FeatureEvent], of volume: Volume?) async throws(GD2Error) {}
+    public func reportedOnline(of volume: Volume) -> Set<BrickID> {
+        Set(volume.topology.allBricks.filter(volume.isUp).map(\.id))
+    }
     public func require(_ gate: FeatureGate) async throws(GD2Error) {}
     public func requireGrant(for volume: Volume) throws(GD2Error) {}
     public func check(_ options: [String: String], on volume: Volume) async -> CheckedOptions {

@@ -1,5 +1,6 @@
 # A careless operator runs COMMANDS random commands (SEED) while bricks, disks, daemons and nodes fail. The operator never waits for a heal, and
 # never passes a flag that discards data. Whatever gd2 accepts, every acknowledged write must be readable once the faults are lifted.
+# REPAIR=1 adds a spare node, enables automatic repair, and lets some faults last until it acts.
 . Tests/e2e/nodes.sh
 . Tests/harness/careless-operator
 read -ra VOLUMES <<<"${ONLY_VOLUMES:-two three arbiter ec plain sized sized-ec single}"
@@ -8,11 +9,12 @@ read -ra VOLUMES <<<"${ONLY_VOLUMES:-two three arbiter ec plain sized sized-ec s
 SEED=${SEED:-$RANDOM} COMMANDS=${COMMANDS:-100}
 echo "SEED=$SEED COMMANDS=$COMMANDS"
 export REST_FLAGS="--set convergence-seconds=10"
-cluster_start 3
+REPAIR=${REPAIR:-}
+if [ -n "$REPAIR" ]; then cluster_start 4; else cluster_start 3; fi
 RANDOM=$SEED
 # The model has a copy of every file whose last write was acknowledged.
 MODEL=$E2E_DISK/model
-down='' hidden=()
+down='' hidden=() repaired=0
 
 # Without a write quorum, the faults alone would cause split brains in a set of two.
 tune() { quietly volume set "$1" network.ping-timeout 5; quietly volume set "$1" cluster.quorum-type auto; }
@@ -50,6 +52,29 @@ fault() {
     *) lift ;;
     esac
 }
+# The node or the device of $brick fails, and clients write until repair has replaced the brick or has stopped. The fault then stays while
+# the operator continues, so the node or device returns at a random stage of the repair.
+long_fault() {
+    local i pool=${path%%/brick-*} end
+    is_on_device || return 0
+    lift; settle "${!NODES[@]}"
+    for i in "${!NODES[@]}"; do quietly device edit "h$i" /run/bricks/pool0 --state enabled; done
+    if [ "$1" = node ] && [ "$node" != 1 ]; then
+        say "h$node loses power for a long time"; off "$node"; down=$node
+    else
+        say "device h$node:$pool fails"
+        inside "$node" mount -t tmpfs -o ro none "$pool" && hidden+=("h$node:$pool")
+        path="$pool/[^ ]*" kill_brick
+    fi
+    is_replaced() { run volume info "$volume" -o json | jq -e --arg path "$path" '[.. | .path? | strings] | length > 0 and all(. != $path)' >/dev/null; }
+    end=$((SECONDS + 30 * PATIENCE))
+    while [ $SECONDS -lt $end ]; do
+        write; sleep 2
+        if is_replaced; then say "repair has replaced $brick"; repaired=$((repaired + 1)); break; fi
+        ! run repair status | grep -A 1 'has stopped' || break
+    done
+    look
+}
 
 # Every file must be listed and have the model's contents, and the root must keep its mode.
 # DHT does not list a directory that was created while the first set was down until a client looks it up by name.
@@ -82,8 +107,8 @@ show_copies() {
 }
 verify() {
     local i name lost=()
-    lift; settle 1 2 3
-    for i in 1 2 3; do quietly peer maintenance exit h$i; done
+    lift; settle "${!NODES[@]}"
+    for i in "${!NODES[@]}"; do quietly peer maintenance exit h$i; done
     for name in "${VOLUMES[@]}"; do
         wait_for 30 "$name" recovered "$name" && continue
         lost+=("$name")
@@ -96,10 +121,10 @@ verify() {
 }
 
 # All bricks are on btrfs, so that every volume can have snapshots.
-for i in 1 2 3; do for disk in data pool0 pool1; do
+for i in "${!NODES[@]}"; do for disk in data pool0 pool1; do
     inside $i bash -c 'truncate -s 8G $0.disk && mkfs.btrfs -q $0.disk >/dev/null && mkdir $0 && mount -o loop,nobarrier $0.disk $0' /run/bricks/$disk ||
         fail "cannot create a btrfs file system on h$i"
-    ! short || break
+    ! short || [ -n "$REPAIR" ] || break
     [ $disk = data ] || must device add h$i /run/bricks/$disk
 done; done
 for volume in "${VOLUMES[@]}"; do
@@ -124,12 +149,24 @@ for volume in "${VOLUMES[@]}"; do
     [ -n "$(find "$MODEL/$volume" -type f)" ] || fail "cannot write to $volume"
 done
 
+if [ -n "$REPAIR" ]; then
+    must repair enable --after 10s
+    for kind in node device; do
+        volume=sized
+        look && while [ "$node" = 1 ]; do choose; done && long_fault $kind
+        lift; settle "${!NODES[@]}"; recover sized
+        must wait volume sized --for healed --timeout 300
+    done
+    [ $repaired = 2 ] || fail "repair has replaced $repaired of 2 bricks: $(run repair status; run repair plan)"
+fi
+
 turn=0 verified=0
 while [ "$count" -lt "$COMMANDS" ]; do
     # Several commands in a row go to one volume, because that is how files get lost.
     [ $((turn++ % 4)) != 0 ] || { pick "${VOLUMES[@]}"; volume=$picked; }
-    look || { lift; settle 1 2 3; recover "$volume"; look; } || fail "cannot read volume $volume"
+    look || { lift; settle "${!NODES[@]}"; recover "$volume"; look; } || fail "cannot read volume $volume"
     [ $((RANDOM % 2)) != 0 ] || { fault; choose; }
+    [ -z "$REPAIR" ] || [ $((RANDOM % 12)) != 0 ] || { pick node device; long_fault "$picked"; }
     write
     operate
     [ $((count - verified)) -lt 125 ] && [ "$count" -lt "$COMMANDS" ] || { verify; verified=$count; }

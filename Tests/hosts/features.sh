@@ -112,6 +112,16 @@ gd2 volume grow loop 300M
 await "the image has not grown" '[ $(df -m --output=size /mnt/loop | tail -n 1) -gt 400 ]'
 check "the subvolume has no limit" 'btrfs qgroup show -r /mnt/btrfs | grep -E "3[0-9]{2}[.][0-9]+MiB"'
 
+feature Repair
+check "the failure has no effect" 'glustercli what-if device h1 /mnt/btrfs | grep "^sized .*unavailable .*impossible"'
+gd2 repair enable --after 1h
+gd2 device edit h1 /data/images --state failed
+gd2 task run repair
+check "the failure is not timed" 'glustercli repair status | grep "^h1:/data/images .*marked as failed"'
+check "the only copy would be replaced" 'glustercli repair plan | grep "^loop .*no redundancy"'
+gd2 device edit h1 /data/images --state enabled
+gd2 repair disable
+
 feature BlockVolumes
 gd2 block create image --size 20M --type ext4 --hosting-volume loop
 check "the image has no file system" 'blkid -p /mnt/loop/image | grep ext4'

@@ -2,6 +2,28 @@
 groups:
   - name: gd2
     rules:
+      # These three follow the findings of glustercli doctor. A consequence of another finding raises no alert.
+      - alert: GlusterError
+        expr: max without (instance) (gd2_problem{severity="error"})
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.code }} {{ $labels.volume }} {{ or $labels.brick $labels.node }}"
+          description: "For the cause and the fix, run glustercli doctor"
+      - alert: GlusterWarning
+        expr: max without (instance) (gd2_problem{severity="warning", code!~"HEALS_PENDING|PEER_IN_MAINTENANCE|RESTARTS_PENDING|VERSIONS_MIXED"})
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.code }} {{ $labels.volume }} {{ or $labels.brick $labels.node }}"
+          description: "For the cause and the fix, run glustercli doctor"
+      - alert: GlusterWorkUnfinished
+        expr: max without (instance) (gd2_problem{code=~"HEALS_PENDING|PEER_IN_MAINTENANCE|RESTARTS_PENDING|VERSIONS_MIXED"})
+        for: 12h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.code }} {{ $labels.volume }} {{ $labels.node }} has lasted for 12 hours"
+          description: "See glustercli doctor"
       - alert: GlusterVolumeNotWritable
         expr: min by (job, volume) (gd2_volume_writable) == 0
         for: 1m
@@ -10,7 +32,7 @@ groups:
           summary: "Volume {{ $labels.volume }} has too few bricks for writes"
           description: "See glustercli volume status {{ $labels.volume }} sets"
       - alert: GlusterBrickDown
-        expr: gd2_brick_up == 0
+        expr: gd2_brick_up == 0 unless on (job, instance) gd2_maintenance == 1
         for: 2m
         labels: {severity: warning}
         annotations:

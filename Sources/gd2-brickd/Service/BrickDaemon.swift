@@ -168,7 +168,7 @@ private struct Supervising: Service {
             supervisor: supervisor, pmap: PmapCall(socket: configuration.localSocket))
         var handlers = NodePart.all.flatMap(\.handlers) + tasks.handlers + former.handlers(trash)
         handlers += HostHandlers(cluster: ClusterClient(store)).all
-        handlers += BrickHandlers(supervisor: supervisor).all
+        handlers += BrickHandlers(supervisor: supervisor).all + [VitalsHandler(supervisor).handler]
         handlers += [
             ClientCertificates.handler(authority), NeededPorts.handler(supervisor),
             volfiles.handler,

@@ -85,7 +85,7 @@ package struct ControlPlane {
         let reconcilers =
             features.flatMap(\.reconcilers) + [
                 RollingRestarts(core: core, log: context.log).reconciler,
-                TaskJobs(core: core).reconciler,
+                TaskJobs(core: core).reconciler, routes.healthWatcher.reconciler,
             ]
         services = [
             client, bricks, pmap, mirror, events, audit, session, runner, jobs, table,

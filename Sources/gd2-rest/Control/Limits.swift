@@ -56,8 +56,6 @@ enum Limits {
     static let portTrial: Duration = .seconds(1)
     /// The timeout for a feature's query to a node.
     static let callTimeout: Duration = .seconds(10)
-    /// The number of volumes whose bricks doctor queries. For the rest, it uses the last reports.
-    static let doctorVolumes = 64
     /// The number of offline bricks whose directories the doctor examines.
     static let doctorDirectories = 16
     static let directoryWait = Duration.seconds(3)

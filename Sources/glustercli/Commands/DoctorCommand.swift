@@ -32,7 +32,7 @@ enum DoctorText {
     static func text(_ found: DoctorInfo) -> String {
         let checks = "(\(found.checks) checks, as seen by \(found.node))"
         guard !found.findings.isEmpty else { return "no problems found \(checks)\n" }
-        return found.findings.map(FindingText.text).joined()
+        return FindingText.problems(found.findings).joined()
             + "\(FindingText.counts(found.findings)) \(checks)\n"
     }
 }

@@ -1,6 +1,5 @@
 import ArgumentParser
 import CLIClient
-import FoundationEssentials
 import RESTAPI
 
 struct HistoryCommand: AsyncParsableCommand {
@@ -32,7 +31,9 @@ struct HistoryCommand: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let request = try API.auditList().query("object", volume.map { "volume/\($0)" })
-                .query("user", by).query("result", result).query("since", since.map(Self.time))
+                .query("user", by).query("result", result).query(
+                    "since", since.map(TimeText.moment)
+                )
                 .query("limit", "\(limit)")
             let records = Array(try await common.client.get(request).reversed())
             try render(records, as: common.output, names: records.map(\.id)) {
@@ -50,12 +51,6 @@ struct HistoryCommand: AsyncParsableCommand {
                 ).text
             }
         }
-    }
-
-    private static func time(_ text: String) throws -> String {
-        if text.contains("-") { return text.contains("T") ? text : text + "T00:00:00Z" }
-        return TimeText.utc(
-            Int64(Date.now.timeIntervalSince1970) - Int64(try TimeText.seconds(text)))
     }
 
     private static func details(_ record: AuditInfo) -> String {

@@ -9,21 +9,30 @@ struct Overview: Encodable {
         var online: Bool
     }
 
+    /// Encoded as the fields of `info`, plus `health`.
     struct VolumeState: Encodable {
-        var name: String
-        var state: String
+        private enum CodingKeys: CodingKey { case health }
+
+        var info: VolumeHealthInfo
         /// `well`, or a label for the volume's most severe problem.
         var health: String
+
+        func encode(to encoder: any Encoder) throws {
+            try info.encode(to: encoder)
+            var container = encoder.container(keyedBy: CodingKeys.self)
+            try container.encode(health, forKey: .health)
+        }
     }
 
-    /// The number of problems that fit on one page.
+    /// The numbers of problems, consequences and volumes that fit on one page.
     static let problemsShown = 10
-    private static let well = "well"
+    private static let consequencesShown = 5
+    private static let volumesShown = 20
     /// Labels for health codes, most severe first.
     private static let keywords = [
         ("VOLUME_UNWRITABLE", "not writable"), ("VOLUME_UNREACHABLE", "unreachable"),
-        ("FILES_CORRUPTED", "corrupted files"), ("BRICK_OFFLINE", "degraded"),
-        ("HEALS_PENDING", "healing"), ("BRICK_UNKNOWN", "unknown"),
+        ("SPLIT_BRAIN", "split brain"), ("FILES_CORRUPTED", "corrupted files"),
+        ("BRICK_OFFLINE", "degraded"), ("HEALS_PENDING", "healing"), ("BRICK_UNKNOWN", "unknown"),
         ("SPLIT_BRAIN_LAYOUT", "split-brain possible"),
     ]
 
@@ -33,28 +42,26 @@ struct Overview: Encodable {
     var jobs: [JobInfo]
     var problems: [FindingInfo]
 
-    init(peers: [PeerInfo], volumes: [VolumeInfo], jobs: [JobInfo], problems: [FindingInfo]) {
+    init(peers: [PeerInfo], volumes: [VolumeHealthInfo], jobs: [JobInfo], problems: [FindingInfo]) {
         nodes = peers.map { Node(name: $0.name, online: $0.online || $0.isSelf == true) }
         self.jobs = jobs
         self.problems = problems
-        let names = Dictionary(peers.map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
-        let objects = Dictionary(grouping: problems) { "\($0.kind) \($0.name ?? "")" }
+        let byVolume = Dictionary(grouping: problems) {
+            $0.volume ?? ($0.kind == "volume" ? $0.name : nil)
+        }
         self.volumes = volumes.map { volume in
-            let bricks = volume.subvols.flatMap(\.bricks).map { brick in
-                "brick \(names[brick.peerID] ?? brick.host):\(brick.path)"
+            var codes = byVolume[volume.name]?.map(\.code) ?? []
+            if codes.contains("BRICK_UNKNOWN"), volume.condition == "degraded" {
+                codes.append("BRICK_OFFLINE")
             }
-            let codes = (["volume \(volume.name)"] + bricks).flatMap { objects[$0] ?? [] }
-                .map(\.code)
             let word = Self.keywords.first { codes.contains($0.0) }?.1
-            return VolumeState(
-                name: volume.name, state: volume.state.rawValue.lowercased(),
-                health: word ?? (codes.isEmpty ? Self.well : "see below"))
+            return VolumeState(info: volume, health: word ?? (codes.isEmpty ? "well" : "see below"))
         }
     }
 
     var text: String {
         let up = nodes.count(where: \.online)
-        let started = volumes.count { $0.state == "started" }
+        let started = volumes.count { $0.info.state == "started" }
         var counts = [
             up == nodes.count
                 ? "\(up.counted("node")) up" : "\(up) of \(nodes.count) nodes up",
@@ -65,19 +72,35 @@ struct Overview: Encodable {
         let running = jobs.map { job in
             "job \(job.id): \(job.operation) \(job.object), \(job.progress.text)\n"
         }.joined()
-        guard !problems.isEmpty else { return "cluster is healthy: \(summary)\n" + running }
+        guard !problems.isEmpty else {
+            return "cluster is healthy: \(summary)\n" + volumeText + running
+        }
         let unreachable = nodes.filter { !$0.online }.map(\.name)
-        let unhealthy = volumes.filter { $0.health != Self.well }
         return summary + "\n"
             + (unreachable.isEmpty ? "" : "unreachable: \(unreachable.joined(separator: ", "))\n")
-            + unhealthy.map { "volume \($0.name): \($0.state), \($0.health)\n" }.joined()
-            + running + "\n" + problemText
+            + volumeText + running + "\n" + problemText
+    }
+
+    /// Lists the started volumes: the worst first, then the fullest.
+    private var volumeText: String {
+        let order = ["unavailable", "read-only", "degraded", "unknown"]
+        let ranked = volumes.map(\.info).filter { $0.condition != nil }.map { info in
+            (order.prefix { $0 != info.condition }.count, -(info.size?.percentUsed ?? 0), info)
+        }
+        let shown = ranked.sorted { ($0.0, $0.1, $0.2.name) < ($1.0, $1.1, $1.2.name) }
+            .prefix(Self.volumesShown).map(\.2)
+        let more = ranked.count - shown.count
+        return shown.map { info in
+            let size = info.size.map { "; \(bytes($0.used)) of \(bytes($0.capacity)) used" } ?? ""
+            let date = info.fullDate.map { ", full by \($0) at the current rate" } ?? ""
+            return "volume \(info.name): \(info.conditionText)\(size)\(date)\n"
+        }.joined() + (more > 0 ? "and \(more) more; run glustercli volume list to see all\n" : "")
     }
 
     private var problemText: String {
-        let shown = problems.prefix(Self.problemsShown)
-        let more = problems.count - shown.count
-        return shown.map(FindingText.text).joined()
+        let all = FindingText.problems(problems, consequences: Self.consequencesShown)
+        let more = all.count - Self.problemsShown
+        return all.prefix(Self.problemsShown).joined()
             + (more > 0 ? "and \(more) more; run glustercli doctor to see all problems\n" : "")
     }
 }

@@ -5,12 +5,11 @@ import RESTAPI
 struct StatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
-        abstract: "Show nodes, volumes, heals, jobs and problems on one page.",
+        abstract: "Show nodes, volume health, capacity, jobs and problems on one page.",
         discussion: """
             Example:
               glustercli status
               glustercli status --watch
-            If the cluster is healthy, the output is a single line.
             Exit status: 0 no problems, 1 warnings or errors. Other statuses are the same as for \
             all commands.
             """)
@@ -20,16 +19,25 @@ struct StatusCommand: AsyncParsableCommand {
     func run() async throws {
         try await watch.running(common) {
             let client = try common.client
+            async let peers = client.peers()
+            async let doctor = client.get(API.doctor())
             // Filter by state, because finished jobs are kept for a week.
             var jobs: [JobInfo] = []
             for state in JobInfo.State.allCases where !state.hasEnded {
                 jobs += try await client.get(API.jobList().query("state", "\(state)"))
             }
+            let found = try await doctor
+            var volumes = found.volumes
+            // An older gd2-rest does not report the health of volumes.
+            if volumes == nil {
+                volumes = try await client.volumes().map {
+                    VolumeHealthInfo(
+                        id: $0.id, name: $0.name, state: $0.state.rawValue.lowercased())
+                }
+            }
             let overview = Overview(
-                peers: try await client.peers(),
-                volumes: try await client.volumes(),
-                jobs: jobs,
-                problems: try await client.get(API.doctor()).findings)
+                peers: try await peers, volumes: volumes ?? [], jobs: jobs, problems: found.findings
+            )
             try render(overview, as: common.output, names: overview.problems.map(\.code)) {
                 overview.text
             }

@@ -26,6 +26,26 @@ import Testing
                 """)
     }
 
+    @Test func consequencesAreListedBelowTheirCauseAndNotCounted() {
+        var consequence = FindingInfo(
+            code: "BRICK_UNKNOWN", severity: "warning", kind: "volume", name: "gv0",
+            why: "1 brick is in an unknown state", next: "unused", command: "unused")
+        consequence.cause = "PEER_SILENT node h3"
+        let cause = FindingInfo(
+            code: "PEER_SILENT", severity: "error", kind: "node", name: "h3",
+            why: "h3 is unreachable", next: "check the node", command: "glustercli peer status")
+        #expect(
+            DoctorText.text(DoctorInfo(node: "h1", checks: 9, findings: [consequence, cause]))
+                == """
+                error PEER_SILENT node h3: h3 is unreachable
+                    check the node: glustercli peer status
+                    as a result:
+                      warning BRICK_UNKNOWN volume gv0: 1 brick is in an unknown state
+                1 error and 0 warnings (9 checks, as seen by h1)
+
+                """)
+    }
+
     @Test func checksAreCountedWithoutFindings() {
         #expect(
             DoctorText.text(DoctorInfo(node: "h1", checks: 47, findings: []))

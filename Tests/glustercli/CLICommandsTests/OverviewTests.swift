@@ -10,15 +10,13 @@ import Testing
             metadata: [:])
     }
 
-    private static func volume(_ name: String, _ state: VolumeInfo.State) -> VolumeInfo {
-        let bricks = ["h1", "h2"].map { host in
-            BrickInfo(
-                id: "b", path: "/disk/\(name)", volumeID: name, volumeName: name,
-                peerID: "id-\(host)", host: "10.0.0.1", type: .brick)
-        }
-        return VolumeInfo(
-            id: name, name: name, type: .replicate, state: state,
-            subvols: [Subvol(name: "s", type: .replicate, bricks: bricks)])
+    private static func volume(_ name: String, _ condition: String?, tolerates: Int = 1)
+        -> VolumeHealthInfo
+    {
+        var info = VolumeHealthInfo(
+            id: name, name: name, state: condition == nil ? "stopped" : "started")
+        (info.condition, info.toleratedFailures) = (condition, tolerates)
+        return info
     }
 
     private static func problem(_ code: String, _ kind: String, _ name: String?) -> FindingInfo {
@@ -31,13 +29,20 @@ import Testing
         id: "j1", operation: "replace-brick", object: "volume/gv0", state: .running,
         progress: .init(done: 3, steps: 5, text: "3 of 5 steps"))
 
-    @Test func healthyClusterIsSummarizedOnOneLine() {
+    @Test func aHealthyClusterShowsItsCapacity() {
+        var volume = Self.volume("gv0", "healthy")
+        volume.size = SizeInfo(capacity: 4 << 30, used: 1 << 30, free: 3 << 30)
+        volume.fullAt = 2_000_000_000
         let overview = Overview(
             peers: [Self.peer("h1"), Self.peer("h2")],
-            volumes: [Self.volume("gv0", .started), Self.volume("gv1", .created)], jobs: [],
-            problems: [])
+            volumes: [volume, Self.volume("gv1", nil)], jobs: [], problems: [])
         #expect(
-            overview.text == "cluster is healthy: 2 nodes up, 1 volume started, 1 not started\n")
+            overview.text == """
+                cluster is healthy: 2 nodes up, 1 volume started, 1 not started
+                volume gv0: healthy, can tolerate 1 more node failure; 1.0 GiB of 4.0 GiB used, \
+                full by 2033-05-18 at the current rate
+
+                """)
         let busy = Overview(
             peers: [Self.peer("h1")], volumes: [], jobs: [Self.job], problems: [])
         #expect(
@@ -49,14 +54,16 @@ import Testing
     }
 
     @Test func listsUnhealthyNodesAndVolumes() {
+        var offline = Self.problem("BRICK_OFFLINE", "brick", "h2:/disk/gv0")
+        offline.volume = "gv0"
         let overview = Overview(
             peers: [Self.peer("h1"), Self.peer("h2", online: false)],
             volumes: [
-                Self.volume("gv0", .started), Self.volume("gv1", .started),
-                Self.volume("gv2", .started), Self.volume("gv3", .stopped),
+                Self.volume("gv0", "unavailable"), Self.volume("gv1", "degraded", tolerates: 0),
+                Self.volume("all", "healthy"), Self.volume("gv3", nil),
             ], jobs: [],
             problems: [
-                Self.problem("BRICK_OFFLINE", "brick", "h2:/disk/gv0"),
+                offline,
                 Self.problem("HEALS_PENDING", "volume", "gv0"),
                 Self.problem("HEALS_PENDING", "volume", "gv1"),
             ])
@@ -65,8 +72,9 @@ import Testing
             overview.text == """
                 1 of 2 nodes up, 3 volumes started, 1 not started
                 unreachable: h2
-                volume gv0: started, degraded
-                volume gv1: started, healing
+                volume gv0: unavailable
+                volume gv1: degraded, cannot tolerate another node failure
+                volume all: healthy, can tolerate 1 more node failure
 
                 error BRICK_OFFLINE brick h2:/disk/gv0: why
                     do: this
@@ -81,7 +89,7 @@ import Testing
     /// A replica 2 volume always has a SPLIT_BRAIN_LAYOUT finding.
     @Test func currentFailuresTakePrecedenceOverLayoutRisks() {
         let overview = Overview(
-            peers: [], volumes: [Self.volume("gv0", .started)], jobs: [],
+            peers: [], volumes: [Self.volume("gv0", "unknown")], jobs: [],
             problems: [
                 Self.problem("SPLIT_BRAIN_LAYOUT", "volume", "gv0"),
                 Self.problem("BRICK_UNKNOWN", "volume", "gv0"),

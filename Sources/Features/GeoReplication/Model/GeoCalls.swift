@@ -52,6 +52,8 @@ package enum GeoCalls {
         package var worker: GeorepWorker
         /// For a brick that is being removed: when this node finished migrating its files, and the
         /// time up to which its changes have been replicated. Both are in seconds since 1970.
+        /// For other bricks, `copiedUntil` is when the oldest uncopied changelog was closed, or the
+        /// current time. It is nil from older versions.
         package var emptiedAt: Int?
         package var copiedUntil: Int?
 

@@ -30,6 +30,11 @@ enum WorkerReport {
                 if volume.leaving.contains(brick.index) {
                     line.emptiedAt = await removalEnd(of: volume, node)
                     line.copiedUntil = copiedUntil(worker, on: brick)
+                } else {
+                    let position = "trusted.glusterfs.\(volume.id).\(session.volumeID).stime"
+                    line.copiedUntil = ChangelogBacklog(brick.path).start(
+                        after: Xattrs("\(brick.path)").read(position, atMost: 8) ?? [],
+                        now: Int(Date.now.timeIntervalSince1970))
                 }
                 lines.append(line)
             }

@@ -112,6 +112,8 @@ public struct FeatureFinding: Hashable, Sendable {
     public var why: String
     public var next: String
     public var command: String
+    /// The bricks that this problem takes offline. Their findings are listed as its consequences.
+    public var bricks: Set<BrickID> = []
 
     public init(
         code: String, isError: Bool, volume: VolumeName, why: String, next: String, command: String

@@ -91,6 +91,11 @@ public protocol VolumeCore: Sendable {
         _ task: VolumeTask, for kind: String, of volume: Volume, events: [FeatureEvent],
         for call: RouteCall
     ) async throws(GD2Error)
+    /// Records events that belong to no change. With `volume`, they get its name and ID.
+    func emit(_ events: [FeatureEvent], of volume: Volume?) async throws(GD2Error)
+    /// The IDs of the volume's bricks that were last reported as online by a node that is still
+    /// alive. Queries no node.
+    func reportedOnline(of volume: Volume) -> Set<BrickID>
     /// True if the task's job recorded that all nodes finished. False once the job has expired.
     func hasFinished(_ task: VolumeTask) -> Bool
     /// Removes the bricks from ``VolumeHead/unhealed``. Throws `conflict` if `volume` is outdated.

@@ -61,13 +61,23 @@ enum HealHandlers {
     private static func counts(of volume: Volume, _ node: any NodeTools) async -> [Int: HealCount] {
         let online = await node.onlineBricks(of: volume)
         return await each(of: volume, node.peer) { brick, latest in
-            HealIndex(brick.path).count(settledBefore: latest).map { entries in
-                HealCount(
-                    entries: entries, isOnline: online.contains(brick.index),
-                    isUnfilled: FillMark(brick.path).isSet == false ? nil : true,
-                    withRecent: latest == nil ? nil : HealIndex(brick.path).count())
-            }
+            count(of: brick, settledBefore: latest, isOnline: online.contains(brick.index))
         }
+    }
+
+    /// Blocks. Returns nil if the brick's index cannot be read.
+    static func count(of brick: Brick, settledBefore latest: Int?, isOnline: Bool) -> HealCount? {
+        HealIndex(brick.path).count(settledBefore: latest).map { entries in
+            HealCount(
+                entries: entries, isOnline: isOnline,
+                isUnfilled: FillMark(brick.path).isSet == false ? nil : true,
+                withRecent: latest == nil ? nil : HealIndex(brick.path).count())
+        }
+    }
+
+    /// The index of a dispersed volume also lists files that were written after this time.
+    static func settledBefore(in layout: SubvolumeLayout) -> Int? {
+        if case .disperse = layout { time(nil) - HealLimits.settlingSeconds } else { nil }
     }
 
     /// Omits the bricks whose index cannot be read in time.
@@ -79,17 +89,25 @@ enum HealHandlers {
         of volume: Volume, _ peer: PeerID,
         _ read: @escaping @Sendable (Brick, _ settledBefore: Int?) -> Value?
     ) async -> [Int: Value] {
-        let isDispersed = if case .disperse = volume.topology.layout { true } else { false }
-        let latest = isDispersed ? time(nil) - HealLimits.settlingSeconds : nil
+        let latest = settledBefore(in: volume.topology.layout)
         var answers: [Int: Value] = [:]
-        for brick in volume.bricks(of: peer) where await isFree(brick.path) {
-            let answer = await blocking(within: HealLimits.diskWait) {
-                defer { reading.withLock { _ = $0.remove(brick.path) } }
-                return read(brick, latest)
-            }
-            if let answer { answers[brick.index] = answer }
+        for brick in volume.bricks(of: peer) {
+            let answer = await self.read(brick.path) { read(brick, latest) }
+            answers[brick.index] = answer ?? nil
         }
         return answers
+    }
+
+    /// Runs `body`, which reads the brick's disk. Returns nil if the disk does not respond in time.
+    static func read<Value: Sendable>(
+        _ brick: BrickPath, within limit: TimeAmount = HealLimits.diskWait,
+        _ body: @escaping @Sendable () -> Value
+    ) async -> Value? {
+        guard await isFree(brick) else { return nil }
+        return await blocking(within: limit) {
+            defer { reading.withLock { _ = $0.remove(brick) } }
+            return body()
+        }
     }
 
     /// Allows one query at a time to read a brick. Waits briefly for a running query, but not for a

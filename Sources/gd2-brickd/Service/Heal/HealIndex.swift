@@ -73,6 +73,9 @@ struct HealIndex {
         }
     }
 
+    /// An entry that cannot be examined counts as listed.
+    func contains(_ id: String) -> Bool { access("\(index)/\(id)", F_OK) == 0 || errno != ENOENT }
+
     private func handle(_ id: String) -> String {
         "\(root)/\(id.prefix(2))/\(id.dropFirst(2).prefix(2))/\(id)"
     }

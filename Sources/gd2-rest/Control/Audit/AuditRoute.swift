@@ -10,7 +10,7 @@ struct AuditRoute: Sendable {
     var listed: [RouteHandler] {
         [
             .list(API.auditList, preset: Limits.auditListed) { call, page in
-                let matches = try Self.filter(call.query)
+                let matches = try Self.filter(call)
                 return try await offEventLoops {
                     let wanted = try await log.records().lazy.filter {
                         call.caller.grant.covers(object: $0.object) && matches($0)
@@ -21,17 +21,8 @@ struct AuditRoute: Sendable {
         ]
     }
 
-    private static func filter(_ query: [String: String]) throws -> (AuditInfo) -> Bool {
-        let since = try query["since"].map { text in
-            guard let date = try? Date(text, strategy: .iso8601) else {
-                throw GD2Error(
-                    .invalid,
-                    "invalid value \"\(text)\" for since: expected a time such as "
-                        + "2026-01-31T23:59:59Z"
-                )
-            }
-            return AuditEntry.time(date)
-        }
+    private static func filter(_ call: APICall) throws -> (AuditInfo) -> Bool {
+        let (query, since) = (call.query, try call.time("since").map(AuditEntry.time))
         let wanted = ["user", "action", "result"].map { query[$0]?.lowercased() }
         if let result = wanted[2], AuditInfo.Result(rawValue: result) == nil {
             let valid = AuditInfo.Result.allCases.map(\.rawValue).joined(separator: ", ")

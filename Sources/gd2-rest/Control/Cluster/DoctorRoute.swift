@@ -24,25 +24,39 @@ struct DoctorRoute: Sendable {
     let gluster: GlusterFindings
     let tasks: ClusterTasks
 
-    var listed: [RouteHandler] {
-        [
-            .read(API.doctor) { _ in
-                async let ofFeatures = features.all()
-                async let ofGluster = gluster.all()
-                async let ofTasks = tasks.findings()
-                async let ofPlugins = plugins.all(within: local.patient.waits.read)
-                // These checks use the normal read timeout, so a busy node may yield no result.
-                async let hosts = HostChecks(bricks: bricks, state: cluster.cluster.current).all()
-                var facts = try await patient.facts()
-                facts.add(await hosts)
-                var info = DoctorInfo(Diagnosis(of: facts), node: facts.localNode)
-                info.add(await ofFeatures)
-                info.add(findings: await ofGluster + ofTasks)
-                info.add(await ofPlugins)
-                info.addWebhooks(in: events.view)
-                return info
-            }
-        ]
+    var listed: [RouteHandler] { [.read(API.doctor) { _ in try await examine().info }] }
+
+    /// Without `isThorough`, omits the checks that probe ports and processes or describe only this
+    /// node.
+    func examine(isThorough: Bool = true) async throws -> (
+        info: DoctorInfo, volumes: [SurveyedVolume]
+    ) {
+        let state = cluster.cluster.current
+        async let ofVolumes = features.all()
+        async let ofGluster = isThorough ? gluster.all() : []
+        async let ofTasks = isThorough ? tasks.findings() : []
+        async let ofPlugins = isThorough ? plugins.all(within: local.patient.waits.read) : nil
+        // These checks use the normal read timeout, so a busy node may yield no result.
+        async let hosts = isThorough ? HostChecks(bricks: bricks, state: state).all() : [:]
+        var facts = try await patient.facts()
+        let found = await ofVolumes
+        facts.volumes = await volumes(found.volumes, state)
+        facts.add(await hosts)
+        var info = DoctorInfo(Diagnosis(of: facts), node: facts.localNode)
+        info.add(found)
+        info.add(findings: await ofGluster + ofTasks)
+        if let plugins = await ofPlugins {
+            info.add(plugins)
+            info.addWebhooks(in: events.view)
+        }
+        info.findings = Causes(info.findings, found.volumes, failed: found.failedBricks)
+            .link(info.findings)
+        let byVolume = Dictionary(grouping: info.findings, by: \.volume)
+        info.volumes = found.volumes.filter { $0.volume.head.snapshot == nil }.map { surveyed in
+            let codes = byVolume["\(surveyed.volume.name)"]?.map(\.code) ?? []
+            return surveyed.info(codes: Set(codes), now: facts.now)
+        }
+        return (info, found.volumes)
     }
 
     private var patient: DoctorRoute {
@@ -55,7 +69,6 @@ struct DoctorRoute: Sendable {
 
     private func facts() async throws -> HealthFacts {
         async let polled = local.answer { try await local.calls.nodes() }
-        async let states = volumes(cluster.cluster.current)
         async let answering = answering()
         let summary = try await cluster.summary()
         let nodes = (await polled).map { polled in
@@ -65,7 +78,6 @@ struct DoctorRoute: Sendable {
         var facts = HealthFacts(
             now: summary.now, localNode: info.node.name, store: .init(summary, info),
             nodes: NodeFacts(summary: summary, polled: nodes).all)
-        facts.volumes = await states
         facts.programs = await answering
         facts.unreadable = summary.state.unreadable
         for peer in summary.state.peers.values where !peer.invalidValues.isEmpty {
@@ -101,44 +113,29 @@ struct DoctorRoute: Sendable {
 
     // MARK: Volumes
 
-    private func volumes(_ state: ClusterState) async -> [HealthFacts.Volume] {
-        let started = state.volumes.values.filter { $0.head.state == .started }
-        // Only a limited number are queried, so sort the volumes last reported healthy to the end.
-        let queried = started.sorted {
-            (isHealthy($0, state) ? 1 : 0, $0.name) < (isHealthy($1, state) ? 1 : 0, $1.name)
-        }.prefix(Limits.doctorVolumes)
-        async let unreachable = local.unreachable(of: Set(state.peers.keys))
-        async let withoutIPv4 = withoutIPv4(started, state)
-        let found = await withTaskGroup(of: (VolumeID, NodeBricks.States).self) { group in
-            for volume in queried {
-                group.addTask { (volume.id, await bricks.states(of: volume, state)) }
-            }
-            var found: [VolumeID: NodeBricks.States] = [:]
-            for await (volume, states) in group { found[volume] = states }
-            return found
-        }
-        let disks = await disks(of: Array(queried), found)
-        let (away, noIPv4) = (await unreachable, await withoutIPv4)
-        return state.volumes.values.sorted { $0.name < $1.name }.map { volume in
+    private func volumes(_ all: [SurveyedVolume], _ state: ClusterState) async
+        -> [HealthFacts.Volume]
+    {
+        async let withoutIPv4 = withoutIPv4(all.filter { !$0.bricks.isEmpty }.map(\.volume), state)
+        let disks = await disks(of: all)
+        let noIPv4 = await withoutIPv4
+        return all.map { surveyed in
+            let volume = surveyed.volume
             let isStarted = volume.head.state == .started
-            let states = found[volume.id] ?? reported(volume, away, state)
             var fact = HealthFacts.Volume(
                 name: volume.name.description,
                 isReplica2WithoutArbiter: volume.topology.layout
                     == .replicate(copies: 2, arbiter: false)
                     && volume.topology.thinArbiter == nil,
-                bricks: isStarted
-                    ? zip(
-                        volume.topology.allBricks,
-                        VolumePresenter(state: state).bricks(volume, states)
-                    ).map { brick, status in
-                        var fact = self.fact(status, state)
-                        let isResting = state.peers[brick.peer]?.isInMaintenance == true
-                        fact.work = isResting ? .node : volume.isUp(brick) ? nil : .disk
-                        fact.disk = disks[brick.id]
-                        fact.isOnDevice = brick.space != nil
-                        return fact
-                    } : [])
+                bricks: surveyed.bricks.map { found in
+                    var fact = HealthFacts.Brick(found)
+                    let brick = found.brick
+                    let isResting = state.peers[brick.peer]?.isInMaintenance == true
+                    fact.work = isResting ? .node : volume.isUp(brick) ? nil : .disk
+                    fact.disk = disks[brick.id]
+                    fact.wasOffline = !state.isReportedOnline(brick, of: volume)
+                    return fact
+                })
             fact.subvolumes = WriteQuorum(of: volume).map {
                 .init(bricks: volume.topology.layout.bricksCount, needed: $0.bricks)
             }
@@ -151,14 +148,10 @@ struct DoctorRoute: Sendable {
     }
 
     /// Examines the directories of the bricks that should be running but are not.
-    private func disks(of volumes: [Volume], _ states: [VolumeID: NodeBricks.States]) async
-        -> [BrickID: HealthFacts.Brick.Disk]
-    {
-        let offline = volumes.flatMap { volume in
-            volume.topology.bricks.filter { brick in
-                guard let known = states[volume.id] else { return false }
-                return volume.isUp(brick) && known.live[brick.peer] != nil && !known.isOnline(brick)
-            }
+    private func disks(of volumes: [SurveyedVolume]) async -> [BrickID: HealthFacts.Brick.Disk] {
+        let offline = volumes.flatMap { surveyed in
+            surveyed.sets.joined().filter { $0.isDown && $0.hasAnswered }.map(\.brick)
+                .filter(surveyed.volume.isUp)
         }
         let found = await Array(offline.prefix(Limits.doctorDirectories)).gather {
             brick -> [(BrickID, HealthFacts.Brick.Disk)] in
@@ -179,35 +172,6 @@ struct DoctorRoute: Sendable {
         return peers.filter { state.peers[$0]?.addresses.first.map(found.contains) == true }
     }
 
-    private func isHealthy(_ volume: Volume, _ state: ClusterState) -> Bool {
-        volume.topology.allBricks.allSatisfy { brick in
-            state.reports[volume.id]?[brick.peer]?.bricks
-                .contains { $0.index == brick.index && $0.phase == .online } == true
-        }
-    }
-
-    /// Returns the reported brick states of a volume that was not queried because of the limit.
-    private func reported(
-        _ volume: Volume, _ unreachable: Set<PeerID>, _ state: ClusterState
-    ) -> NodeBricks.States {
-        var states = NodeBricks.States()
-        for peer in unreachable.intersection(volume.topology.allBricks.map(\.peer)) {
-            let name = state.peers[peer]?.name ?? "\(peer)"
-            states.missing[peer] = MissingNode(
-                peerID: "\(peer)", name: name, message: "\(name) is unreachable")
-        }
-        return states
-    }
-
-    private func fact(_ brick: BrickStatus, _ state: ClusterState) -> HealthFacts.Brick {
-        let peer = PeerID(brick.info.peerID).flatMap { state.peers[$0] }
-        let message = brick.message ?? ""
-        return HealthFacts.Brick(
-            node: peer?.name ?? brick.info.host, path: brick.info.path,
-            state: brick.isStale == true
-                ? .unknown(message) : brick.online == true ? .online : .offline(message))
-    }
-
     // MARK: Jobs
 
     private func jobs(_ summary: ClusterSummary) -> [HealthFacts.Job] {
@@ -221,6 +185,19 @@ struct DoctorRoute: Sendable {
                 seconds: summary.now - job.startedMs / 1_000,
                 progress: presenter.info(job, summary.view).progress.text)
         }
+    }
+}
+
+extension HealthFacts.Brick {
+    init(_ found: SurveyedBrick) {
+        let state: State =
+            switch found.state {
+            case .online: .online
+            case .offline(let message): .offline(message)
+            case .unreachable(let reason), .unknown(let reason): .unknown(reason)
+            }
+        self.init(node: found.node, path: "\(found.brick.path)", state: state)
+        isOnDevice = found.brick.space != nil
     }
 }
 
@@ -263,5 +240,7 @@ extension FindingInfo {
         self.init(
             code: finding.code.rawValue, severity: finding.severity.rawValue, kind: kind,
             name: name, why: finding.why, next: finding.next, command: finding.command)
+        volume = volume ?? finding.volume
+        node = node ?? finding.node
     }
 }

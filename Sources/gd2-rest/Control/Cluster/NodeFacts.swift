@@ -28,6 +28,7 @@ struct NodeFacts {
                 node.fences = fences.of(peer.id).map {
                     .init(volume: $0.volume, by: $0.by, since: $0.since)
                 }
+                node.isInMaintenance = peer.isInMaintenance && serving.contains(peer.id)
                 node.missingNetworks = missingNetworks(
                     of: peer, hasBricks: serving.contains(peer.id))
                 node.programs = (programs["\(peer.id)"] ?? []).map { program in

@@ -10,7 +10,7 @@ enum BuiltInControl {
         ControlPart(
             .selfHeal, routes: HealRoutes.all,
             reconcilers: [FillWatcher().reconciler, DirectoryTimes().reconciler],
-            roles: FullHeal.roles, examine: HealHealth.examine),
+            roles: FullHeal.roles),
         ControlPart(
             .rebalance, routes: RebalanceRoutes.all + ShrinkRoutes.all,
             reconcilers: [AddedSets().reconciler]),

@@ -1,3 +1,4 @@
+import FoundationEssentials
 import GD2Error
 import NIOCore
 import RESTAPI
@@ -9,10 +10,10 @@ struct EventRoutes: Sendable {
     var listed: [RouteHandler] {
         [
             .read(API.eventsList) { call in
-                let grant = call.caller.grant
+                let isWanted = try Self.filter(call)
                 guard let id = call.query["after"] else {
                     _ = await log.end()
-                    let found = log.events(after: EventLog.Place()).events.filter(grant.covers)
+                    let found = log.events(after: EventLog.Place()).events.filter(isWanted)
                     return Array(found.suffix(Limits.eventsListed))
                 }
                 guard let place = try await log.place(after: id) else {
@@ -20,13 +21,24 @@ struct EventRoutes: Sendable {
                 }
                 // A reader that resumes from an event needs the next events, not the newest ones.
                 return Array(
-                    log.events(after: place).events.filter(grant.covers).prefix(Limits.eventsListed)
-                )
+                    log.events(after: place).events.filter(isWanted).prefix(Limits.eventsListed))
             },
             .reply(API.eventsStream, waits: false) { call in
                 Reply(body: .events(try await stream(for: call)))
             },
         ]
+    }
+
+    private static func filter(_ call: APICall) throws -> (EventInfo) -> Bool {
+        // Timestamps in the same format sort by time.
+        let style = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
+        let since = try call.time("since")?.formatted(style)
+        let until = try call.time("until")?.formatted(style)
+        let (grant, volume) = (call.caller.grant, call.query["volume"])
+        return { event in
+            grant.covers(event) && volume.map(event.concerns) != false
+                && event.timestamp >= since ?? "" && until.map { event.timestamp < $0 } != false
+        }
     }
 
     private static func unknown(_ id: String) -> GD2Error {

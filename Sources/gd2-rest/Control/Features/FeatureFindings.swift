@@ -1,8 +1,9 @@
 import Feature
 import GlusterModel
 import RESTAPI
+import StoreMirror
 
-/// Collects the features' findings for doctor.
+/// Collects the findings about volumes, from their bricks and from all features.
 struct FeatureFindings: Sendable {
     let features: [ControlPart]
     let core: FeatureCore
@@ -10,14 +11,24 @@ struct FeatureFindings: Sendable {
     struct Found: Sendable {
         var checks = 0
         var findings: [FeatureFinding] = []
+        var volumes: [SurveyedVolume] = []
+
+        /// The ID of the finding that explains why each of these bricks is offline.
+        var failedBricks: [BrickID: String] {
+            Dictionary(
+                findings.flatMap { finding in finding.bricks.map { ($0, FindingInfo(finding).id) } }
+            ) { first, _ in first }
+        }
     }
 
-    /// Examines all features concurrently. Queries to nodes use the read timeout.
+    /// Runs all checks concurrently. Queries wait longer than other reads, because a problem on a
+    /// slow node would otherwise go unreported. They do not wait for unreachable nodes.
     func all() async -> Found {
         var core = core
-        core.callTimeout = core.nodes.local.waits.read
+        core.callTimeout = max(core.nodes.local.patient.waits.read, Limits.healthWait)
         let readCore = core
-        return await withTaskGroup(of: [FeatureFinding].self) { group in
+        async let ofBricks = Self.examineBricks(readCore)
+        var found = await withTaskGroup(of: [FeatureFinding].self) { group in
             for case let examine? in features.map(\.examine) {
                 group.addTask { await examine(readCore) }
             }
@@ -26,9 +37,26 @@ struct FeatureFindings: Sendable {
                 found.checks += 1
                 found.findings += findings
             }
-            found.findings.sort { ($0.code, $0.volume) < ($1.code, $1.volume) }
             return found
         }
+        let bricks = await ofBricks
+        found.volumes = bricks.volumes
+        found.checks += bricks.checks
+        found.findings = (found.findings + bricks.findings).sorted {
+            ($0.code, $0.volume) < ($1.code, $1.volume)
+        }
+        return found
+    }
+
+    private static func examineBricks(_ core: FeatureCore) async -> Found {
+        let state = core.cluster.reader.current
+        let survey = BrickSurvey(nodes: core.nodes, state: state, timeout: core.callTimeout)
+        let volumes = await survey.run(on: Array(state.volumes.values))
+        let started = volumes.filter { !$0.bricks.isEmpty && $0.volume.head.snapshot == nil }
+        let heals = await HealHealth.findings(of: started, core)
+        return Found(
+            checks: 2 * started.count, findings: heals + started.flatMap(SpaceHealth.findings),
+            volumes: volumes)
     }
 }
 

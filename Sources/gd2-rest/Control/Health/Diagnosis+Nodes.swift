@@ -21,6 +21,7 @@ extension Diagnosis {
                 for program in unreachable { check(self.unreachable(program, on: node.name)) }
             }
             for program in node.programs { check(refused(program, node.name)) }
+            check(node.isInMaintenance ? inMaintenance(node.name) : nil)
             check(left(node))
             check(fenced(node))
             if let isKept = node.isClockSynchronized, facts.nodes.count > 1 {
@@ -47,6 +48,14 @@ extension Diagnosis {
             command: "glustercli peer status")
     }
 
+    private func inMaintenance(_ name: String) -> Finding {
+        Finding(
+            code: .peerInMaintenance, severity: .warning, object: .node(name),
+            why: "the node is in maintenance, so its bricks are stopped",
+            next: "when the node is ready, take it out of maintenance",
+            command: "glustercli peer maintenance exit \(name)")
+    }
+
     private func unreachable(_ program: String, on node: String) -> Finding {
         let meaning =
             switch program {
@@ -61,8 +70,8 @@ extension Diagnosis {
         return Finding(
             code: .programUnresponsive, severity: .error, object: .node(node),
             why: "\(program) is not responding; \(meaning)",
-            next: "check whether \(program) has stopped or is hung; on \(node), run",
-            command: "systemctl status \(program)")
+            next: "journalctl -u \(program) may show the cause; to restart it, on \(node), run",
+            command: "systemctl restart \(program)")
     }
 
     private func unreported(_ node: HealthFacts.Node) -> Finding {
@@ -283,6 +292,7 @@ extension Diagnosis {
 extension HealthFacts.Outage {
     /// For example, "h3 has been unreachable for 57 s".
     func summary(of node: String) -> String {
-        seconds.map { "\(node) has been unreachable for \($0) s" } ?? "\(node) is unreachable"
+        seconds.map { "\(node) has been unreachable for \($0.durationText)" }
+            ?? "\(node) is unreachable"
     }
 }

@@ -113,7 +113,7 @@ extension Diagnosis {
                 : "start the unreachable node, or check its etcd (systemctl status gd2-etcd)")
                 + (hasSpare ? "; if it stays down, another node will replace it as a voter" : "")
                 + "; to list the voters, run",
-            command: "glustercli cluster members")
+            command: "glustercli cluster members", node: quorum.unreachable.first)
     }
 
     private func readOnly(_ message: String) -> Finding {

@@ -9,9 +9,12 @@ extension Diagnosis {
             for group in groups(of: volume) { check(unwritable(group, volume, unresponsive)) }
             for brick in volume.bricks {
                 if case .unknown = brick.state { continue }
-                check(
+                var finding =
                     misplaced(brick, volume)
-                        ?? offline(brick, volume.name, hasCopies: volume.subvolumes != nil))
+                    ?? offline(brick, volume.name, hasCopies: volume.subvolumes != nil)
+                finding?.volume = volume.name
+                finding?.node = brick.node
+                check(finding)
             }
             // Without gd2-store this node cannot query the others, so their bricks are not
             // reported.
@@ -166,11 +169,16 @@ extension Diagnosis {
         _ bricks: [HealthFacts.Brick], on node: String, _ volume: String,
         outage: HealthFacts.Outage?
     ) -> Finding? {
+        let offline = bricks.compactMap { brick -> String? in
+            guard case .unknown(let why) = brick.state, brick.wasOffline else { return nil }
+            return why
+        }.first
         let reasons = bricks.compactMap { brick -> String? in
             guard case .unknown(let why) = brick.state else { return nil }
             return why
         }
-        guard let reason = reasons.last else { return nil }
+        // A brick that was already offline must not be hidden by one that was online.
+        guard let reason = offline ?? reasons.last else { return nil }
         let (count, isUnresponsive) = (reasons.count, outage != nil)
         return Finding(
             code: .brickUnknown, severity: .warning, object: .volume(volume),
@@ -179,7 +187,8 @@ extension Diagnosis {
             next: "the \(count == 1 ? "brick" : "bricks") may still be running; "
                 + (isUnresponsive
                     ? "check \(node) and its network" : "check gd2-brickd on \(node)"),
-            command: isUnresponsive ? "glustercli peer status" : "systemctl status gd2-brickd")
+            command: isUnresponsive ? "glustercli peer status" : "systemctl status gd2-brickd",
+            node: node)
     }
 
     private func stuck(_ job: HealthFacts.Job) -> Finding? {

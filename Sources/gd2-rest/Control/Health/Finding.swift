@@ -26,6 +26,9 @@ struct Finding: Hashable, Sendable {
     var next: String
     /// A command that fixes the problem or shows more detail.
     var command: String
+    /// The affected volume and node, where `object` does not name them.
+    var volume: String?
+    var node: String?
 }
 
 /// The results of doctor's checks. A pure function of the facts.

@@ -19,6 +19,7 @@ enum HealthCode: String, CaseIterable, Sendable {
 
     // Nodes
     case peerUnreachable = "PEER_SILENT"
+    case peerInMaintenance = "PEER_IN_MAINTENANCE"
     case programUnresponsive = "PROGRAM_SILENT"
     case diskNearlyFull = "DISK_NEARLY_FULL"
     case nodeUnreported = "NODE_UNREPORTED"

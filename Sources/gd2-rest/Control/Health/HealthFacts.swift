@@ -92,6 +92,7 @@ struct HealthFacts: Hashable, Sendable {
         /// True if a time service synchronizes the node's clock. Nil if unknown.
         var isClockSynchronized: Bool?
         var blockedPorts: [BlockedPort] = []
+        var isInMaintenance = false
 
         init(name: String) {
             self.name = name
@@ -243,6 +244,8 @@ struct HealthFacts: Hashable, Sendable {
         var disk: Disk?
         /// True if gd2 created the brick on a device.
         var isOnDevice = false
+        /// True if the brick's last report says that it was offline.
+        var wasOffline = false
 
         enum Disk: Hashable, Sendable { case missingDirectory, emptyDirectory, unreadable }
 

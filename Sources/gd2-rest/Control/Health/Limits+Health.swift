@@ -26,4 +26,27 @@ extension Limits {
     static let portsNamed = 5
     /// A job that runs longer than this is reported as stuck.
     static let jobSeconds: Int64 = 600
+
+    /// The percentage of a brick's space or inodes that is in use.
+    static let brickPercent = 90
+    /// A brick with less free space is full, even if `storage.reserve` is 0.
+    static let brickFreeBytesMin = 1_048_576.0
+    /// Sets are uneven if the fullest has this percentage in use, and the emptiest this much less.
+    static let unevenFromPercent = 50
+    static let unevenPoints = 30
+    static let bricksNamed = 3
+    static let filesNamed = 5
+    /// The number of volumes with pending heals that one run searches for split brain.
+    static let splitBrainVolumes = 16
+    static let stalledSecondsMin: Int64 = 60
+
+    /// The timeout for a health check's query to a node.
+    static let healthWait = Duration.seconds(4)
+    /// The task runs every 15 s, so this means every fourth run.
+    static let healthEvery = Duration.seconds(55)
+    static let healthConfirmedAfter = Duration.seconds(10)
+    /// One node records health events, and the others stand by.
+    static let healthWatchers = 3
+    static let eventsPerWrite = 25
+    static let eventTextMax = 500
 }

@@ -5,12 +5,13 @@ import StoreMirror
 
 /// Metrics from this node's mirror of the store. A node reports only the volumes that have bricks
 /// on it, so that the number of series doesn't grow with nodes times volumes. A few nodes also
-/// report the volumes whose nodes are all offline.
+/// report the volumes whose nodes are all offline, and the cluster's open problems.
 struct ClusterMetrics {
     private static let standInsMax = 3
 
     let state: ClusterState
     let view: MirrorView
+    let health: AnnouncedHealth
 
     var samples: [MetricSample] {
         let current = MetricSample("gd2_store_current", view.freshness == .current)
@@ -32,28 +33,39 @@ struct ClusterMetrics {
         return [
             current, MetricSample("gd2_peers", state.peers.count),
             MetricSample("gd2_peers_online", alive.count),
+            MetricSample("gd2_maintenance", state.selfPeer?.isInMaintenance == true),
         ]
             + counts + own.flatMap { samples(of: $0, on: identity.peer, alive) }
+            + (isStandIn && view.freshness == .current ? problems : [])
+    }
+
+    private var problems: [MetricSample] {
+        let open = health.problems.values.map { data in
+            let labels = [
+                "code": data["code"], "severity": data["severity"], "volume": data["volume.name"],
+                "node": data["peer.name"], "brick": data["brick"],
+            ]
+            return labels.compactMapValues(\.self)
+        }
+        return Set(open).map { MetricSample("gd2_problem", 1, $0) }
+            + Set(health.volumes.values.map { [$0["volume.name"] ?? "", $0["condition"] ?? ""] })
+            .map { MetricSample("gd2_volume_condition", 1, ["volume": $0[0], "condition": $0[1]]) }
     }
 
     private func samples(of volume: Volume, on peer: PeerID, _ alive: Set<PeerID>) -> [MetricSample]
     {
-        // A dead node's last report stays in the store.
         func isOnline(_ brick: Brick) -> Bool {
-            let reports = state.reports[volume.id]?[brick.peer]?.bricks ?? []
-            return alive.contains(brick.peer)
-                && reports.contains { $0.index == brick.index && $0.phase == .online }
+            alive.contains(brick.peer) && state.isReportedOnline(brick, of: volume)
         }
         let (name, bricks) = ("\(volume.name)", volume.topology.allBricks)
-        let needed = WriteQuorum(of: volume)?.bricks ?? 1
-        let isWritable = volume.topology.subvolumes.allSatisfy {
-            $0.count(where: isOnline) >= volume.raisedQuorum(of: $0) ?? needed
-        }
+        let health = VolumeHealth(of: volume) { isOnline($0) ? .current : .down }
         return [
             MetricSample("gd2_volume_bricks", bricks.count, ["volume": name]),
             MetricSample(
                 "gd2_volume_bricks_online", bricks.count(where: isOnline), ["volume": name]),
-            MetricSample("gd2_volume_writable", isWritable, ["volume": name]),
+            MetricSample("gd2_volume_writable", health.state != .unavailable, ["volume": name]),
+            MetricSample(
+                "gd2_volume_tolerated_failures", health.toleratedFailures, ["volume": name]),
         ]
             + volume.allBricks(of: peer).map {
                 MetricSample("gd2_brick_up", isOnline($0), ["volume": name, "brick": "\($0.path)"])

@@ -11,10 +11,10 @@ struct MetricsRoute: Sendable {
     let directory: String
     let programs: any LocalPrograms
 
-    var listed: [RouteHandler] {
+    func listed(events: EventLog) -> [RouteHandler] {
         [
             .reply(API.metrics) { _ in
-                let text = await offEventLoops { () -> String in await self.text() }
+                let text = await offEventLoops { () -> String in await self.text(events) }
                 let type = "text/plain; version=0.0.4; charset=utf-8"
                 return Reply(body: .other(ByteBuffer(string: text), mediaType: type))
             },
@@ -27,9 +27,11 @@ struct MetricsRoute: Sendable {
         ]
     }
 
-    private func text() async -> String {
+    private func text(_ events: EventLog) async -> String {
         let programs = await read("/metrics")
-        let own = ClusterMetrics(state: cluster.reader.current, view: cluster.mirror.view)
+        let own = ClusterMetrics(
+            state: cluster.reader.current, view: cluster.mirror.view, health: events.announcedHealth
+        )
         var all = MetricText(
             own.samples
                 + programs.map { MetricSample("gd2_program_up", $1 != nil, ["program": $0]) })

@@ -10,6 +10,7 @@ package struct Routes: Sendable {
     package let listed: [RouteHandler]
     package let runner: RouteRunner
     package let plugins: Plugins
+    let healthWatcher: HealthWatcher
     package var mirror: StoreMirror { runner.cluster.mirror }
 
     /// `programs` are the local daemons that the doctor queries.
@@ -56,10 +57,11 @@ package struct Routes: Sendable {
             WebhookRoutes(log: events, cluster: cluster, bricks: nodes).listed,
             JobRoutes(presenter: jobs, controller: core.transactions.jobs).listed,
             doctor.listed,
+            VolumeHealthRoute(cluster: cluster, nodes: nodes, events: events).listed,
             TaskRoutes(tasks: tasks).listed,
             TraceRoutes(local: local).listed,
             PluginRoutes(plugins: plugins, local: local).listed,
-            metrics.listed,
+            metrics.listed(events: events),
             UserRoutes(local: local).listed,
             AuditRoute(log: audit).listed,
             FeatureRoutes(features: features, core: core).listed,
@@ -69,6 +71,7 @@ package struct Routes: Sendable {
             all + PermissionsRoute(routes: all.map(\.description), mirror: cluster.mirror).listed
         runner = RouteRunner(repeated: repeated, cluster: cluster, audit: audit)
         self.plugins = plugins
+        healthWatcher = HealthWatcher(doctor: doctor, core: core)
     }
 
     private static let node: [RouteHandler] = [

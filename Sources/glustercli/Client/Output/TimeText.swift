@@ -1,3 +1,4 @@
+import Formats
 import FoundationEssentials
 package import GD2Error
 
@@ -16,21 +17,25 @@ package enum TimeText {
         return count * (factor ?? 1)
     }
 
+    /// Converts a date, a time or an age such as `30m` to a time for the API.
+    package static func moment(_ text: String) throws(GD2Error) -> String {
+        guard text.contains("-") else {
+            return utc(
+                Int64(Date.now.timeIntervalSince1970) - Int64(try seconds(text.lowercased())))
+        }
+        let parts = text.uppercased().split { $0 == "T" || $0 == " " }
+        guard parts.count == 2 else { return text + "T00:00:00Z" }
+        guard !parts[1].contains(where: { "Z+-".contains($0) }) else {
+            return parts.joined(separator: "T")
+        }
+        return "\(parts[0])T\(parts[1])" + (parts[1].count == 5 ? ":00Z" : "Z")
+    }
+
     /// Seconds since 1970 as `2026-01-31T23:59:59Z`.
     package static func utc(_ seconds: Int64) -> String {
         Date(timeIntervalSince1970: TimeInterval(seconds)).ISO8601Format()
     }
 
     /// A duration in its two largest units.
-    package static func short(_ seconds: Int64) -> String {
-        switch seconds {
-        case ..<60: "\(seconds) s"
-        case ..<3_600: "\(seconds / 60) min" + (seconds % 60 == 0 ? "" : " \(seconds % 60) s")
-        case ..<86_400:
-            "\(seconds / 3_600) h" + (seconds % 3_600 < 60 ? "" : " \(seconds % 3_600 / 60) min")
-        default:
-            "\(seconds / 86_400) d"
-                + (seconds % 86_400 < 3_600 ? "" : " \(seconds % 86_400 / 3_600) h")
-        }
-    }
+    package static func short(_ seconds: Int64) -> String { seconds.durationText }
 }

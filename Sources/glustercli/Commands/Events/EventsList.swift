@@ -10,6 +10,7 @@ struct EventsList: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli events
+              glustercli events --volume gv0 --since 2h
               glustercli events --follow
               glustercli events --follow -o json | jq -r .name
             --follow reconnects if gd2-rest restarts, and resumes where it left off.
@@ -19,6 +20,14 @@ struct EventsList: AsyncParsableCommand {
     var follow = false
     @Option(help: ArgumentHelp("Show only events after the one with this ID.", valueName: "id"))
     var after: String?
+    @Option(help: "Show only the events of this volume.", completion: .volumes) var volume: String?
+    @Option(
+        help: ArgumentHelp(
+            "Show only events since this time (UTC), such as 30m, 7d or '2026-01-31 14:00'.",
+            valueName: "time"))
+    var since: String?
+    @Option(help: ArgumentHelp("Show only events before this time.", valueName: "time"))
+    var until: String?
 
     func run() async throws {
         try await running {
@@ -28,19 +37,26 @@ struct EventsList: AsyncParsableCommand {
                     "invalid event ID \"\(after)\"; list the IDs with glustercli events -o json")
             }
             let client = try common.client
+            let request = try API.eventsList().query("after", after).query("volume", volume)
+                .query("since", since.map(TimeText.moment))
+                .query("until", until.map(TimeText.moment))
             guard follow else {
-                let found = try await client.get(API.eventsList().query("after", after))
+                let found = try await client.get(request)
                 try render(found, as: common.output, names: found.map(\.name)) {
                     found.map(EventText.line).joined()
                 }
                 return
             }
-            try await client.followEvents(after: after) { update in
+            guard until == nil else {
+                throw GD2Error(.invalid, "--until cannot be combined with --follow")
+            }
+            let earlier = since == nil ? [] : try await client.get(request)
+            try earlier.forEach(show)
+            try await client.followEvents(after: earlier.last?.id ?? after) { update in
                 if StandardStreams.isReaderGone { throw ExitCode.success }
                 switch update {
                 case .event(let event):
-                    try renderItem(
-                        event, as: common.output, name: event.name, line: EventText.line(event))
+                    if volume.map(event.concerns) != false { try show(event) }
                 case .lost:
                     writeError(
                         "warning: some events were skipped because they are no longer retained")
@@ -48,6 +64,10 @@ struct EventsList: AsyncParsableCommand {
                 }
             }
         }
+    }
+
+    private func show(_ event: EventInfo) throws {
+        try renderItem(event, as: common.output, name: event.name, line: EventText.line(event))
     }
 }
 

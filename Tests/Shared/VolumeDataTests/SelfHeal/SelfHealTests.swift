@@ -87,17 +87,6 @@ import Testing
         }
     }
 
-    @Test func doctorCountsTheEntriesThatWaitToHeal() async throws {
-        #expect(await HealHealth.examine(try HealVolumes(counts: [0: 0, 1: 0, 2: 0])).isEmpty)
-        let findings = await HealHealth.examine(try HealVolumes(counts: [0: 580, 1: 0]))
-        #expect(findings.map(\.code) == ["HEALS_PENDING"])
-        #expect(findings.first?.why.contains("580 entries are waiting to heal") == true)
-        let off = try HealVolumes(options: ["cluster.self-heal-daemon": "off"], counts: [0: 1])
-        #expect(
-            await HealHealth.examine(off).first?.command
-                == "glustercli volume set gv0 cluster.self-heal-daemon on")
-    }
-
     @Test func anUnreachableNodeHasAnUnknownCount() async throws {
         let core = try HealVolumes(counts: [0: 2, 2: 0])
         let info = await HealRoutes.info(of: core.volume, core)

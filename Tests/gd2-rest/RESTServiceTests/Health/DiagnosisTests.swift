@@ -104,6 +104,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
     ]
 
     private static let nodeAilments = [
+        Ailment(.peerInMaintenance, .warning, .node("h2")) { $0.nodes[1].isInMaintenance = true },
         Ailment(.clockWrong, .error, .node("h1")) { $0.now = 3_600 },
         Ailment(.programUnresponsive, .error, .node("h1")) { $0.programs[0].answers = false },
         Ailment(.peerUnreachable, .error, .node("h3")) { facts in

@@ -27,8 +27,9 @@ struct BrickMover: Sendable {
         let peers = Set(bricks.map(\.peer))
         guard peers.contains(node), try await core.workers(Self.nodes, among: peers).contains(node)
         else { return }
+        // Bricks on devices prove that the gate is open, so an idle run needs only one request.
+        guard try await !core.settings(MoveOrder.table.name).isEmpty else { return }
         let orders = try await MoveOrder.table.all(core)
-        guard !orders.isEmpty else { return }
         let inventory = try await DeviceInventory(core)
         let plan = MovePlan(orders, inventory)
         let blockers = try await MoveOrder.blockers.all(core)
@@ -97,7 +98,9 @@ struct BrickMover: Sendable {
         }
         // A failed disk cannot be checked for changes that are missing from the other replicas.
         request.failed = move.from.device.state == .failed
-        request.fence = move.fence
+        // A request may fence only nodes that have bricks of its volume.
+        let nodes = Set(move.volume.topology.allBricks.map(\.peer.description))
+        request.fence = move.fence?.filter(nodes.contains)
         return request
     }
 }

@@ -39,6 +39,13 @@ struct DevicePlacer: Sendable {
     /// Places a replacement for `old` on another device, without making its set less
     /// fault-tolerant.
     mutating func replace(_ old: Brick, in volume: Volume) -> Brick? {
+        guard let new = replacement(for: old, in: volume) else { return nil }
+        inventory.replace(old, by: new, in: volume.name)
+        return new
+    }
+
+    /// Chooses like ``replace(_:in:)``, but leaves the inventory unchanged.
+    mutating func replacement(for old: Brick, in volume: Volume) -> Brick? {
         guard let space = old.space,
             let set = volume.topology.subvolumes.first(where: { $0.contains(old) })
         else { return nil }
@@ -50,7 +57,6 @@ struct DevicePlacer: Sendable {
                 perZone: max(before, volume.topology.layout.canLose), leaving: old.deviceKey)
         else { return nil }
         (new.index, new.isArbiter) = (old.index, old.isArbiter)
-        inventory.replace(old, by: new, in: volume.name)
         return new
     }
 

@@ -6,6 +6,8 @@ public struct DoctorInfo: Hashable, Sendable, Codable {
     public var checks: Int
     /// The problems that were found, errors first.
     public var findings: [FindingInfo]
+    /// The health and capacity of each volume, by name.
+    public var volumes: [VolumeHealthInfo]?
 
     public init(node: String, checks: Int, findings: [FindingInfo]) {
         self.node = node
@@ -30,6 +32,13 @@ public struct FindingInfo: Hashable, Sendable, Codable {
     public var next: String
     /// The command to run next.
     public var command: String
+    /// Name of the affected volume, if there is one.
+    public var volume: String?
+    /// Name of the affected node, if there is one.
+    public var node: String?
+    /// If this problem follows from another, that problem's `code`, `kind` and `name`, separated
+    /// by spaces.
+    public var cause: String?
 
     public init(
         code: String, severity: String, kind: String, name: String?, why: String, next: String,
@@ -42,5 +51,12 @@ public struct FindingInfo: Hashable, Sendable, Codable {
         self.why = why
         self.next = next
         self.command = command
+        volume = kind == "volume" ? name : nil
+        node = kind == "node" ? name : nil
     }
+}
+
+extension FindingInfo {
+    /// Identifies the finding in another finding's `cause`, such as `PEER_SILENT node h3`.
+    public var id: String { [code, kind, name].compactMap(\.self).joined(separator: " ") }
 }

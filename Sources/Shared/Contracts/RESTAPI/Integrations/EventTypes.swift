@@ -30,3 +30,11 @@ public struct EventInfo: Hashable, Sendable, Codable {
         self.by = by
     }
 }
+
+extension EventInfo {
+    /// True if the event is about the volume with this name, or about one of its jobs.
+    public func concerns(volume: String) -> Bool {
+        data?["volume.name"] == volume || data?["volume.old-name"] == volume
+            || data?["job.object"] == "volume/\(volume)"
+    }
+}

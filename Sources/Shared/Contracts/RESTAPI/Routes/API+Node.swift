@@ -16,6 +16,9 @@ extension API {
         access: RouteAccess(.admin, isScoped: false))
     public static let doctor = APIRoute<Void, Void, DoctorInfo>(
         "Doctor", .get, "/v1/doctor", "Check the health of the cluster.")
+    public static let volumeHealth = APIRoute<Void, Void, [VolumeHealthInfo]>(
+        "VolumeHealth", .get, "/v1/health/volumes", "List the health and capacity of volumes.",
+        access: RouteAccess(.viewer))
     public static let taskList = APIRoute<Void, Void, TaskList>(
         "TaskList", .get, "/v1/tasks", "List the background tasks on all nodes.",
         query: [

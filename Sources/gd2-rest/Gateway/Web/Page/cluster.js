@@ -1,28 +1,24 @@
 // The whole cluster at a glance, as glustercli status shows it.
 import { get, session } from "./api.js";
-import { byId, count, element, summarize, table, word } from "./dom.js";
+import { byId, bytes, count, element, summarize, table, word } from "./dom.js";
 
-// Maps the doctor's codes to a volume's health, worst first. Overview.swift uses the same labels.
-const HEALTH = [
-  ["VOLUME_UNWRITABLE", "bad", "not writable"], ["VOLUME_UNREACHABLE", "bad", "unreachable"],
-  ["FILES_CORRUPTED", "bad", "corrupted files"], ["BRICK_OFFLINE", "bad", "degraded"],
-  ["HEALS_PENDING", "warn", "healing"], ["BRICK_UNKNOWN", "warn", "unknown"],
-  ["SPLIT_BRAIN_LAYOUT", "warn", "split-brain possible"],
-];
+const MOODS = { healthy: "good", degraded: "warn", unknown: "warn", "read-only": "bad", unavailable: "bad" };
+const CONSEQUENCES_SHOWN = 5;
 const time = text => new Date(text).toLocaleString();
 const latest = items => items.slice(-8).reverse();
 const isUp = peer => peer.online || peer.self;
 const isWanted = item => item.name.toLowerCase().includes(byId("filter").value.trim().toLowerCase());
 
 export async function load() {
-  const [volumes, peers, jobs, events, doctor, plugins] = await Promise.all([
-    get("volumes"), get("peers"), get("jobs"), get("events"),
+  const [volumes, health, peers, jobs, events, doctor, plugins] = await Promise.all([
+    get("volumes"), session.actions.has("Doctor") ? null : get("health/volumes"), get("peers"), get("jobs"), get("events"),
     session.actions.has("Doctor") ? get("doctor") : null, session.actions.has("PluginList") ? get("plugins") : [],
   ]);
-  return { volumes, peers, jobs, events, plugins, problems: doctor?.findings };
+  return { volumes, health: health ?? doctor.volumes, peers, jobs, events, plugins, findings: doctor?.findings };
 }
 
-export function show({ volumes, peers, jobs, events, plugins, problems }) {
+export function show({ volumes, health, peers, jobs, events, plugins, findings }) {
+  const problems = findings?.filter(finding => !finding.cause);
   const started = volumes.filter(volume => volume.state === "Started");
   const counts = `${peers.filter(isUp).length} of ${count(peers.length, "node")} up, ${count(started.length, "volume")} started`;
   const mood = problem => problem.severity === "error" ? "bad" : "warn";
@@ -31,10 +27,11 @@ export function show({ volumes, peers, jobs, events, plugins, problems }) {
   else summarize("good", `Healthy: ${counts}`);
 
   table("problems", ["Severity", "Where", "Why", "What to do"], (problems ?? []).map(problem => [
-    word(mood(problem), problem.severity), `${problem.kind} ${problem.name ?? ""}`, problem.why,
+    word(mood(problem), problem.severity), `${problem.kind} ${problem.name ?? ""}`,
+    element("span", {}, problem.why, ...consequences(problem, findings)),
     element("span", {}, problem.next, element("br"), element("code", {}, problem.command)),
   ]));
-  showVolumes(volumes.filter(isWanted), peers, problems);
+  showVolumes(volumes.filter(isWanted), health);
   table("nodes", ["Name", "State", "Address", "Role", "Version"], peers.filter(isWanted).map(peer => [
     peer.name, !isUp(peer) ? word("bad", "down") : peer.maintenance ? word("warn", "maintenance") : word("good", "up"),
     peer["client-addresses"][0], peer.role, peer.version,
@@ -53,18 +50,25 @@ export function show({ volumes, peers, jobs, events, plugins, problems }) {
   ]));
 }
 
-function showVolumes(volumes, peers, problems) {
-  const names = new Map(peers.map(peer => [peer.id, peer.name]));
-  const codes = {};
-  for (const problem of problems ?? []) (codes[`${problem.kind} ${problem.name}`] ??= []).push(problem.code);
+function consequences(problem, findings) {
+  const id = [problem.code, problem.kind, problem.name].filter(Boolean).join(" ");
+  const lines = findings.filter(finding => finding.cause === id).map(finding => `${finding.kind} ${finding.name ?? ""}: ${finding.why}`);
+  if (lines.length > CONSEQUENCES_SHOWN) lines.splice(CONSEQUENCES_SHOWN, Infinity, `and ${lines.length - CONSEQUENCES_SHOWN} more`);
+  return lines.length ? [element("ul", {}, ...lines.map(line => element("li", {}, line)))] : [];
+}
+
+function showVolumes(volumes, health) {
+  const byVolume = new Map(health.map(info => [info.id, info]));
   const well = [], unwell = [];
   for (const volume of volumes) {
-    const bricks = volume.subvols.flatMap(set => set.bricks).map(brick => `brick ${names.get(brick["peer-id"])}:${brick.path}`);
-    const found = [`volume ${volume.name}`, ...bricks].flatMap(object => codes[object] ?? []);
-    const [, mood, text] = HEALTH.find(([code]) => found.includes(code)) ?? ["", "warn", "see problems"];
-    const health = found.length ? word(mood, text) : problems && volume.state === "Started" ? word("good", "healthy") : "";
+    const { condition, size, "tolerated-failures": tolerated, "full-at": fullAt } = byVolume.get(volume.id) ?? {};
     const link = element("a", { id: `link-${volume.name}`, href: `#${volume.name}` }, volume.name);
-    (found.length ? unwell : well).push([link, volume.state, health, volume.type, bricks.length]);
+    const full = fullAt ? `, full by ${new Date(fullAt * 1000).toLocaleDateString()}` : "";
+    (condition && condition !== "healthy" ? unwell : well).push([
+      link, volume.state, condition ? word(MOODS[condition] ?? "warn", condition) : "", volume.type,
+      volume.subvols.flatMap(set => set.bricks).length, condition ? count(tolerated, "node failure") : "",
+      size ? `${bytes(size.used)} of ${bytes(size.capacity)}${full}` : "",
+    ]);
   }
-  table("volumes", ["Name", "State", "Health", "Type", "Bricks"], [...unwell, ...well], { empty: "No volumes." });
+  table("volumes", ["Name", "State", "Health", "Type", "Bricks", "Tolerates", "Used"], [...unwell, ...well], { empty: "No volumes." });
 }

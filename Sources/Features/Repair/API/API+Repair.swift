@@ -1,0 +1,22 @@
+public import RESTAPI
+
+extension API {
+    public static let repairStatus = APIRoute<Void, Void, RepairInfo>(
+        "RepairStatus", .get, "/v1/repair", "Get the state of automatic repair.")
+    public static let repairPlan = APIRoute<Void, Void, RepairPlanInfo>(
+        "RepairPlan", .get, "/v1/repair/plan",
+        "List the bricks that automatic repair would rebuild, even if it is disabled.")
+    public static let repairEnable = APIRoute<Void, RepairConfig, Void>(
+        "RepairEnable", .post, "/v1/repair/enable",
+        "Enable automatic repair, or change its settings.")
+    public static let repairDisable = APIRoute<Void, Void, Void>(
+        "RepairDisable", .post, "/v1/repair/disable", "Disable automatic repair.")
+    public static let whatIf = APIRoute<Void, Void, WhatIfInfo>(
+        "WhatIf", .get, "/v1/what-if",
+        "List the started volumes that the failure of a node, zone or device would affect.",
+        query: [
+            .text("node", "ID, name or address of the node that fails."),
+            .text("device", "With `node`: only the device with this path fails."),
+            .text("zone", "The zone that fails. Cannot be combined with `node`."),
+        ], access: RouteAccess(.viewer))
+}

@@ -1,0 +1,103 @@
+import ArgumentParser
+import CLIClient
+import FeatureAPI
+import RESTAPI
+
+struct RepairCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "repair",
+        abstract: "Rebuild the bricks of failed nodes and devices automatically.",
+        discussion: """
+            Example:
+              glustercli repair plan
+              glustercli repair enable --after 30m
+              glustercli repair status
+            """,
+        subcommands: [
+            RepairEnable.self, RepairDisable.self, RepairStatus.self, RepairPlanCommand.self,
+        ])
+}
+
+struct RepairEnable: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "enable", abstract: "Enable automatic repair, or change its settings.",
+        discussion: """
+            Example: glustercli repair enable --after 30m --at-once 4
+            Bricks are rebuilt on other devices, and only if the rest of their set has all files.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Option(
+        help: ArgumentHelp(
+            "How long a failure must last, such as 30m or 2h. Allow time for a reboot.",
+            valueName: "duration"))
+    var after = "30m"
+    @Option(
+        help: ArgumentHelp(
+            "Maximum number of new bricks that heal at the same time (default: 2).",
+            valueName: "count"))
+    var atOnce: Int?
+
+    func run() async throws {
+        try await running {
+            let config = RepairConfig(afterSeconds: try TimeText.seconds(after), atOnce: atOnce)
+            let delay = TimeText.short(Int64(config.afterSeconds))
+            try await common.apply(
+                API.repairEnable(body: config), change,
+                outcome: "automatic repair enabled for failures that last \(delay)")
+        }
+    }
+}
+
+struct RepairDisable: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "disable", abstract: "Disable automatic repair.",
+        discussion: """
+            Example: glustercli repair disable
+            Bricks that were already replaced continue to heal.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+
+    func run() async throws {
+        try await running {
+            try await common.apply(
+                API.repairDisable(), change, outcome: "automatic repair disabled")
+        }
+    }
+}
+
+struct RepairStatus: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "status", abstract: "Show what automatic repair is doing, or why it stopped.",
+        discussion: "Example: glustercli repair status")
+    @OptionGroup var common: CommonOptions
+
+    func run() async throws {
+        try await running {
+            let info = try await common.client.get(API.repairStatus())
+            try render(info, as: common.output, names: info.failures.map(\.name)) {
+                RepairText.status(info)
+            }
+        }
+    }
+}
+
+struct RepairPlanCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "plan", abstract: "List the bricks that automatic repair would rebuild.",
+        discussion: """
+            Example: glustercli repair plan
+            The plan assumes that the current failures last. It also works while repair is disabled.
+            """)
+    @OptionGroup var common: CommonOptions
+
+    func run() async throws {
+        try await running {
+            let plan = try await common.client.get(API.repairPlan())
+            try render(plan, as: common.output, names: plan.bricks.map(\.brick)) {
+                RepairText.plan(plan)
+            }
+        }
+    }
+}

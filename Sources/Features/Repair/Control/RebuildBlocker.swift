@@ -1,0 +1,135 @@
+import Formats
+import GlusterModel
+
+/// Why a brick is not rebuilt automatically, and what the administrator can do.
+struct RebuildBlocker: Hashable, Sendable, Codable {
+    enum Kind: String, Sendable, Codable {
+        /// The rest of the set does not have all files.
+        case noCopy
+        case noSpace
+        /// The rebuild needs a decision or a command from an administrator.
+        case manual
+        /// A node cannot be fenced safely.
+        case fence
+        case tooManyFailures
+        case maintenance
+        /// `replace-brick` rejected the request.
+        case refused
+    }
+
+    var kind: Kind
+    var reason: String
+    var next: String
+    var command: String
+
+    private init(_ kind: Kind, _ reason: String, next: String, command: String) {
+        (self.kind, self.reason, self.next) = (kind, reason, next)
+        self.command = "glustercli " + command
+    }
+
+    // MARK: The whole cluster
+
+    static let rollout = Self(
+        .maintenance, "a rollout is in progress", next: "let the rollout finish, or stop it",
+        command: "rollout stop")
+
+    static func maintenance(of node: String) -> Self {
+        Self(
+            .maintenance, "node \(node) is in maintenance",
+            next: "end the maintenance when the node is ready",
+            command: "peer maintenance exit \(node.shellWord)")
+    }
+
+    static func tooManyNodes(_ count: Int, of total: Int) -> Self {
+        Self(
+            .tooManyFailures, "too much has failed at once (\(count) of \(total) nodes are down)",
+            next: "check the power and the network, and bring the nodes back",
+            command: "peer status")
+    }
+
+    static func tooManyDevices(_ count: Int, of total: Int) -> Self {
+        Self(
+            .tooManyFailures, "too much has failed at once (\(count) of \(total) devices)",
+            next: "check the controllers and mounts, or replace the devices manually",
+            command: "device list")
+    }
+
+    // MARK: One brick
+
+    static func notStarted(_ volume: VolumeName) -> Self {
+        Self(
+            .manual, "volume \(volume) is not started", next: "start the volume",
+            command: "volume start \(volume)")
+    }
+
+    static func healDisabled(_ volume: VolumeName) -> Self {
+        Self(
+            .manual, "self-heal is disabled on volume \(volume)", next: "enable self-heal",
+            command: "volume heal \(volume) enable")
+    }
+
+    static func noRedundancy(_ volume: VolumeName) -> Self {
+        Self(
+            .noCopy, "volume \(volume) has no redundancy",
+            next: "bring the node or disk back, or restore the files from a backup",
+            command: "volume status \(volume)")
+    }
+
+    static func noCopy(_ volume: VolumeName) -> Self {
+        Self(
+            .noCopy, "a set of volume \(volume) has no complete copy online",
+            next: "bring the nodes or disks back", command: "volume status \(volume)")
+    }
+
+    static func notOnDevice(_ volume: VolumeName) -> Self {
+        Self(
+            .manual, "a brick of volume \(volume) is not on a device that gd2 manages",
+            next: "replace the brick manually", command: "volume status \(volume)")
+    }
+
+    static func unconfirmedWrites(_ volume: VolumeName) -> Self {
+        Self(
+            .manual,
+            "volume \(volume) accepts writes on one brick, so a failed brick may have "
+                + "the only copy of some changes",
+            next: "bring the node or disk back, or evacuate it with --failed to accept that loss",
+            command: "volume status \(volume)")
+    }
+
+    /// `state` completes the sentence, such as "is offline".
+    static func otherBrick(_ name: String, _ state: String, _ volume: VolumeName) -> Self {
+        Self(
+            .manual, "another brick in the same set of volume \(volume) (\(name)) \(state)",
+            next: "bring the set's offline bricks back, and let them heal",
+            command: "volume status \(volume)")
+    }
+
+    static func noSpace(_ reason: String) -> Self {
+        Self(
+            .noSpace, reason, next: "add or enable a device, or delete unused volumes",
+            command: "device list")
+    }
+
+    static func severalFences(_ nodes: [String]) -> Self {
+        Self(
+            .fence,
+            "nodes \(nodes.joined(separator: ", ")) of the same volume are down, and repair "
+                + "fences only one node at a time",
+            next: "bring the nodes back, or power them off and evacuate them with --fence",
+            command: "peer status")
+    }
+
+    /// `evidence` follows the node's name, such as "still responds at 10.0.0.3".
+    static func mayBeRunning(_ node: String, _ evidence: String) -> Self {
+        Self(
+            .fence, "node \(node) \(evidence), so its bricks may be serving clients",
+            next: "start gd2 on \(node) and check its network, or power the node off",
+            command: "peer show \(node.shellWord)")
+    }
+
+    static func refused(_ message: String) -> Self {
+        Self(
+            .refused, message, next: "remove the cause, and gd2 retries within 5 minutes",
+            command: "repair plan")
+    }
+}

@@ -1,0 +1,67 @@
+import Feature
+import GD2Error
+import GlusterModel
+import VolumeData
+
+/// Follows the recorded rebuilds until their new bricks have healed, and emits their events. Each
+/// event precedes the change to the record, so a crash can repeat an event but not lose it.
+struct RebuildTracker: Sendable {
+    let survey: FailureSurvey
+    let core: any VolumeCore
+
+    /// Returns the rebuilds that have not ended.
+    func advance(_ rebuilds: [RepairRecord.Rebuild]) async throws(GD2Error)
+        -> [RepairRecord.Rebuild]
+    {
+        var open: [RepairRecord.Rebuild] = []
+        for var rebuild in rebuilds {
+            // The replacement may have failed, or its brick may have left the volume since.
+            guard let volume = survey.volumes.first(where: { $0.id == rebuild.volume }),
+                let new = volume.topology.bricks.first(where: { $0.index == rebuild.old.index }),
+                new.id != rebuild.old.id, rebuild.new == nil || rebuild.new?.id == new.id
+            else {
+                try await RepairRecord.remove([rebuild.key], core)
+                continue
+            }
+            let data = ["old-brick": core.name(of: rebuild.old), "new-brick": core.name(of: new)]
+            if rebuild.new == nil {
+                rebuild.new = new
+                let event = FeatureEvent("repair.started", gluster: nil, data: data)
+                try await core.emit([event], of: volume)
+                try await RepairRecord.store(rebuild, as: rebuild.key, core)
+            }
+            guard await hasHealed(new, of: volume) else {
+                open.append(rebuild)
+                continue
+            }
+            let event = FeatureEvent("repair.finished", gluster: nil, data: data)
+            try await core.emit([event], of: volume)
+            try await RepairRecord.remove([rebuild.key], core)
+        }
+        return open
+    }
+
+    /// False if another failure keeps the heal from finishing. Such a rebuild must not delay the
+    /// rebuilds of other sets.
+    func canFinish(_ rebuild: RepairRecord.Rebuild) -> Bool {
+        guard let volume = survey.volumes.first(where: { $0.id == rebuild.volume }),
+            let new = volume.topology.bricks.first(where: { $0.id == rebuild.new?.id }),
+            volume.head.state == .started, survey.failure(of: new) == nil
+        else { return false }
+        guard case .replicate = volume.topology.layout else { return true }
+        return !volume.members(ofSetWith: new).contains {
+            survey.failure(of: $0) != nil && survey.state(of: $0) == .down
+        }
+    }
+
+    private func hasHealed(_ brick: Brick, of volume: Volume) async -> Bool {
+        guard survey.state(of: brick) != .down else { return false }
+        let wanted = CopyCalls.Bricks(
+            volume: volume.id, indices: [brick.index], generation: volume.head.generation)
+        let answer = await core.query(CopyCalls.reports, wanted, on: [brick.peer])[brick.peer]
+        guard case .success(let reports) = answer, let report = reports[brick.index] else {
+            return false
+        }
+        return report.failure == nil && report.fill == .filled
+    }
+}

@@ -1,0 +1,55 @@
+import CoreFoundation
+import Disks
+import Glibc
+import GlusterModel
+import HostSystem
+import Volgen
+import VolumeData
+
+/// The facts that the health check reads from one brick's disk. The initializer blocks.
+struct DiskReading: Sendable {
+    private static let sampledEntries = 32
+
+    var space: BrickUsage?
+    var rootMode: UInt32?
+    var count: HealCount?
+    var sample: [String] = []
+    var hasHealedSample = false
+
+    /// `previous` is the ``sample`` of the last reading.
+    init(_ brick: Brick, layout: SubvolumeLayout, isOnline: Bool, previous: [String]) {
+        // The directory of an offline brick may be an empty mount point.
+        if isOnline { readSpace(of: brick) }
+        guard layout.isHealed else { return }
+        let latest = HealHandlers.settledBefore(in: layout)
+        count = HealHandlers.count(of: brick, settledBefore: latest, isOnline: isOnline)
+        guard count?.entries ?? 0 > 0 else { return }
+        let index = HealIndex(brick.path)
+        hasHealedSample = !previous.allSatisfy(index.contains)
+        _ = index.scan(settledBefore: latest) { id in
+            sample.append(id)
+            return sample.count < Self.sampledEntries
+        }
+    }
+
+    private mutating func readSpace(of brick: Brick) {
+        let path = "\(brick.path)"
+        var (disk, root) = (statvfs(), stat())
+        guard statvfs(path, &disk) == 0, stat(path, &root) == 0 else { return }
+        rootMode = root.st_mode & 0o7777
+        let unit = UInt64(disk.f_frsize)
+        var usage = BrickUsage(
+            fileSystem: UInt64(root.st_dev), capacityBytes: unit * UInt64(disk.f_blocks),
+            usedBytes: unit * UInt64(disk.f_blocks - min(disk.f_bfree, disk.f_blocks)),
+            freeBytes: unit * UInt64(disk.f_bavail))
+        (usage.inodes, usage.freeInodes) = (UInt64(disk.f_files), UInt64(disk.f_favail))
+        // statvfs(3) does not show the quota of a btrfs subvolume.
+        if let limit = brick.space, limit.provisioner == "btrfs",
+            let used = Btrfs.limitedUsage(ofSubvolumeAt: path)
+        {
+            usage.freeBytes = min(usage.freeBytes, limit.bytes - min(used, limit.bytes))
+            (usage.capacityBytes, usage.usedBytes) = (used + usage.freeBytes, used)
+        }
+        space = usage
+    }
+}

@@ -1,0 +1,125 @@
+import GlusterModel
+import RESTAPI
+import StoreAPI
+
+/// The cluster's health according to the event log. The log is the only record of what has been
+/// announced, so any node can take over. A problem whose event has expired is announced again.
+struct AnnouncedHealth: Hashable, Sendable {
+    static let problem = "health.problem"
+    static let resolved = "health.resolved"
+    static let volumeChanged = "volume.health.changed"
+    static let disconnected = "peer.disconnected"
+    static let connected = "peer.connected"
+    private static let healthy = VolumeHealth.State.healthy.rawValue
+
+    /// The data of each open problem's event, by finding ID.
+    private(set) var problems: [String: [String: String]] = [:]
+    /// The data of the last event of each started volume that is not healthy, by volume ID.
+    private(set) var volumes: [String: [String: String]] = [:]
+    private(set) var unreachable: Set<String> = []
+
+    init(_ events: some Sequence<EventInfo>) {
+        for event in events {
+            let data = event.data ?? [:]
+            switch event.name {
+            case Self.problem: problems[data["finding.id"] ?? ""] = data
+            case Self.resolved: problems[data["finding.id"] ?? ""] = nil
+            case Self.volumeChanged:
+                let isOver = [Self.healthy, "stopped", "deleted"].contains(data["condition"])
+                volumes[data["volume.id"] ?? ""] = isOver ? nil : data
+            case Self.disconnected: unreachable.insert(data["peer.name"] ?? "")
+            case Self.connected, EventName.peerRemoved.rawValue:
+                unreachable.remove(data["peer.name"] ?? "")
+            default: break
+            }
+        }
+    }
+
+    /// A difference between the announced and the current health.
+    struct Change: Sendable {
+        /// The same in every examination that finds this difference.
+        var key: String
+        var event: StoredEvent
+    }
+
+    /// `peers` has the ID of each node, by name. `uncertain` names the volumes with a brick that
+    /// was not checked; their problems stay open.
+    func changes(to found: DoctorInfo, peers: [String: String], uncertain: Set<String>) -> [Change]
+    {
+        let silent = Set(found.findings.filter { $0.code == "PEER_SILENT" }.compactMap(\.name))
+        return nodeChanges(silent, peers) + problemChanges(found.findings, silent, uncertain)
+            + volumeChanges(found.volumes ?? [])
+    }
+
+    private func nodeChanges(_ silent: Set<String>, _ peers: [String: String]) -> [Change] {
+        silent.symmetricDifference(unreachable).sorted().compactMap { name in
+            guard let id = peers[name] else { return nil }
+            let (event, gluster) =
+                silent.contains(name)
+                ? (Self.disconnected, "PEER_DISCONNECT") : (Self.connected, "PEER_CONNECT")
+            return Change(
+                key: "\(event) \(id)",
+                event: StoredEvent(event, gluster: gluster, ["peer.name": name, "peer.id": id]))
+        }
+    }
+
+    private func problemChanges(
+        _ findings: [FindingInfo], _ silent: Set<String>, _ uncertain: Set<String>
+    ) -> [Change] {
+        // Errors come first, so they win if two findings have the same ID.
+        let current = Dictionary(findings.map { ($0.id, $0) }) { first, _ in first }
+        let raised = current.sorted { $0.key < $1.key }.filter { id, finding in
+            finding.cause == nil && problems[id]?["severity"] != finding.severity
+        }.map { id, finding in
+            Change(
+                key: "\(finding.severity) \(id)",
+                event: StoredEvent(Self.problem, gluster: nil, Self.data(of: finding)))
+        }
+        let resolved = problems.sorted { $0.key < $1.key }.filter { id, data in
+            current[id] == nil && !uncertain.contains(data["volume.name"] ?? "")
+                && !silent.contains(data["peer.name"] ?? "")
+        }.map { id, data in
+            let kept = data.filter { !["message", "command"].contains($0.key) }
+            return Change(key: "no \(id)", event: StoredEvent(Self.resolved, gluster: nil, kept))
+        }
+        return raised + resolved
+    }
+
+    private static func data(of finding: FindingInfo) -> [String: String] {
+        let data = [
+            "finding.id": finding.id, "code": finding.code, "severity": finding.severity,
+            "message": String(finding.why.prefix(Limits.eventTextMax)),
+            "command": finding.command.count <= Limits.eventTextMax ? finding.command : nil,
+            "volume.name": finding.volume, "peer.name": finding.node,
+            "brick": finding.kind == "brick" ? finding.name : nil,
+        ]
+        return data.compactMapValues(\.self)
+    }
+
+    private func volumeChanges(_ current: [VolumeHealthInfo]) -> [Change] {
+        let ids = Set(current.map(\.id))
+        let deleted = volumes.filter { !ids.contains($0.key) }.map {
+            VolumeHealthInfo(id: $0.key, name: $0.value["volume.name"] ?? "", state: "deleted")
+        }
+        return (current + deleted).compactMap { volume in
+            let announced = volumes[volume.id]?["condition"]
+            guard volume.condition != nil || announced != nil else { return nil }
+            let (previous, condition) = (
+                announced ?? Self.healthy, volume.condition ?? volume.state
+            )
+            guard condition != previous else { return nil }
+            var data = [
+                "volume.name": volume.name, "volume.id": volume.id, "condition": condition,
+                "previous": previous,
+            ]
+            data["tolerated-failures"] = volume.toleratedFailures.map { "\($0)" }
+            return Change(
+                key: "\(condition) \(volume.id)",
+                event: StoredEvent(Self.volumeChanged, gluster: nil, data))
+        }
+    }
+}
+
+extension EventLog {
+    var announcedHealth: AnnouncedHealth { AnnouncedHealth(events(after: Place()).events) }
+}

@@ -1,0 +1,16 @@
+import FoundationEssentials
+import GD2Error
+
+extension APICall {
+    /// Returns the time in a query parameter, or nil if the parameter is absent.
+    func time(_ name: String) throws(GD2Error) -> Date? {
+        guard let text = query[name] else { return nil }
+        guard let date = try? Date(text, strategy: .iso8601) else {
+            throw GD2Error(
+                .invalid,
+                "invalid value \"\(text)\" for \(name): expected a time such as "
+                    + "2026-01-31T23:59:59Z")
+        }
+        return date
+    }
+}
