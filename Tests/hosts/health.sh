@@ -297,6 +297,7 @@ cure() {
     has finding || return
     stamp "$f.began"
     if declare -F "cure_$f" >/dev/null; then
+        echo "(not cured by a command)" >"$RESULTS/$f.command"
         "cure_$f" || fail "cure_$f failed"
     else
         command=$(jq -r .command "$RESULTS/$f.finding")

@@ -68,8 +68,9 @@ struct SimulatedHost: ProcessHost {
     func hasSocket(_ path: String) -> Bool { running()[path] != nil }
     func place(of brick: Brick) -> any BrickPlace { Place(node: node, path: brick.path) }
 
+    var multiplexer: any Multiplexer { NoMultiplexer() }
+
     // Nothing in the simulation uses these.
-    var multiplexer: any Multiplexer { preconditionFailure("multiplexing is off") }
     func waits(of pid: Int32) -> [String: [Int]] { [:] }
     func signIn(to brick: BrickPath, of volume: Volume, on port: Int) async -> Bool { true }
     func removeSocket(_ path: String) {}
@@ -112,4 +113,19 @@ struct SimulatedHost: ProcessHost {
         func settle() {}
         func note(_ brick: BrickID) {}
     }
+}
+
+/// Multiplexing is off, so a starting brick only removes its old log link.
+private struct NoMultiplexer: Multiplexer {
+    private func unused() -> Never { preconditionFailure("multiplexing is off") }
+
+    func link(_ log: String, to shared: String?) { if shared != nil { unused() } }
+    func volfile(_ id: String, for pid: Int32?) async -> String? { unused() }
+    func attach(_ volfile: String, id: String, to place: SharedProcessID) async throws { unused() }
+    func detach(_ brick: BrickPath, from place: SharedProcessID) async throws { unused() }
+    func has(_ brick: BrickPath, in place: SharedProcessID) async -> Bool? { unused() }
+    func openBricks(of pid: Int32) async -> Int { unused() }
+    func listed(in place: SharedProcessID) -> [BrickPath] { unused() }
+    func list(_ bricks: [BrickPath], in place: SharedProcessID) throws { unused() }
+    func keepMounted(_ brick: BrickPath, for place: SharedProcessID) async { unused() }
 }

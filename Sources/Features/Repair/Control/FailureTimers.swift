@@ -20,7 +20,7 @@ struct FailureTimers: Sendable {
     }
 
     /// Keeps the time that a replacement took from counting as a gap.
-    mutating func resume(at now: Duration) { lastSurvey = now }
+    mutating func skipGap(until now: Duration) { lastSurvey = now }
 
     /// The failures that had lasted for `delay` at the last survey.
     func expired(after delay: Duration) -> Set<FailedPart> {

@@ -159,7 +159,7 @@ final class RepairRunner: Sendable {
         }
         let now = clock.now()
         memory.withLock { [refusal] memory in
-            memory.timers.resume(at: now)
+            memory.timers.skipGap(until: now)
             guard let refusal else { return }
             memory.refusals[item.brick.id, default: RebuildRefusal()].add(refusal, at: now)
         }

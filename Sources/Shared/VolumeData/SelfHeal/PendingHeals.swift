@@ -21,6 +21,8 @@ package struct HealNote: Hashable, Sendable, Codable {
     /// The bricks that this brick blames for missing changes. It blames itself after an interrupted
     /// write.
     package var accused: [HealKind: Set<Int>]
+    /// When this copy was last written, in nanoseconds since 1970 by its node's clock.
+    package var modifiedNs: Int64?
 
     package init(gfid: String, path: String, accused: [HealKind: Set<Int>]) {
         self.gfid = gfid
@@ -54,5 +56,5 @@ package struct HealListing: Hashable, Sendable, Codable {
     /// lengthen names.
     package static let bytesMax = 1 << 20
     /// The size of an entry without its path.
-    package static let noteBytes = 150
+    package static let noteBytes = 185
 }

@@ -12,6 +12,9 @@ struct HealIndex {
     private let now: Int
     private let root: String
     private let index: String
+    /// With `settledBefore`, also excludes files whose attributes changed in the last few seconds.
+    /// `cp -p` and rebalances set an old modification time before the write has been committed.
+    var skipsRecentChanges = false
 
     /// The length of a GFID as text. The base file that the links point to has a longer name.
     private static let idLength = 36
@@ -76,6 +79,14 @@ struct HealIndex {
     /// An entry that cannot be examined counts as listed.
     func contains(_ id: String) -> Bool { access("\(index)/\(id)", F_OK) == 0 || errno != ENOENT }
 
+    /// Nil if the file cannot be examined.
+    func modifiedNs(of id: String) -> Int64? {
+        var status = stat()
+        guard stat(handle(id), &status) == 0 else { return nil }
+        let time = status.st_mtim
+        return Int64(exactly: (Double(time.tv_sec) * 1e9 + Double(time.tv_nsec)).rounded())
+    }
+
     private func handle(_ id: String) -> String {
         "\(root)/\(id.prefix(2))/\(id.dropFirst(2).prefix(2))/\(id)"
     }
@@ -103,6 +114,11 @@ struct HealIndex {
         guard logged("stat", path, stat(path, &status), expecting: [ELOOP]) == 0 else {
             // Treat a dangling symbolic link like any other file.
             return errno != ENOENT || lstat(path, &status) == 0
+        }
+        if skipsRecentChanges,
+            (0..<HealLimits.changingSeconds).contains(time(nil) - status.st_ctim.tv_sec)
+        {
+            return false
         }
         // Users can set the modification time to the future, but not the change time.
         return min(status.st_mtim.tv_sec, status.st_ctim.tv_sec) < latest

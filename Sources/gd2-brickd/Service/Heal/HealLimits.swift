@@ -21,4 +21,6 @@ enum HealLimits {
     static let readingPoll = Duration.milliseconds(25)
     /// After this time without a write, an index entry for a dispersed file means a pending heal.
     static let settlingSeconds = 60
+    /// A dispersed write is committed when its eager lock is released, by default after 1 s.
+    static let changingSeconds = 5
 }

@@ -16,9 +16,10 @@ extension PendingHeals {
         var (files, left) = ([HealNote](), bytes)
         let end = ContinuousClock.now + HealLimits.notesTime
         for id in ids {
-            let file = HealNote(
+            var file = HealNote(
                 gfid: id, path: names.path(of: id) ?? "",
                 accused: Self.accused(names.attributes(prefix, of: id)))
+            file.modifiedNs = HealIndex(path).modifiedNs(of: id)
             left -= HealListing.noteBytes + file.path.utf8.count
             guard left > 0 && ContinuousClock.now < end || files.isEmpty else { break }
             files.append(file)

@@ -24,7 +24,11 @@ struct DiskReading: Sendable {
         let latest = HealHandlers.settledBefore(in: layout)
         count = HealHandlers.count(of: brick, settledBefore: latest, isOnline: isOnline)
         guard count?.entries ?? 0 > 0 else { return }
-        let index = HealIndex(brick.path)
+        var index = HealIndex(brick.path)
+        index.skipsRecentChanges = true
+        if latest != nil, let settled = index.count(settledBefore: latest) {
+            count?.entries = settled
+        }
         hasHealedSample = !previous.allSatisfy(index.contains)
         _ = index.scan(settledBefore: latest) { id in
             sample.append(id)

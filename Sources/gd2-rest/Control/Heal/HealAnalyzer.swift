@@ -80,6 +80,17 @@ struct HealAnalyzer {
         return "its \(what) changed on each replica while the other replicas were unreachable"
     }
 
+    /// Returns the data brick with the most recently written copy of an entry of `brick`, or nil if
+    /// no other brick lists the same file.
+    func newestCopy(of entry: HealEntry, on brick: Brick) -> Brick? {
+        let set = volume.topology.subvolumes.first { $0.contains(brick) } ?? []
+        let copies = set.filter { !$0.isArbiter }.compactMap { member in
+            known[member.index]?[entry.gfid]?.modifiedNs.map { (brick: member, time: $0) }
+        }
+        let hasOneID = !ids.values.contains { $0[entry.path]?.count ?? 0 > 1 }
+        return copies.count > 1 && hasOneID ? copies.max { $0.time < $1.time }?.brick : nil
+    }
+
     private static func parent(of path: String) -> String {
         let parent = path.prefix(upTo: path.lastIndex(of: "/") ?? path.startIndex)
         return parent.isEmpty ? "/" : String(parent)

@@ -65,6 +65,10 @@ struct Causes {
         }
         if finding.code == "BRICK_UNKNOWN" { return node?.id }
         if finding.code == "BRICK_OFFLINE" { return bricks[name] }
+        // A hung self-heal daemon does not confirm its options either.
+        if finding.code == "OPTIONS_NOT_APPLIED", finding.severity == "warning" {
+            return fullVolumes[name] == nil ? "HEAL_STALLED volume \(name)" : nil
+        }
         let full = finding.code == "HEALS_PENDING" || finding.code == "HEAL_STALLED"
         return (Self.ofBrick.contains(finding.code) ? volumes[name] : nil)
             ?? (full ? fullVolumes[name] : nil)

@@ -151,10 +151,13 @@ extension SurveyedVolume {
     func aSplitBrainIsNotShownAsHealing(path: String, argument: String) throws {
         var volume = try SurveyedVolume.sample()
         volume.setBacklog([1, 1, 0])
-        let entries = [HealEntry(path: path, gfid: "1"), HealEntry(path: path, gfid: "1")]
-        let found = HealHealth.findings(of: volume, splitBrains: entries)
+        var conflict = HealHealth.Conflict(entry: HealEntry(path: path, gfid: "1"))
+        let found = HealHealth.findings(of: volume, splitBrains: [conflict, conflict])
         #expect(found.map(\.code) == ["SPLIT_BRAIN"])
         #expect(found.first?.command.hasSuffix("latest-mtime \(argument)") == true)
+        conflict.source = "h1:/b0"
+        let command = HealHealth.findings(of: volume, splitBrains: [conflict]).first?.command
+        #expect(command?.hasSuffix("source-brick h1:/b0 \(argument)") == true)
     }
 
     @Test func capacityCountsEachFileSystemOnce() throws {

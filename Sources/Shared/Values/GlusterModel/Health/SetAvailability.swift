@@ -28,7 +28,7 @@ struct SetAvailability {
             return copies == bricks.count || arbiter.brick.map(isOnline) ?? true
         }
         if let raisedQuorum { return online.count >= raisedQuorum }
-        // Exactly half of the bricks are a quorum only if they include the first (`afr_has_quorum`).
+        // Half of the bricks are a quorum only if they include the first (`afr_has_quorum`).
         if quorum.kind == .auto, online.count * 2 == bricks.count {
             return online.first == bricks.first
         }

@@ -7,6 +7,14 @@ import VolumeData
 
 /// The findings about pending heals and split brain.
 enum HealHealth {
+    struct Conflict: Sendable {
+        var entry: HealEntry
+        /// The brick with the newest copy. `latest-mtime` is only a fallback: it rejects attribute
+        /// conflicts (GlusterFS afr-self-heal-common.c), and the self-heal daemon can make the
+        /// times that it compares equal.
+        var source: String?
+    }
+
     /// Examines the pending entries only of the volumes that can have a split brain.
     static func findings(of volumes: [SurveyedVolume], _ core: any VolumeCore) async
         -> [FeatureFinding]
@@ -19,18 +27,24 @@ enum HealHealth {
         let found = await suspects.gather { volume in
             let bricks = await HealRoutes.info(of: volume, core)
             let judge = await HealSurvey.judge(volume, bricks, turns: 1, core)
-            return [(volume.id, volume.topology.bricks.flatMap { judge.splitBrains(of: $0.index) })]
+            let conflicts = volume.topology.bricks.flatMap { brick in
+                judge.splitBrains(of: brick.index).map { entry in
+                    Conflict(
+                        entry: entry,
+                        source: judge.newestCopy(of: entry, on: brick).map(core.name))
+                }
+            }
+            return [(volume.id, conflicts)]
         }
         let split = Dictionary(found) { $1 }
         return healed.flatMap { findings(of: $0, splitBrains: split[$0.volume.id] ?? []) }
     }
 
-    static func findings(of surveyed: SurveyedVolume, splitBrains: [HealEntry]) -> [FeatureFinding]
-    {
+    static func findings(of surveyed: SurveyedVolume, splitBrains: [Conflict]) -> [FeatureFinding] {
         let total = surveyed.sets.map(surveyed.backlog).reduce(0, +)
         let split = splitBrain(splitBrains, surveyed.volume)
         // Waiting does not heal a split brain.
-        let isExplained = split != nil && total <= Set(splitBrains.map(\.gfid)).count
+        let isExplained = split != nil && total <= Set(splitBrains.map(\.entry.gfid)).count
         let waiting = isExplained ? nil : backlog(of: surveyed, total: total)
         let stall = waiting.flatMap { stalled(surveyed, waiting: $0) }
         return [split, stall ?? pending(surveyed, waiting: waiting)].compactMap(\.self)
@@ -44,19 +58,21 @@ enum HealHealth {
         }
     }
 
-    private static func splitBrain(_ entries: [HealEntry], _ volume: Volume) -> FeatureFinding? {
+    private static func splitBrain(_ conflicts: [Conflict], _ volume: Volume) -> FeatureFinding? {
+        let byFile = Dictionary(conflicts.map { (argument($0.entry), $0) }) { first, _ in first }
         // A directory is listed if one of its files conflicts, so the longest path comes first.
-        let files = Set(entries.map(argument)).sorted { ($1.count, $0) < ($0.count, $1) }
+        let files = byFile.keys.sorted { ($1.count, $0) < ($0.count, $1) }
         guard let first = files.first else { return nil }
         let more = files.count - Limits.filesNamed
+        let policy = byFile[first]?.source.map { "source-brick \($0.shellWord)" } ?? "latest-mtime"
         return FeatureFinding(
             code: "SPLIT_BRAIN", isError: true, volume: volume.name,
             why: "\(files.count.counted("entry is", "entries are")) in split brain and will not "
                 + "heal automatically: \(files.prefix(Limits.filesNamed).joined(separator: ", "))"
                 + (more > 0 ? " and \(more) more" : ""),
             next: "choose which copy to keep (docs/operators/split-brain.md); to keep the most "
-                + "recently modified copy and overwrite the others, run",
-            command: "glustercli volume heal \(volume.name) split-brain latest-mtime \(first)")
+                + "recently written copy and overwrite the others, run",
+            command: "glustercli volume heal \(volume.name) split-brain \(policy) \(first)")
     }
 
     /// Returns the entry's path for a command line, or its GFID if the path cannot be typed.

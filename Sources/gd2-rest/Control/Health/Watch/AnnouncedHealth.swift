@@ -46,16 +46,16 @@ struct AnnouncedHealth: Hashable, Sendable {
     /// was not checked; their problems stay open.
     func changes(to found: DoctorInfo, peers: [String: String], uncertain: Set<String>) -> [Change]
     {
-        let silent = Set(found.findings.filter { $0.code == "PEER_SILENT" }.compactMap(\.name))
-        return nodeChanges(silent, peers) + problemChanges(found.findings, silent, uncertain)
+        let down = Set(found.findings.filter { $0.code == "PEER_SILENT" }.compactMap(\.name))
+        return nodeChanges(down, peers) + problemChanges(found.findings, down, uncertain)
             + volumeChanges(found.volumes ?? [])
     }
 
-    private func nodeChanges(_ silent: Set<String>, _ peers: [String: String]) -> [Change] {
-        silent.symmetricDifference(unreachable).sorted().compactMap { name in
+    private func nodeChanges(_ down: Set<String>, _ peers: [String: String]) -> [Change] {
+        down.symmetricDifference(unreachable).sorted().compactMap { name in
             guard let id = peers[name] else { return nil }
             let (event, gluster) =
-                silent.contains(name)
+                down.contains(name)
                 ? (Self.disconnected, "PEER_DISCONNECT") : (Self.connected, "PEER_CONNECT")
             return Change(
                 key: "\(event) \(id)",
@@ -64,7 +64,7 @@ struct AnnouncedHealth: Hashable, Sendable {
     }
 
     private func problemChanges(
-        _ findings: [FindingInfo], _ silent: Set<String>, _ uncertain: Set<String>
+        _ findings: [FindingInfo], _ down: Set<String>, _ uncertain: Set<String>
     ) -> [Change] {
         // Errors come first, so they win if two findings have the same ID.
         let current = Dictionary(findings.map { ($0.id, $0) }) { first, _ in first }
@@ -77,7 +77,7 @@ struct AnnouncedHealth: Hashable, Sendable {
         }
         let resolved = problems.sorted { $0.key < $1.key }.filter { id, data in
             current[id] == nil && !uncertain.contains(data["volume.name"] ?? "")
-                && !silent.contains(data["peer.name"] ?? "")
+                && !down.contains(data["peer.name"] ?? "")
         }.map { id, data in
             let kept = data.filter { !["message", "command"].contains($0.key) }
             return Change(key: "no \(id)", event: StoredEvent(Self.resolved, gluster: nil, kept))
