@@ -40,7 +40,8 @@ cli_on 3 volume bitrot gv0 scrub ondemand && fail "a paused scrubber is started"
 cli_on 3 volume bitrot gv0 scrub resume || fail resume
 scrub() { cli_on 3 volume bitrot gv0 scrub ondemand; }
 wait_for 30 scrub scrub || { scrub; fail "scrub ondemand"; }
-found() { status 1 -o name | grep -Ex 'h2:/run/bricks/a/(d/f|link)'; }
+# GlusterFS joins the names of a file with colons.
+found() { status 1 -o name | grep -Ex 'h2:/run/bricks/a(/d/f:/link|/link:/d/f)'; }
 wait_for 90 "the corrupted file" found || { status; on 2 tail -n 30 /var/log/glusterfs/scrub-gv0.log; fail "the file is not found"; }
 status
 finding() { cli_on 1 doctor -o json | jq -e '.findings | any(.code == "FILES_CORRUPTED" and .name == "gv0")'; }

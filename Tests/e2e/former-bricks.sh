@@ -77,7 +77,7 @@ intact sized
 delete sized
 must trash empty sized --yes
 [ "$(images)" = 0 ] || fail "the image is left"
-refused "no node has a deleted or outdated volume named sized" trash restore sized
+refused "cannot find a restorable volume named sized" trash restore sized
 end_if_short
 
 say "and expires"

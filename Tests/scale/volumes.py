@@ -1,5 +1,5 @@
 """Measures changes and restarts with 100 volumes and with many. Usage: volumes.py VOLUMES CHURN"""
-import os, shutil, signal, socket, struct, sys, time
+import os, shutil, signal, socket, struct, subprocess, sys, time
 from concurrent.futures import ThreadPoolExecutor
 from api import API, megabytes, spread
 
@@ -41,6 +41,11 @@ def sizes(title):
     store = api.call("GET", "/cluster/members")[0]["members"][0]["database-bytes"] >> 20
     print(f"{title}MB: " + "   ".join(f"{name} {megabytes(pid(name))}" for name in PROGRAMS) + f"   store {store}", flush=True)
 
+def time_status():
+    began = time.monotonic()
+    assert subprocess.run([os.environ["BIN"] + "/glustercli", "status"], stdout=subprocess.DEVNULL).returncode <= 1
+    return (time.monotonic() - began) * 1000
+
 def get_volfile():
     """GETSPEC (GlusterFS protocol-common.h)."""
     call = struct.pack(">12I", 1, 0, 2, 14398633, 2, 2, 0, 0, 0, 0, 0, 2) + b"v1\0\0" + struct.pack(">I", 0)
@@ -72,6 +77,7 @@ fill(101, count)
 measure(f"{count} volumes")
 print(f"  ms for a list: all {api.call('GET', '/volumes')[1]:.0f}, again {api.call('GET', '/volumes')[1]:.0f}, a page {api.call('GET', '/volumes?limit=100')[1]:.0f}")
 api.call("POST", "/volumes/v1/start", {})
+print(f"  ms for glustercli status, median / p99: {spread([time_status() for _ in range(11)])}")
 print("  seconds from a restart to the first answer: " + "   ".join([
     restart("gd2-rest", lambda: api.call("GET", "/volumes/v1")),
     restart("gd2-pmap", get_volfile),

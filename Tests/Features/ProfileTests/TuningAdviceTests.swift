@@ -65,7 +65,7 @@ import VolumeOptions
         #expect(advice.reasons.first == "29% of the requests are lookups that a cache might save")
         #expect(advice.text.contains("\n  glustercli volume set gv0 group metadata-cache\n"))
         #expect(advice.undo == "glustercli volume set gv0 profile.metadata-cache off")
-        #expect(advice.text.contains("can use the old file for 10 min"))
+        #expect(advice.text.contains("can see stale data for 10 min"))
         #expect(!advice.text.contains("partial"))
     }
 
@@ -148,7 +148,7 @@ import VolumeOptions
     @Test func partialProfileIsStated() throws {
         let advice = try advise([RecordedProfiles.small[0], nil])
         #expect(advice.workload == .smallFiles)
-        #expect(advice.text.contains("without 1 brick:\n  - h1:/b: the node is unreachable\n"))
+        #expect(advice.text.contains("missing 1 brick:\n  - h1:/b: the node is unreachable\n"))
     }
 
     @Test func noProfileAtAllIsAnError() {

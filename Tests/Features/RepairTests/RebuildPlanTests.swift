@@ -35,7 +35,7 @@ import Testing
         #expect(try await blockers(site).first?.contains("n4:/d1: node is down") == true)
     }
 
-    @Test(arguments: [(1, "has no redundancy"), (2, "accepts writes on one brick")])
+    @Test(arguments: [(1, "has no redundancy"), (2, "has a write quorum of one brick")])
     func aBrickThatMayHaveTheOnlyCopyIsSkipped(replicas: Int, reason: String) async throws {
         let site = try await RepairSite(nodes: 4)
         try await site.create("v", on: Array([3, 2].prefix(replicas))) {
@@ -55,7 +55,7 @@ import Testing
         site.setDown(3)
         #expect(try await blockers(site) == ["none"])
         site.state.withLock { $0.unfilled = [other.path] }
-        #expect(try await blockers(site).first?.hasSuffix("is not known to have healed") == true)
+        #expect(try await blockers(site).first?.hasSuffix("may still be healing") == true)
         site.state.withLock { $0.offline = [other.id] }
         #expect(try await blockers(site).first?.hasSuffix("is offline") == true)
     }

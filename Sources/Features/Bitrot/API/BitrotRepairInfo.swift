@@ -1,4 +1,4 @@
-/// A request to repair corrupted files. One request works for only a few seconds.
+/// A request to repair corrupted files. Each request runs for only a few seconds.
 public struct BitrotRepairReq: Hashable, Sendable, Codable {
     /// The `next` field of the previous response. Omit it in the first request.
     public var after: String?

@@ -14,7 +14,7 @@ struct BitrotRepair {
         plan: { body, call, core in try await BitrotRepair(call: call, core: core).plan(body) },
         answer: { body, call, core in try await BitrotRepair(call: call, core: core).run(body) })
 
-    /// One request handles at most this many files, and starts no file after this time.
+    /// A request stops after this many files, or after the file that exceeds this time.
     static let filesMax = 100
     static let timeMax = Duration.seconds(5)
 

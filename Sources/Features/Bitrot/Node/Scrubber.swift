@@ -71,7 +71,7 @@ final class Scrubber: Sendable {
         return ScrubReport(try await send("status", volume, node))
     }
 
-    /// Returns only if a scrub of all online bricks of this node is about to start.
+    /// Starts a scrub. Throws unless the scrub will cover all of this node's online bricks.
     func scrub(_ volume: Volume, on node: any NodeTools) async throws(GD2Error) {
         let end = clock.now() + Self.callTime
         // This also waits for the bricks to load their volfiles.

@@ -31,8 +31,8 @@ extension BrickDetailPart {
             detail.inodes = Self.inodes(values)
             if detail.inodes == nil {
                 detail.message =
-                    "no clients are connected, or the brick was too busy to count its inodes; "
-                    + "try again"
+                    "no inode details are available, because no clients are connected or the brick "
+                    + "was too busy; if clients are connected, try again"
             }
         case .calls: detail.calls = Self.calls(values)
         }

@@ -65,7 +65,7 @@ struct DeviceHealth {
             return FeatureFinding(
                 code: "DEVICE_FILLS", isError: false, volume: volume,
                 why: "cannot check the usage of \(device): \(usage.problem ?? "")",
-                next: "check that the disks of \(entry.node) respond", command: showCommand)
+                next: "check for hung disks on \(entry.node)", command: showCommand)
         }
         guard usage.percent >= Self.highPercent else { return nil }
         let advice = await spaceAdvice()
@@ -119,7 +119,7 @@ struct DeviceHealth {
                     + "still need their files", "glustercli trash empty \(volume.id)"
             )
         }
-        // The move helps only if the target stays below the threshold with full bricks.
+        // A move helps only if the target stays below the threshold even when its bricks fill up.
         let hasRoom = evacuation(as: .disabled).allSatisfy { move in
             guard let to = move.to else { return false }
             let allocated = Int(min(100 * to.share() * to.device.overcommit, 100))

@@ -41,7 +41,7 @@ public struct GeorepCreateReq: Hashable, Sendable, Codable {
 }
 
 extension GeorepCreateReq {
-    /// The field `reason` of the error if the secondary rejects the SSH login.
+    /// The error's `reason` field when the secondary rejects the SSH login.
     package static let missingKey = "missing-key"
 }
 

@@ -5,7 +5,9 @@ package import GlusterModel
 /// The node calls of geo-replication.
 package enum GeoCalls {
     package static let makeKey = NodeAction<VolumeID, GeoKeyPair>("geo-replication.make-key")
-    package static let visit = NodeAction<Visit, RemoteVolume>("geo-replication.visit")
+    /// The SSH connection alone may take 10 s.
+    package static let visit = NodeAction<Visit, RemoteVolume>(
+        "geo-replication.visit", timeout: .seconds(30))
     package static let keys = NodeAction<AcceptedKeys, Bool>("geo-replication.keys")
     package static let seed = NodeAction<Seed, Bool>("geo-replication.seed")
     package static let resetSyncTime = NodeAction<Reset, Bool>("geo-replication.reset-sync-time")

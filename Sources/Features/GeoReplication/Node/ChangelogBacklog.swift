@@ -2,7 +2,7 @@ import Glibc
 import GlusterModel
 import HostSystem
 
-/// Finds a brick's oldest uncopied changelog. GlusterFS keeps only changelogs with changes, as
+/// Finds a brick's oldest uncopied changelog. GlusterFS keeps only non-empty changelogs, as
 /// `YYYY/MM/DD/CHANGELOG.SECONDS` (changelog-helpers.c, `changelog_rollover_changelog`). Unlike
 /// ``ChangelogIndex``, this also works after a long idle time.
 struct ChangelogBacklog {
@@ -26,12 +26,12 @@ struct ChangelogBacklog {
         // A position with a fraction is the time of the last change that a crawl has copied
         // (primary.py, `Xcrawl`). The changelog with that change may never be processed.
         let isFromCrawl = position.dropFirst(4).contains { $0 != 0 }
-        // gsyncd records a changelog as copied with its time minus one second.
+        // After copying a changelog, gsyncd sets `stime` to the changelog's time minus one second.
         return closed.dropFirst(isFromCrawl ? 1 : 0).first { $0 - 1 > synced } ?? now
     }
 
-    /// Returns at least the first four times, if there are that many. `date` has the lowest number
-    /// to enter at each remaining level of directories.
+    /// Returns at least the first four times, if there are that many. `date` is the earliest year,
+    /// month and day to search, without the levels that `directory` already includes.
     private func times(in directory: String, from date: [Int], since: Int) throws -> [Int] {
         guard let names = directoryEntries(directory) else {
             guard errno == ENOENT else { throw Unreadable() }

@@ -68,7 +68,7 @@ enum ToolHandlers {
             }
             return .done(output: "")
         case .authorize(let user, _):
-            // A key that `create push-pem` has pushed from a site with gd2.
+            // This marker identifies a key that a gd2 site sent with `create push-pem`.
             if order.contents.contains(" gd2-copy-") {
                 try await AcceptedKeys.prepare(for: user, on: node)
             }

@@ -19,7 +19,7 @@ struct ProfileSummary: Hashable, Sendable {
         var message: String
     }
 
-    /// Percentages of the operations on names and file contents.
+    /// Each workload's percentage of the metadata and data operations.
     struct Shares: Hashable, Sendable, Encodable {
         var smallFiles: Int
         var vmImages: Int
@@ -32,13 +32,13 @@ struct ProfileSummary: Hashable, Sendable {
         }
     }
 
-    /// The operations that at least one brick must have counted.
+    /// The number of operations that the busiest brick needs for a classification.
     static let minimumOperations = 500
-    /// The share from which one workload dominates.
+    /// A workload dominates at or above this share.
     private static let dominantPercent = 70
-    /// The largest request of a FUSE client, into which it splits sequential I/O.
+    /// A FUSE client's maximum request size. Sequential I/O is split into requests of this size.
     private static let largeBytes = 131_072.0
-    /// The reads or writes per opened file that count as I/O of small files.
+    /// Up to this many reads or writes per opened file count as small-file I/O.
     private static let transfersPerSmallFile = 2
 
     private static let entryCalls = [
@@ -56,7 +56,7 @@ struct ProfileSummary: Hashable, Sendable {
     private(set) var bricks = 0
     /// The longest period that a brick reported.
     private(set) var seconds: Int64 = 0
-    /// The operations on names and file contents of the busiest brick.
+    /// The number of metadata and data operations on the busiest brick.
     private(set) var busiestOperations = 0
     private var hits: [String: Int] = [:]
     private var blocks = 0.0

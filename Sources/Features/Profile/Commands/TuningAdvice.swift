@@ -10,7 +10,7 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
     enum Verdict: String, Hashable, Sendable, Encodable {
         case applyGroup = "apply-group"
         case alreadyApplied = "already-applied"
-        /// No group was measured to help this workload.
+        /// No group helped this workload in the benchmark.
         case defaults
         /// The group suits the workload, but not the volume's other options.
         case keepOptions = "keep-options"
@@ -19,7 +19,7 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
 
     /// The only group that saved requests without hiding new files from other clients.
     private static let cache = "metadata-cache"
-    /// The share of cacheable requests from which the group is worth its caveat.
+    /// The minimum share of cacheable requests that justifies the risk of stale metadata.
     private static let worthwhilePercent = 10
 
     let volume: String
@@ -28,7 +28,7 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
     let requests: Int
     let seconds: Int64
     let missingBricks: [ProfileSummary.MissingBrick]
-    /// The groups whose options all have the group's values on the volume.
+    /// The groups that are fully applied to the volume.
     let appliedGroups: [String]
     private(set) var verdict = Verdict.defaults
     private(set) var group: String?
@@ -90,23 +90,25 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
         case .unknown:
             verdict = .tooLittleData
             reasons.append(
-                "the busiest brick counted \(summary.busiestOperations) of the "
-                    + "\(ProfileSummary.minimumOperations) file operations that are needed")
+                "the busiest brick counted only \(summary.busiestOperations) of the "
+                    + "\(ProfileSummary.minimumOperations) file operations needed for advice")
         case .smallFiles, .mixed:
             considerCache(cache, options, cacheablePercent: summary.cacheablePercent)
         case .vmImages:
             reasons.append(
-                "no group helped random I/O in the benchmark: virt sent 6% more requests than the "
-                    + "defaults, and db-workload sent the same number")
+                "no option group improved random I/O in gd2's own benchmark: compared with the "
+                    + "defaults, clients sent 6% more requests with virt and no fewer with "
+                    + "db-workload")
             guard options["features.shard"] != "on" else { return }
             caveats.append(
-                "virt and distributed-virt have purposes other than speed, such as healing images "
-                    + "in shards; sharding affects only new files, and disabling it later makes "
-                    + "their data unreadable")
+                "the virt and distributed-virt groups also enable sharding, which lets VM images "
+                    + "heal one shard at a time; only new files are sharded, and disabling "
+                    + "sharding later makes those files unreadable")
         case .largeFiles:
             reasons.append(
-                "no group helped sequential I/O in the benchmark: virt sent 79% more requests than "
-                    + "the defaults, and db-workload sent the same number")
+                "no option group improved sequential I/O in gd2's own benchmark: compared with the "
+                    + "defaults, clients sent 79% more requests with virt and no fewer with "
+                    + "db-workload")
         }
     }
 
@@ -158,7 +160,7 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
         caveats += [
             "the group helps only if clients return to the same files within 10 min, which a "
                 + "profile does not show",
-            "a client that is not notified of another client's change can use the old file for 10 "
+            "a client that is not notified of another client's change can see stale data for 10 "
                 + "min, as when a rename replaces a file that has hard links; skip the group if "
                 + "clients must see each other's changes immediately",
         ]

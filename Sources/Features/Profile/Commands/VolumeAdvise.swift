@@ -55,7 +55,7 @@ extension TuningAdvice {
         }
         lines.append("Advice:   \(verdictText)")
         lines += Self.section(
-            "The profile is partial, without \(missingBricks.count.counted("brick"))",
+            "The profile is partial, missing \(missingBricks.count.counted("brick"))",
             missingBricks.map { "\($0.name): \($0.message)".onOneLine })
         lines += Self.section("Reasons", reasons) + Self.section("Caveats", caveats)
         if let command { lines += ["", "To apply:", "  \(command)"] }

@@ -69,7 +69,7 @@ struct SavedVolume: Sendable {
                 separator: ", ")
             throw GD2Error(
                 .notFound,
-                "no node has a deleted or outdated volume named \(name.prefix(130))"
+                "cannot find a restorable volume named \(name.prefix(130))"
                     + (unreachable.isEmpty ? "" : " (no response from \(unreachable))")
                     + "; see glustercli trash list and glustercli doctor")
         }
@@ -160,7 +160,8 @@ struct SavedVolume: Sendable {
         for (place, brick) in volume.topology.bricks.enumerated() where !peers.contains(brick.peer)
         {
             guard let path = try? BrickPath(validating: "/gd2-missing/\(brick.id)") else {
-                throw GD2Error(.internal, "invalid placeholder path for brick \(brick.path)")
+                throw GD2Error(
+                    .internal, "cannot create a placeholder for missing brick \(brick.path)")
             }
             volume.topology.bricks[place] = Brick(
                 id: brick.id, peer: host, path: path, index: brick.index, isArbiter: brick.isArbiter

@@ -35,7 +35,7 @@ public struct RepairInfo: Hashable, Sendable, Codable {
     public var reason: String?
     /// What to do about `reason`.
     public var next: String?
-    /// A command that helps with `next`.
+    /// The suggested command for `next`.
     public var command: String?
     /// Up to 100 failed nodes and devices that still have bricks.
     public var failures: [RepairFailure] = []
@@ -53,7 +53,7 @@ public struct RepairFailure: Hashable, Sendable, Codable {
     public var cause: String
     /// Number of its bricks that have not been replaced.
     public var bricks: Int
-    /// Seconds until its bricks may be rebuilt, or 0 if that time has come.
+    /// Seconds until its bricks may be rebuilt, or 0 if the delay has expired.
     public var secondsLeft: Int
 
     public init(name: String, cause: String, bricks: Int, secondsLeft: Int) {
@@ -90,7 +90,7 @@ public struct RebuildInfo: Hashable, Sendable, Codable {
 
 /// What automatic repair would do if the current failures lasted.
 public struct RepairPlanInfo: Hashable, Sendable, Codable {
-    /// Why no brick would be rebuilt. Absent if nothing stops the repair as a whole.
+    /// The cluster-wide condition that blocks all rebuilds. Absent if there is none.
     public var blocker: String?
     /// The bricks on failed nodes and devices, in the order in which they would be rebuilt.
     public var bricks: [RebuildInfo]

@@ -1,4 +1,4 @@
-/// The effect of a failure that is added to the current failures.
+/// The effect of a hypothetical failure, combined with any current failures.
 public struct WhatIfInfo: Hashable, Sendable, Codable {
     /// What fails, such as `node h2`, `zone east` or `device h2:/dev/sdb`.
     public var failure: String
@@ -26,13 +26,13 @@ public struct WhatIfVolume: Hashable, Sendable, Codable {
 
     /// Name of the volume.
     public var name: String
-    /// The state that its bricks give the volume now: `healthy`, `degraded` or `unavailable`.
+    /// The current state, based on its bricks: `healthy`, `degraded` or `unavailable`.
     public var before: String
     /// The state after the failure: `degraded` or `unavailable`.
     public var after: String
     /// Number of further node failures that the volume would tolerate.
     public var toleratedFailures: Int
-    /// Whether the lost bricks could be rebuilt. The worst case among them.
+    /// Whether the lost bricks could be rebuilt. If they differ, this is the worst outcome.
     public var rebuild: Rebuild
     /// Why `rebuild` is not `automatic`.
     public var reason: String?

@@ -47,7 +47,7 @@ struct FailureSurvey: Sendable {
         try await findFailedDevices(suspects, on: expected.subtracting(downNodes), core)
     }
 
-    /// Returns the failure that has made the brick useless, if any. A running brick is given up
+    /// Returns the failure that affects the brick, if any. A running brick counts as failed
     /// only if an administrator has marked its device as failed.
     func failure(of brick: Brick) -> FailedPart? {
         if downNodes.contains(brick.peer) { return .node(brick.peer) }
@@ -86,7 +86,7 @@ struct FailureSurvey: Sendable {
         }
     }
 
-    /// Adds failures that have not happened.
+    /// Adds hypothetical failures, for `what-if`.
     mutating func assume(_ parts: Set<FailedPart>) {
         for part in parts {
             switch part {
@@ -152,7 +152,7 @@ struct FailureSurvey: Sendable {
         }
     }
 
-    /// The planner returns the nodes that avoid roles only if no other candidate is alive.
+    /// Needs two calls, because the planner omits excluded nodes while any other node is alive.
     private static func alive(_ nodes: Set<PeerID>, _ core: any VolumeCore) async throws(GD2Error)
         -> Set<PeerID>
     {

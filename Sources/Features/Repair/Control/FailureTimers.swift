@@ -19,7 +19,7 @@ struct FailureTimers: Sendable {
         lastSurvey = now.time
     }
 
-    /// Keeps the time that a replacement took from counting as a gap.
+    /// Prevents a slow replacement from counting as a gap between surveys.
     mutating func skipGap(until now: Duration) { lastSurvey = now }
 
     /// The failures that had lasted for `delay` at the last survey.

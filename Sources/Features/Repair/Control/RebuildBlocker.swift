@@ -42,14 +42,14 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
 
     static func tooManyNodes(_ count: Int, of total: Int) -> Self {
         Self(
-            .tooManyFailures, "too much has failed at once (\(count) of \(total) nodes are down)",
+            .tooManyFailures, "too many failures at once (\(count) of \(total) nodes are down)",
             next: "check the power and the network, and bring the nodes back",
             command: "peer status")
     }
 
     static func tooManyDevices(_ count: Int, of total: Int) -> Self {
         Self(
-            .tooManyFailures, "too much has failed at once (\(count) of \(total) devices)",
+            .tooManyFailures, "too many failures at once (\(count) of \(total) devices)",
             next: "check the controllers and mounts, or replace the devices manually",
             command: "device list")
     }
@@ -90,7 +90,7 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func unconfirmedWrites(_ volume: VolumeName) -> Self {
         Self(
             .manual,
-            "volume \(volume) accepts writes on one brick, so a failed brick may have "
+            "volume \(volume) has a write quorum of one brick, so a failed brick may have "
                 + "the only copy of some changes",
             next: "bring the node or disk back, or evacuate it with --failed to accept that loss",
             command: "volume status \(volume)")
@@ -115,7 +115,8 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             .fence,
             "nodes \(nodes.joined(separator: ", ")) of the same volume are down, and repair "
                 + "fences only one node at a time",
-            next: "bring the nodes back, or power them off and evacuate them with --fence",
+            next: "bring the nodes back, or power them off and run glustercli device evacuate NODE "
+                + "for each, with --fence for every node that is down",
             command: "peer status")
     }
 
@@ -129,7 +130,7 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
 
     static func refused(_ message: String) -> Self {
         Self(
-            .refused, message, next: "remove the cause, and gd2 retries within 5 minutes",
+            .refused, message, next: "fix the cause; gd2 will retry within 5 minutes",
             command: "repair plan")
     }
 }

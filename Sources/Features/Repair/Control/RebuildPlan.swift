@@ -42,7 +42,7 @@ struct RebuildPlan: Sendable {
         }
     }
 
-    /// What stops all rebuilds.
+    /// The cluster-wide condition that blocks all rebuilds, if any.
     var blocker: RebuildBlocker? {
         if survey.peers.values.contains(where: { $0.rolloutPhase != nil }) { return .rollout }
         let inMaintenance = survey.peers.values.filter(\.isInMaintenance).map(\.name)
@@ -111,7 +111,7 @@ struct RebuildPlan: Sendable {
         inventory.replace(item.brick, by: new, in: item.volume.name)
     }
 
-    /// The placer shares the inventory's storage, and must be gone before the inventory changes.
+    /// A separate function, so that the placer is released before a write can copy the inventory.
     private func replacement(for item: Item) -> (brick: Brick?, failure: String) {
         var placer = DevicePlacer(inventory)
         if let space = item.brick.space { placer.filter.follow(space) }
@@ -131,7 +131,7 @@ struct RebuildPlan: Sendable {
             switch survey.state(of: other) {
             case .current: continue
             case .down: return .otherBrick(name, "is offline", volume)
-            case .healing: return .otherBrick(name, "is not known to have healed", volume)
+            case .healing: return .otherBrick(name, "may still be healing", volume)
             }
         }
         let quorum = WriteQuorum(of: item.volume)?.bricks ?? 1

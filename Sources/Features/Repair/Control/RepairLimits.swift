@@ -5,7 +5,7 @@ enum RepairLimits {
     static let atOnceDefault = 2
     /// The number of nodes that time failures. One of them rebuilds bricks.
     static let watchers = 3
-    /// After a longer time without a survey, a failure may have ended and begun again.
+    /// A longer gap between surveys resets the timers, because a recovery may have been missed.
     static let surveyGap = Duration.seconds(60)
     /// The number of replacements that one run attempts.
     static let attemptsPerRun = 8

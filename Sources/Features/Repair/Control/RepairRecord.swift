@@ -8,7 +8,7 @@ import GlusterModel
 /// The stored state of automatic repair. It lists no future work: each run plans from the current
 /// failures, so nothing remains queued when a node returns.
 struct RepairRecord: Sendable {
-    /// What the acting node last saw. It is only displayed, and decides nothing.
+    /// The acting node's latest observations, for display only.
     struct Status: Hashable, Sendable, Codable {
         var node: PeerID
         var failures: [Failure]

@@ -129,7 +129,7 @@ final class RepairRunner: Sendable {
         if status != old { try await RepairRecord.store(status, as: RepairRecord.statusKey, core) }
     }
 
-    /// The request accepts no loss of data. If the fenced node has just returned, it is refused.
+    /// The request fails if it would lose data, or if the node to be fenced has just returned.
     private func rebuild(
         _ item: RebuildPlan.Item, without downNodes: Set<PeerID>, seen: RepairRecord,
         _ core: any VolumeCore

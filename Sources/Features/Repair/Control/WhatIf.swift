@@ -5,7 +5,7 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// Predicts the effect of a failure that is added to the current failures.
+/// Predicts the effect of a hypothetical failure, combined with any current failures.
 enum WhatIf {
     static let route = API.whatIf.read { call, core in try await answer(call.query, core) }
 
@@ -96,7 +96,9 @@ enum WhatIf {
             return ("zone \(zone)", Set(members.keys.map(FailedPart.node)))
         default:
             throw GD2Error(
-                .invalid, "specify either \"node\" or \"zone\"; \"device\" requires \"node\"")
+                .invalid,
+                "specify what would fail with the query parameter \"node\", \"zone\", "
+                    + "or \"node\" and \"device\"")
         }
     }
 }

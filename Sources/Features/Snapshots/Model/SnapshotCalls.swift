@@ -64,7 +64,7 @@ package struct SnapshotSupport: Hashable, Sendable, Codable {
     }
 }
 
-/// How much a thin pool must grow to end the warning about its usage.
+/// How much a thin pool must grow to clear its usage warning.
 package struct PoolGrowth: Hashable, Sendable, Codable {
     /// `doctor` warns at or above this usage.
     package static let highPercent = 80.0

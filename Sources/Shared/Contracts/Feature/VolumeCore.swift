@@ -91,7 +91,7 @@ public protocol VolumeCore: Sendable {
         _ task: VolumeTask, for kind: String, of volume: Volume, events: [FeatureEvent],
         for call: RouteCall
     ) async throws(GD2Error)
-    /// Records events that belong to no change. With `volume`, they get its name and ID.
+    /// Records standalone events. If `volume` is given, they carry its name and ID.
     func emit(_ events: [FeatureEvent], of volume: Volume?) async throws(GD2Error)
     /// The IDs of the volume's bricks that were last reported as online by a node that is still
     /// alive. Queries no node.

@@ -84,7 +84,7 @@ public struct GraphBuilder {
         }
     }
 
-    /// Returns an option's explicit value for the volfile. The two options for groups keep their
+    /// Returns an option's explicit value for the volfile. The two GID options keep the user's
     /// spelling, as with glusterd (tests/bugs/glusterd/issue-3781.t).
     func written(_ key: String) -> String? {
         guard key == "client.send-gids" || key == "server.manage-gids",

@@ -13,7 +13,7 @@ enum BrickLogLink {
         logged("symlink", log, symlink(String(shared.split(separator: "/").last ?? ""), log))
     }
 
-    /// Leaves alone a file, and a link that the administrator created.
+    /// Does not remove a regular file, or a link that the administrator created.
     static func remove(at log: String) {
         guard let target = try? FileManager.default.destinationOfSymbolicLink(atPath: log),
             ProcessGroup(target.dropLast(".log".count)) != nil

@@ -64,7 +64,7 @@ extension Supervisor {
     }
 
     /// Differently tuned volumes get separate processes, so that a crash under one workload spares
-    /// the others. Unlike glusterd, gd2 stops separating them before that costs much memory.
+    /// the others. Unlike glusterd, gd2 caps the number of such processes to save memory.
     private func processWithRoom(in group: ProcessGroup, for volume: Volume, portKey: String?)
         throws -> SharedProcess
     {

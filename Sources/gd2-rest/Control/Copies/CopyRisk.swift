@@ -78,7 +78,8 @@ struct CopyRisk {
     ) -> String {
         let (name, report) = (names[defect.brick] ?? "", reports[defect.brick])
         switch defect.kind {
-        case .unknown: return "\(name) cannot be examined (\(report?.failure ?? "it is empty"))"
+        case .unknown:
+            return "\(name) cannot be examined (\(report?.failure ?? "its directory is empty"))"
         case .offline: return "\(name) is offline"
         case .unfilled: return "\(name) is new and has not finished healing"
         case .corrupted:

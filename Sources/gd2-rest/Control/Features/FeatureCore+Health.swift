@@ -12,7 +12,7 @@ extension FeatureCore {
         do { try await store(stored) } catch { throw GD2Error(converting: error) }
     }
 
-    /// Writes events that belong to no change.
+    /// Writes events that are not part of a configuration change.
     func store(_ events: [StoredEvent]) async throws {
         let recorder = EventRecorder(mirror: cluster.mirror, gates: cluster.gates)
         for start in stride(from: 0, to: events.count, by: Limits.eventsPerWrite) {

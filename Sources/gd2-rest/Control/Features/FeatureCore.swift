@@ -347,7 +347,7 @@ struct FeatureCore: VolumeCore {
     func send<Kind, Argument, Answer>(
         _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
-        await nodes.send(call, argument, to: peers, within: callTimeout)
+        await nodes.send(call, argument, to: peers, within: call.timeout ?? callTimeout)
     }
 
     private static func failing<Value>(

@@ -5,12 +5,12 @@ import RESTAPI
 struct Causes {
     /// The codes that make a node the cause of other findings, in order of precedence.
     private static let nodeCauses = ["PEER_IN_MAINTENANCE", "PEER_SILENT", "PROGRAM_SILENT"]
-    /// What follows when a node is down.
+    /// The findings that can result from a node being down.
     private static let ofNode: Set = [
         "PEER_SILENT", "PROGRAM_SILENT", "NODE_UNREPORTED", "VOTER_SILENT", "LEFT_TO_CLEAN",
         "PEER_FENCED",
     ]
-    /// What follows when one of a volume's bricks is down.
+    /// The findings that can result from one of a volume's bricks being down.
     private static let ofBrick: Set = [
         "VOLUME_UNWRITABLE", "HEALS_PENDING", "SCRUB_UNKNOWN", "SNAPSHOT_INCOMPLETE",
         "SNAPSHOT_MISSED", "GEO_REPLICATION_FAULTY", "GEO_REPLICATION_BEHIND",

@@ -70,7 +70,7 @@ extension Diagnosis {
         return Finding(
             code: .programUnresponsive, severity: .error, object: .node(node),
             why: "\(program) is not responding; \(meaning)",
-            next: "journalctl -u \(program) may show the cause; to restart it, on \(node), run",
+            next: "on \(node), check journalctl -u \(program), then restart the daemon with",
             command: "systemctl restart \(program)")
     }
 

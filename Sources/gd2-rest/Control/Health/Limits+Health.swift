@@ -27,11 +27,11 @@ extension Limits {
     /// A job that runs longer than this is reported as stuck.
     static let jobSeconds: Int64 = 600
 
-    /// The percentage of a brick's space or inodes that is in use.
+    /// A brick is reported when this percentage of its space or inodes is in use.
     static let brickPercent = 90
     /// A brick with less free space is full, even if `storage.reserve` is 0.
     static let brickFreeBytesMin = 1_048_576.0
-    /// Sets are uneven if the fullest has this percentage in use, and the emptiest this much less.
+    /// Sets are uneven if the fullest is at least this full, and `unevenPoints` above the emptiest.
     static let unevenFromPercent = 50
     static let unevenPoints = 30
     static let bricksNamed = 3
@@ -44,6 +44,7 @@ extension Limits {
     static let healthWait = Duration.seconds(4)
     /// The task runs every 15 s, so this means every fourth run.
     static let healthEvery = Duration.seconds(55)
+    static let healthEveryIfBusy = Duration.seconds(175)
     static let healthConfirmedAfter = Duration.seconds(10)
     /// One node records health events, and the others stand by.
     static let healthWatchers = 3

@@ -97,8 +97,8 @@ struct NetworkSpec {
         guard network.tls != .required || isBack || map.back != nil else {
             throw GD2Error(
                 .conflict,
-                "cannot require TLS on network \(network.name) until the nodes have their own "
-                    + "network; create a network named back first"
+                "cannot require TLS on network \(network.name) until traffic between nodes has a "
+                    + "separate network; first create a network named \"back\""
             )
         }
         for range in network.subnets + network.clients {

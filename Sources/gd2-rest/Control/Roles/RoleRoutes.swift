@@ -52,7 +52,7 @@ extension RoleChoice.Reason {
         switch self {
         case .kept: "already holds the role"
         case .spread: "spreads the load"
-        case .onlyChoice: "the other nodes are down, are excluded from roles or have no replica"
+        case .onlyChoice: "the only eligible node that has a suitable brick online"
         case .onlyExcluded: "chosen despite being excluded, because no other node is eligible"
         case .noCandidate: "no brick is online"
         }

@@ -89,8 +89,8 @@ struct SecondarySite {
         return found
     }
 
-    /// Returns the line for `authorized_keys`. It ends with the mark by which a failover suspends
-    /// the key. The key comes from gd2-rest, so nothing but its type and data may pass.
+    /// Returns the line for `authorized_keys`. A failover finds the key by the marker at the end.
+    /// The key comes from gd2-rest, so only its type and data are copied into the line.
     static func line(for key: String, volumeID: String) throws(Refusal) -> String {
         let fields = key.split(whereSeparator: \.isWhitespace).prefix(2).joined(separator: " ")
         guard fields.wholeMatch(of: #/(?:ssh|ecdsa)-[a-z0-9\-]+ [A-Za-z0-9+/=]+/#) != nil else {

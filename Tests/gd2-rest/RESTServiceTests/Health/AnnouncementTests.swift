@@ -104,6 +104,19 @@ private func finding(_ id: String, node: String? = nil, severity: String = "erro
         #expect(rounds == [["health.problem"], ["health.problem"], [], ["health.resolved"]])
     }
 
+    @Test func aBusyNodePostponesChecksUnlessANodeHasFailed() {
+        var schedule = WatchSchedule()
+        func isDue(_ seconds: Int, nodes: UInt64 = 3, isBusy: Bool = false) -> Bool {
+            schedule.begin(
+                at: .seconds(seconds), alive: Set((0..<nodes).map { PeerID(high: 0, low: $0) }),
+                offline: [], isBusy: isBusy, hasPending: false)
+        }
+        let idle = [isDue(0), isDue(45), isDue(60)]
+        let busy = [isDue(225, isBusy: true), isDue(240, isBusy: true)]
+        let failed = isDue(255, nodes: 2, isBusy: true)
+        #expect(idle == [true, false, true] && busy == [false, true] && failed)
+    }
+
     @Test func stoppingAVolumeEndsItsCondition() {
         var log = Log()
         let rounds = [log.announce([], nil), log.announce([], "degraded"), log.announce([], nil)]

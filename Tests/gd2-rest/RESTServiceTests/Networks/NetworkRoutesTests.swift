@@ -89,7 +89,7 @@ import Testing
             let office = #"{"name":"office","subnets":["10.0.2.0/24"],"tls":"Required"}"#
             let early = try await Self.send(rest, .post, "", office)
             #expect(
-                early.status == 409 && early.text.contains("create a network named back first"),
+                early.status == 409 && early.text.contains("first create a network named"),
                 "\(early)")
             let back = #"{"name":"back","subnets":["10.0.1.0/24"]}"#
             #expect(try await Self.send(rest, .post, "", back).status == 201)

@@ -102,7 +102,7 @@ final class CopyInspector: Sendable {
             copy.names.count + 1 == Int(status.st_nlink)
         else {
             return ScrubbedCopy(
-                failure: "has not recorded all names of the file; restore it through a mount")
+                failure: "has not recorded all hard links; restore the file through a mount")
         }
         // If a directory is healed from the brick that has lost a name, the name is deleted on the
         // other bricks (afr-self-heal-name.c, `__afr_selfheal_name_do`).

@@ -27,7 +27,7 @@ struct BrickMover: Sendable {
         let peers = Set(bricks.map(\.peer))
         guard peers.contains(node), try await core.workers(Self.nodes, among: peers).contains(node)
         else { return }
-        // Bricks on devices prove that the gate is open, so an idle run needs only one request.
+        // Bricks on devices imply an open feature gate, so an idle run needs one store request.
         guard try await !core.settings(MoveOrder.table.name).isEmpty else { return }
         let orders = try await MoveOrder.table.all(core)
         let inventory = try await DeviceInventory(core)

@@ -84,7 +84,7 @@ enum SessionHealth {
             return FeatureFinding(
                 code: "GEO_REPLICATION_BEHIND", isError: false, volume: volume.name,
                 why: "cannot check geo-replication on \(node): \(error.message)",
-                next: "check that gd2-brickd and the disks of \(node) respond",
+                next: "check gd2-brickd and the disks on \(node)",
                 command: "glustercli geo-replication status \(volume.name)")
         }
         return nil

@@ -46,8 +46,13 @@ public struct NodeCall<Kind: Sendable, Argument: Codable & Sendable, Answer: Cod
     /// must never change.
     public let name: String
     public private(set) var source = CallSource.anyNode
+    /// Replaces gd2-rest's default timeout, for a call that is known to be slow.
+    public private(set) var timeout: Duration?
 
-    public init(_ name: String) { self.name = name }
+    public init(_ name: String, timeout: Duration? = nil) {
+        self.name = name
+        self.timeout = timeout
+    }
 
     public init(_ name: String, from source: CallSource) where Kind == CallKind.Action {
         self.name = name

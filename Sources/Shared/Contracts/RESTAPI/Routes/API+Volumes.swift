@@ -31,5 +31,5 @@ extension API {
         access: RouteAccess(.operator))
     public static let volfileProblems = APIRoute<String, Void, [VolfileProblem]>(
         "VolfileProblems", .get, "/v1/volumes/{volume}/volfile-problems",
-        "List the bricks and daemons that may not be running with a volume's current options.")
+        "List the bricks and daemons that have not applied or confirmed a volume's options.")
 }

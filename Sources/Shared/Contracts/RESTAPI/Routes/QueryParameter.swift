@@ -27,5 +27,6 @@ extension QueryParameter {
     static let pageStart = text("continue", "Cursor from the previous page's `Link` header.")
     static let metadataKey = text("key", "List only items whose metadata has this key.")
     static let metadataValue = text(
-        "value", "List only items with this metadata value. If `key` is set, match only that key.")
+        "value",
+        "List only items with this metadata value. With `key`, that key must have the value.")
 }

@@ -114,8 +114,8 @@ enum HealHealth {
                 : "glustercli volume set \(volume.name) \(SelfHealDaemon.option(of: volume)) on")
     }
 
-    /// A heal has stalled if a set has been complete for longer than the daemon's crawl interval,
-    /// and none of its entries has healed.
+    /// A heal has stalled if all bricks of a set have been online for longer than the daemon's
+    /// crawl interval, and none of the set's entries has healed.
     private static func stalled(_ surveyed: SurveyedVolume, waiting: String) -> FeatureFinding? {
         let volume = surveyed.volume
         guard SelfHealDaemon.isOn(volume) else { return nil }

@@ -100,7 +100,7 @@ enum SpaceHealth {
         let mebibytes = max(capacity >> 21, 1)
         let size = mebibytes < 2_048 ? "\(mebibytes)M" : "\(mebibytes >> 10)G"
         return (
-            "delete files, or grow the volume; to add 50%, run",
+            "delete files, or grow the volume; to grow it by 50%, run",
             "glustercli volume grow \(name) \(size)"
         )
     }
@@ -153,7 +153,7 @@ enum SpaceHealth {
             code: "BRICK_UNCHECKED", isError: false, volume: surveyed.volume.name,
             why: "cannot read the usage or the pending heals of \(first.name)"
                 + (bricks.count > 1 ? " and \((bricks.count - 1).counted("other brick"))" : ""),
-            next: "the disk is overloaded or failing; to look for errors, on \(first.node), run",
+            next: "the disk is overloaded or failing; check the kernel log on \(first.node) with",
             command: "journalctl -k -p warning")
     }
 }

@@ -7,12 +7,10 @@ import StoreMirror
 import Synchronization
 
 /// Turns changes of health into events. One node examines the cluster every minute, and sooner when
-/// a node or a brick comes or goes.
+/// a node or a brick goes offline or online.
 final class HealthWatcher: Sendable {
     private struct State {
-        var examinedAt: Duration?
-        /// The offline bricks and nodes at that time.
-        var outages: Set<String> = []
+        var schedule = WatchSchedule()
         /// When each change that has not been announced yet was first found.
         var pending: [String: Duration] = [:]
     }
@@ -40,20 +38,20 @@ final class HealthWatcher: Sendable {
         let candidates = alive.filter { cluster.peers[$0]?.isWitness == false }.sorted()
             .prefix(Limits.healthWatchers)
         guard let rank = candidates.firstIndex(of: node) else { return }
-        let (now, outages) = (core.nodes.local.clock.now(), outages(cluster, alive))
+        let (local, offline) = (core.nodes.local, offlineBricks(cluster))
+        let now = local.clock.now()
+        let isBusy = local.isHostBusy() || !TransactionRunner.journals(local.mirror.view).isEmpty
         let isDue = state.withLock { state in
-            let isDue =
-                !state.pending.isEmpty || state.outages != outages
-                || state.examinedAt.map { now - $0 >= Limits.healthEvery } ?? true
-            if isDue { (state.examinedAt, state.outages) = (now, outages) }
-            return isDue
+            let hasPending = !state.pending.isEmpty
+            return state.schedule.begin(
+                at: now, alive: alive, offline: offline, isBusy: isBusy, hasPending: hasPending)
         }
         guard isDue else { return }
         guard await !isWatched(by: Set(candidates[..<rank])) else {
             return state.withLock { $0.pending = [:] }
         }
         let changes = try await changes(cluster)
-        // A change must last for two examinations, so that a restart or a slow node is no event.
+        // A change must last for two checks, so that a restart or a slow node causes no event.
         let confirmed = state.withLock { state in
             let known = state.pending
             state.pending = Dictionary(changes.map { ($0.key, known[$0.key] ?? now) }) { $1 }
@@ -63,17 +61,14 @@ final class HealthWatcher: Sendable {
         state.withLock { state in for change in confirmed { state.pending[change.key] = nil } }
     }
 
-    private func outages(_ cluster: ClusterState, _ alive: Set<PeerID>) -> Set<String> {
+    private func offlineBricks(_ cluster: ClusterState) -> Set<BrickID> {
         let bricks = cluster.volumes.values.filter { $0.head.state == .started }.flatMap { volume in
             volume.topology.allBricks.filter { !cluster.isReportedOnline($0, of: volume) }
         }
-        return Set(
-            bricks.map { "\($0.id)" }
-                + cluster.peers.keys.filter { !alive.contains($0) }.map { "\($0)" }
-        )
+        return Set(bricks.map(\.id))
     }
 
-    /// True if this task works on one of `peers`. A node can be up while its gd2-rest is not.
+    /// True if this task is running on one of `peers`. A node can be up while its gd2-rest is not.
     private func isWatched(by peers: Set<PeerID>) async -> Bool {
         guard !peers.isEmpty else { return false }
         let answers = await core.nodes.query(TaskCalls.list, TaskFilter(name: Self.name), on: peers)
