@@ -64,6 +64,8 @@ run_printed "To apply:"
 advised '.verdict == "already-applied" and .["applied-groups"] == ["metadata-cache"]'
 run_printed "To undo:"
 advised '.verdict == "apply-group"'
+# A running brick ignores the removal of this option (GlusterFS server.c, `server_reconfigure`).
+must volume set gv0 network.inode-lru-limit 16384
 
 cli_on 1 volume profile gv0 stop || fail "profile stop"
 refused 2 "profiling is not enabled" profile gv0 info

@@ -109,12 +109,15 @@ gd2 volume create sized --size 300M --tags btrfs
 gd2 volume create loop --size 300M --tags images
 serve sized; serve loop
 gd2 volume grow loop 300M
+await "no event reports the growth" 'glustercli events --volume loop --since 10m -o name | grep -x volume.expanded'
 await "the image has not grown" '[ $(df -m --output=size /mnt/loop | tail -n 1) -gt 400 ]'
 check "the subvolume has no limit" 'btrfs qgroup show -r /mnt/btrfs | grep -E "3[0-9]{2}[.][0-9]+MiB"'
 
 feature Repair
 check "the failure has no effect" 'glustercli what-if device h1 /mnt/btrfs | grep "^sized .*unavailable .*impossible"'
+check "a delay without a unit is accepted" 'glustercli repair enable --after 30 2>&1 | grep "add a unit"'
 gd2 repair enable --after 1h
+check "the delay is reset" 'glustercli repair enable --at-once 3 | grep "last 1 h"'
 gd2 device edit h1 /data/images --state failed
 gd2 task run repair
 check "the failure is not timed" 'glustercli repair status | grep "^h1:/data/images .*marked as failed"'

@@ -230,7 +230,9 @@ poll() { until "$@"; do [ $SECONDS -lt $deadline ] || return 1; sleep 2; done; }
 
 OWN='select(.code == $code and (.volume // .node) == $subject)'
 query() { jq -ner --arg code "${CODE[$f]}" --arg subject "$v" --arg severity "${SEVERITY[$f]}" "input | $1"; }
-examine() { run 'glustercli doctor -o json' >"$RESULTS/doctor"; }
+# Faults can be checked concurrently, so shared results are replaced atomically.
+save() { local temporary=$RESULTS/$BASHPID.new status; "${@:2}" >"$temporary"; status=$?; mv "$temporary" "$RESULTS/$1"; return $status; }
+examine() { save doctor run 'glustercli doctor -o json'; }
 # Runs doctor only if the last result in this step does not match.
 doctor_shows() { query "$1" <"$RESULTS/doctor" >/dev/null 2>&1 || { examine; query "$1" <"$RESULTS/doctor" >/dev/null; }; }
 has_condition() { doctor_shows ".volumes | any(.name == \"$1\" and .condition == \"$2\")"; } # VOLUME CONDITION
@@ -243,7 +245,7 @@ has_event() { # STAMP NAME [FILTER]
     on h1 glustercli events --since "$(<"$RESULTS/$1")" $(is_node || echo --volume "$v") -o json |
         query "any(.name == \"$2\" and (.data | (.[\"volume.name\"] // .[\"peer.name\"]) == \$subject and ${3:-true}))" >/dev/null
 }
-scrape() { on h1 curl -sf --unix-socket /run/gd2/rest.sock http://localhost/metrics >"$RESULTS/metrics"; }
+scrape() { save metrics on h1 curl -sf --unix-socket /run/gd2/rest.sock http://localhost/metrics; }
 has_series() { scrape && grep "^$1{" "$RESULTS/metrics" | grep -F "=\"$2\"" | grep -qF "=\"$3\""; } # METRIC VALUE VALUE
 lacks_problem() { ! has_series gd2_problem "${CODE[$f]}" "$v" && grep -q '^gd2_store_current 1' "$RESULTS/metrics"; }
 # Replays the scraped series. Only the expected alert may fire for this fault.
@@ -259,8 +261,8 @@ alert_fires() {
                 input_series: [inputs | capture("(?<series>.*) (?<values>[^ ]+)$") | .values += "+0x800"],
                 promql_expr_test: [{
                     expr: "count by (alertname) (ALERTS{alertstate=\"firing\", \($labels)})", eval_time: $after,
-                    exp_samples: [{labels: "{alertname=\"\($alert)\"}", value: 1}]}]}]}' >"$RESULTS/rules.yml" &&
-        promtool test rules "$RESULTS/rules.yml"
+                    exp_samples: [{labels: "{alertname=\"\($alert)\"}", value: 1}]}]}]}' >"$RESULTS/$f.yml" &&
+        promtool test rules "$RESULTS/$f.yml"
 }
 # A new mount has nothing in its cache. Bricks in /data are also compared directly, because a mount hides a bad replica.
 is_intact() { # VOLUME
@@ -268,8 +270,8 @@ is_intact() { # VOLUME
     for brick in "$LABDIR"/h?/data/"$1"; do
         [ ! -d "$brick" ] || diff -rq -x '.*' "$LABDIR/h1/data/expected/$1" "$brick" || return
     done
-    run "mkdir -p /mnt/check && mount -t glusterfs h1:/$1 /mnt/check || exit
-        diff -rq -x '.*' -x ballast /data/expected/$1 /mnt/check; status=\$?; umount /mnt/check
+    run "mkdir -p /mnt/check-$f && mount -t glusterfs h1:/$1 /mnt/check-$f || exit
+        diff -rq -x '.*' -x ballast /data/expected/$1 /mnt/check-$f; status=\$?; umount /mnt/check-$f
         [ \$status = 0 ] && dd if=/dev/zero of=/mnt/$1/.probe count=1 conv=fsync status=none && rm /mnt/$1/.probe"
 }
 
@@ -278,8 +280,8 @@ detect() {
     local volume root=".findings[] | $OWN | select(.cause == null)" condition=${CONDITION[$f]}
     has injected || return
     poll doctor_shows "any($root; .severity == \$severity)" || flag "no ${SEVERITY[$f]} ${CODE[$f]} without a cause; found: $(observed)"
-    query "first(.findings[] | $OWN)" <"$RESULTS/doctor" >"$RESULTS/finding" || return
-    mv "$RESULTS/finding" "$RESULTS/$f.finding"
+    query "first(.findings[] | $OWN)" <"$RESULTS/doctor" >"$RESULTS/$f.found" || return
+    mv "$RESULTS/$f.found" "$RESULTS/$f.finding"
     if poll has_event "$f.injected" health.problem '.code == $code and .severity == $severity'; then
         echo health.problem >"$RESULTS/$f.event"
         if poll has_series gd2_problem "${CODE[$f]}" "$v" && alert_fires; then

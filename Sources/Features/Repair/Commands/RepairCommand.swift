@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
 import FeatureAPI
+import GD2Error
 import RESTAPI
 
 struct RepairCommand: AsyncParsableCommand {
@@ -24,14 +25,15 @@ struct RepairEnable: AsyncParsableCommand {
         discussion: """
             Example: glustercli repair enable --after 30m --at-once 4
             Bricks are rebuilt on other devices, and only if the rest of their set has all files.
+            If repair is already enabled, settings that you omit are unchanged.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Option(
         help: ArgumentHelp(
-            "How long a failure must last, such as 30m or 2h. Allow time for a reboot.",
+            "How long a failure must last (default: 30m). Allow time for a reboot.",
             valueName: "duration"))
-    var after = "30m"
+    var after: String?
     @Option(
         help: ArgumentHelp(
             "Maximum number of new bricks that heal at the same time (default: 2).",
@@ -40,12 +42,24 @@ struct RepairEnable: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let config = RepairConfig(afterSeconds: try TimeText.seconds(after), atOnce: atOnce)
+            let seconds = try after.map(Self.seconds)
+            let current = try await common.client.get(API.repairStatus()).config
+            let config = RepairConfig(
+                afterSeconds: seconds ?? current?.afterSeconds ?? 1_800,
+                atOnce: atOnce ?? current?.atOnce)
             let delay = TimeText.short(Int64(config.afterSeconds))
             try await common.apply(
                 API.repairEnable(body: config), change,
                 outcome: "automatic repair enabled for failures that last \(delay)")
         }
+    }
+
+    /// A user who omits the unit may mean minutes, and seconds would start a rebuild at each reboot.
+    private static func seconds(_ text: String) throws -> Int {
+        guard Int(text) == nil else {
+            throw GD2Error(.invalid, "invalid delay \"\(text)\": add a unit, as in 90s, 30m or 2h")
+        }
+        return try TimeText.seconds(text.lowercased())
     }
 }
 

@@ -100,9 +100,9 @@ struct DoctorRoute: Sendable {
         await withTaskGroup(of: HealthFacts.LocalDaemon.self) { group in
             for program in programs {
                 group.addTask {
-                    let answer: Bool? = await local.answer {
-                        try await program.ask()
-                        return true
+                    let limit = max(local.waits.read, Limits.healthWait)
+                    let answer: Bool? = await local.answer(within: limit) {
+                        (try? await program.ask()) == nil ? nil : true
                     }
                     return .init(name: program.name, answers: answer != nil)
                 }

@@ -42,6 +42,10 @@ struct EventsList: AsyncParsableCommand {
                 .query("until", until.map(TimeText.moment))
             guard follow else {
                 let found = try await client.get(request)
+                if found.isEmpty, common.output == .table, (volume ?? since ?? until) != nil {
+                    writeError(
+                        "no events match; volume names are case-sensitive, and times are UTC")
+                }
                 try render(found, as: common.output, names: found.map(\.name)) {
                     found.map(EventText.line).joined()
                 }

@@ -26,9 +26,12 @@ struct TopologyChange: Sendable {
 
     var events: [StoredEvent] {
         let (old, new) = (volume.head, changed.head)
+        let hasGrown =
+            volume.topology.bricks.map(\.id) == changed.topology.bricks.map(\.id)
+            && changed.topology.capacity ?? 0 > volume.topology.capacity ?? 0
         let name: EventName =
-            new.bricksCount == old.bricksCount
-            ? .brickReplaced : new.bricksCount > old.bricksCount ? .volumeExpanded : .volumeShrunk
+            new.bricksCount > old.bricksCount || hasGrown
+            ? .volumeExpanded : new.bricksCount == old.bricksCount ? .brickReplaced : .volumeShrunk
         let bricks = StoredEvent.volume(name, new, ["volume.bricks": "\(new.bricksCount)"])
         return otherEvents + (new.generation == old.generation ? [] : bricks)
             + StoredEvent.options(from: volume.options, to: changed.options, of: old)
