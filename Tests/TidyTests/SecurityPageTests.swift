@@ -8,7 +8,7 @@ import Testing
         where file.lines.contains(where: { $0.contains("= NodeAction<") }) {
             let text = file.lines.joined(separator: "\n")
             let found = text.matches(
-                of: /= NodeAction<.*>\(\s*"([a-z.-]+)"(?:,\s+from: \.(\w+))?\)/)
+                of: /= NodeAction<.*>\(\s*"([a-z.-]+)"(?:,\s+from: \.(\w+))?(?:\)|,\s+timeout:)/)
             #expect(found.count == text.ranges(of: "= NodeAction<").count, "\(file)")
             for match in found {
                 declared[String(match.1)] = match.2.flatMap { callers[String($0)] } ?? "any node"

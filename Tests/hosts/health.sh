@@ -1,6 +1,7 @@
 # Each injected fault has one finding, an event and an alert, and the command that doctor prints cures it. Independent faults are
 # injected together, because an event takes up to 75 s. A failed check does not stop the other faults. CASES selects faults by
 # regular expression.
+# Runs alone, because a busy node postpones its health checks.
 . Tests/hosts/library
 . Tests/hosts/sandboxed
 RESULTS=$LABDIR/health

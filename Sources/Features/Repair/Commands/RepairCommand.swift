@@ -54,7 +54,7 @@ struct RepairEnable: AsyncParsableCommand {
         }
     }
 
-    /// A user who omits the unit may mean minutes, and seconds would start a rebuild at each reboot.
+    /// A user who omits the unit may mean minutes, and with seconds a reboot starts a rebuild.
     private static func seconds(_ text: String) throws -> Int {
         guard Int(text) == nil else {
             throw GD2Error(.invalid, "invalid delay \"\(text)\": add a unit, as in 90s, 30m or 2h")
