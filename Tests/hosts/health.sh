@@ -296,7 +296,7 @@ detect() {
     done
 }
 cure() {
-    local command host=h1 named='on (h[1-3]), run$'
+    local command host=h1 named='on (h[1-3]), (run$|check journalctl)'
     has finding || return
     stamp "$f.began"
     if declare -F "cure_$f" >/dev/null; then
