@@ -10,6 +10,7 @@ import StoreAPI
 /// Snapshots of the store on this node's disk: `snapshots/<epoch>-<revision>-<seconds>.db`.
 struct SnapshotDirectory: Sendable {
     let path: String
+    private let verified = VerifiedSnapshots()
 
     init(stateDirectory: String) { path = stateDirectory + "/snapshots" }
 
@@ -82,9 +83,13 @@ struct SnapshotDirectory: Sendable {
         }
     }
 
-    /// Returns all snapshots, newest first. Each is read in full and verified.
+    /// Returns all snapshots, newest first. Each has been verified within the last hour.
     func all() async throws -> [StoreSnapshot] {
-        try await NIOThreadPool.singleton.runIfActive { try names().compactMap(describe) }
+        try await NIOThreadPool.singleton.runIfActive {
+            try verified.results(for: names().map { path + "/" + $0 }, nowSeconds: time(nil)) {
+                describe(String($0.dropFirst(path.count + 1)))
+            }
+        }
     }
 
     /// Finds a snapshot by its name or path.
