@@ -9,6 +9,11 @@ import Testing
 @testable import RESTControl
 
 @Suite struct AuditTests {
+    @Test func aDayThatDoesNotExistIsRejected() {
+        #expect(APICall.hasValidDay("2028-02-29T23:30:00-05:00"))
+        #expect(!APICall.hasValidDay("2026-02-31T00:00:00Z"))
+    }
+
     private static func stored(_ rest: RESTFixture) async throws -> [AuditInfo] {
         try await rest.store.list(prefix: rest.store.identity().keys.audit).values.map {
             try RecordCoding.decode(AuditInfo.self, from: $0.value)
