@@ -25,4 +25,15 @@ import Testing
         let found = TrashSweeper.due(trash, keeping: 1_000, now: now) { $0 == "/a" ? percent : 0 }
         #expect(found.map(\.low).sorted() == due)
     }
+
+    @Test func anEmptyTrashIsRarelyCheckedWhileTheStoreIsUnchanged() {
+        var schedule = TrashSweeper.Schedule()
+        let idle = (0..<50).filter { _ in schedule.begin(at: 7) }
+        #expect(idle == [0, 1, 2, 3, 40])
+        let afterChange = (0..<9).filter { _ in schedule.begin(at: 8) }
+        #expect(afterChange == [0, 1, 2, 3])
+        schedule.foundBricks()
+        let withBricks = schedule.begin(at: 8)
+        #expect(withBricks)
+    }
 }

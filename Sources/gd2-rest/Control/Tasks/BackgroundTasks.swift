@@ -33,7 +33,7 @@ struct BackgroundTasks: Service {
             guard !state.peers.values.contains(where: \.isUnderGlusterd) else {
                 return .paused(reason: "glusterd still manages some nodes")
             }
-            return .ready(ControlContext(node: node, core: core))
+            return .ready(ControlContext(node: node, core: core, revision: state.revision))
         }
     }
 

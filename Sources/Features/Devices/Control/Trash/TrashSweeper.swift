@@ -4,12 +4,44 @@ import FeatureModel
 import FoundationEssentials
 import GD2Error
 import GlusterModel
+import Synchronization
 
 /// Deletes this node's bricks from the trash when they expire or their device fills up.
-struct TrashSweeper: Sendable {
+final class TrashSweeper: Sendable {
+    /// Bricks enter the trash only after a change in the store, so an idle node rarely needs to
+    /// check an empty trash.
+    struct Schedule {
+        /// The steps that follow a change take some time, so the first checks are never skipped.
+        private static let checksAfterChange = 4
+        private static let runsPerIdleCheck = 40
+
+        private var revision: Int64?
+        private var emptyRuns = 0
+
+        /// Returns true if this run must check the trash.
+        mutating func begin(at revision: Int64) -> Bool {
+            if revision != self.revision { (self.revision, emptyRuns) = (revision, 0) }
+            defer { emptyRuns += 1 }
+            return emptyRuns < Self.checksAfterChange
+                || emptyRuns.isMultiple(of: Self.runsPerIdleCheck)
+        }
+
+        mutating func foundBricks() { emptyRuns = 0 }
+    }
+
+    private let schedule = Mutex(Schedule())
+
     var reconciler: ControlReconciler {
-        .periodic("trash", summary: "Deletes expired bricks from the trash.") {
-            try await self.run(on: $0, $1)
+        ControlReconciler(
+            "trash", summary: "Deletes expired bricks from the trash.",
+            schedule: .every(.seconds(15)), deadline: .seconds(120)
+        ) { context in
+            [
+                ReconcilerRun {
+                    guard self.schedule.withLock({ $0.begin(at: context.revision) }) else { return }
+                    try await self.run(on: context.node, context.core)
+                }
+            ]
         }
     }
 
@@ -21,6 +53,7 @@ struct TrashSweeper: Sendable {
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
         let trash = await FormerSurvey(of: [node], core).records.flatMap(\.volume.trash)
         guard !trash.isEmpty else { return }
+        schedule.withLock { $0.foundBricks() }
         let devices = try await Device.table.all(core).values.filter { $0.peer == node }
         let usages = await core.deviceUsage(of: devices)
         let due = Self.due(

@@ -86,10 +86,13 @@ public struct ControlContext: Sendable {
     /// The node that runs the task.
     public let node: PeerID
     public let core: any VolumeCore
+    /// The store's revision, which stays the same while the cluster is idle.
+    public let revision: Int64
 
-    public init(node: PeerID, core: any VolumeCore) {
+    public init(node: PeerID, core: any VolumeCore, revision: Int64 = 0) {
         self.node = node
         self.core = core
+        self.revision = revision
     }
 }
 
