@@ -45,6 +45,9 @@ extension Limits {
     /// The task runs every 15 s, so this means every fourth run.
     static let healthEvery = Duration.seconds(55)
     static let healthEveryIfBusy = Duration.seconds(175)
+    /// The cluster is idle once this many checks in a row have repeated the previous result.
+    static let healthChecksUntilIdle = 2
+    static let healthEveryIfIdle = Duration.seconds(295)
     static let healthConfirmedAfter = Duration.seconds(10)
     /// One node records health events, and the others stand by.
     static let healthWatchers = 3

@@ -104,17 +104,52 @@ private func finding(_ id: String, node: String? = nil, severity: String = "erro
         #expect(rounds == [["health.problem"], ["health.problem"], [], ["health.resolved"]])
     }
 
+    @Test func aSecondFailureOfTheSameKindIsAnnounced() {
+        var log = Log()
+        let one = [finding("PROGRAM_SILENT node h3")]
+        let rounds = [
+            log.announce(one), log.announce(one + one), log.announce(one + one), log.announce([]),
+        ]
+        #expect(rounds == [["health.problem"], ["health.problem"], [], ["health.resolved"]])
+        #expect(log.events.map { $0.data?["count"] } == [nil, "2", nil])
+    }
+
     @Test func aBusyNodePostponesChecksUnlessANodeHasFailed() {
         var schedule = WatchSchedule()
         func isDue(_ seconds: Int, nodes: UInt64 = 3, isBusy: Bool = false) -> Bool {
             schedule.begin(
                 at: .seconds(seconds), alive: Set((0..<nodes).map { PeerID(high: 0, low: $0) }),
-                offline: [], isBusy: isBusy, hasPending: false)
+                offline: [], revision: 1, isBusy: isBusy, hasPending: false)
         }
         let idle = [isDue(0), isDue(45), isDue(60)]
         let busy = [isDue(225, isBusy: true), isDue(240, isBusy: true)]
         let failed = isDue(255, nodes: 2, isBusy: true)
         #expect(idle == [true, false, true] && busy == [false, true] && failed)
+    }
+
+    @Test func onlyAHealthyUnchangedClusterIsCheckedLessOften() {
+        /// Returns the minutes at which checks run.
+        func checks(
+            findings: [FindingInfo] = [], usedBytes: (Int) -> UInt64 = { _ in 0 },
+            revision: (Int) -> Int64 = { _ in 1 }
+        ) -> [Int] {
+            var schedule = WatchSchedule()
+            return (0...8).filter { minute in
+                let isDue = schedule.begin(
+                    at: .seconds(60 * minute), alive: [], offline: [], revision: revision(minute),
+                    isBusy: false, hasPending: false)
+                var volume = VolumeHealthInfo(id: "1", name: "gv0", state: "started")
+                volume.size = SizeInfo(capacity: 1 << 40, used: usedBytes(minute), free: 1 << 39)
+                var found = DoctorInfo(node: "h1", checks: 1, findings: findings)
+                found.volumes = [volume]
+                if isDue { schedule.end(with: found) }
+                return isDue
+            }
+        }
+        #expect(checks() == [0, 1, 2, 7])
+        #expect(checks(revision: { $0 < 4 ? 1 : 2 }) == [0, 1, 2, 4, 5])
+        #expect(checks(usedBytes: { UInt64($0) << 20 }) == Array(0...8))
+        #expect(checks(findings: [finding("BRICK_FULL volume gv0")]) == Array(0...8))
     }
 
     @Test func stoppingAVolumeEndsItsCondition() {

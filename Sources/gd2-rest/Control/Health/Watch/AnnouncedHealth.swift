@@ -66,20 +66,27 @@ struct AnnouncedHealth: Hashable, Sendable {
     private func problemChanges(
         _ findings: [FindingInfo], _ down: Set<String>, _ uncertain: Set<String>
     ) -> [Change] {
-        // Errors come first, so they win if two findings have the same ID.
-        let current = Dictionary(findings.map { ($0.id, $0) }) { first, _ in first }
-        let raised = current.sorted { $0.key < $1.key }.filter { id, finding in
-            finding.cause == nil && problems[id]?["severity"] != finding.severity
-        }.map { id, finding in
-            Change(
-                key: "\(finding.severity) \(id)",
-                event: StoredEvent(Self.problem, gluster: nil, Self.data(of: finding)))
+        // Findings can share an ID, such as those for two stopped daemons on one node.
+        let current = Dictionary(grouping: findings, by: \.id)
+        let raised = current.sorted { $0.key < $1.key }.compactMap { id, all -> Change? in
+            let roots = all.filter { $0.cause == nil }
+            // Errors come first, so they determine the severity.
+            guard var finding = roots.first else { return nil }
+            finding.why = roots.map(\.why).joined(separator: "; ")
+            var data = Self.data(of: finding)
+            data["count"] = roots.count > 1 ? "\(roots.count)" : nil
+            guard ["severity", "count"].contains(where: { problems[id]?[$0] != data[$0] }) else {
+                return nil
+            }
+            return Change(
+                key: "\(finding.severity) \(roots.count) \(id)",
+                event: StoredEvent(Self.problem, gluster: nil, data))
         }
         let resolved = problems.sorted { $0.key < $1.key }.filter { id, data in
             current[id] == nil && !uncertain.contains(data["volume.name"] ?? "")
                 && !down.contains(data["peer.name"] ?? "")
         }.map { id, data in
-            let kept = data.filter { !["message", "command"].contains($0.key) }
+            let kept = data.filter { !["message", "command", "count"].contains($0.key) }
             return Change(key: "no \(id)", event: StoredEvent(Self.resolved, gluster: nil, kept))
         }
         return raised + resolved

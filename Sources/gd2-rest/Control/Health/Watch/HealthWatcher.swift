@@ -7,7 +7,7 @@ import StoreMirror
 import Synchronization
 
 /// Turns changes of health into events. One node examines the cluster every minute, and sooner when
-/// a node or a brick goes offline or online.
+/// a node or a brick goes offline or online. A healthy, idle cluster is examined less often.
 final class HealthWatcher: Sendable {
     private struct State {
         var schedule = WatchSchedule()
@@ -44,11 +44,15 @@ final class HealthWatcher: Sendable {
         let isDue = state.withLock { state in
             let hasPending = !state.pending.isEmpty
             return state.schedule.begin(
-                at: now, alive: alive, offline: offline, isBusy: isBusy, hasPending: hasPending)
+                at: now, alive: alive, offline: offline, revision: cluster.revision,
+                isBusy: isBusy, hasPending: hasPending)
         }
         guard isDue else { return }
         guard await !isWatched(by: Set(candidates[..<rank])) else {
-            return state.withLock { $0.pending = [:] }
+            return state.withLock {
+                $0.pending = [:]
+                $0.schedule.end(with: nil)
+            }
         }
         let changes = try await changes(cluster)
         // A change must last for two checks, so that a restart or a slow node causes no event.
@@ -80,6 +84,7 @@ final class HealthWatcher: Sendable {
 
     private func changes(_ cluster: ClusterState) async throws -> [AnnouncedHealth.Change] {
         let (found, surveyed) = try await doctor.examine(isThorough: false)
+        state.withLock { $0.schedule.end(with: found) }
         // Without gd2-store, the other nodes have not been examined.
         guard !found.findings.contains(where: { $0.code == HealthCode.storeUnresponsive.rawValue })
         else { return [] }
