@@ -22,13 +22,16 @@ enum LimitHandlers {
                 of: place.path, on: (current.isEmpty ? bricks : current).map(\.path))
         },
         NodeHandler(LimitCalls.apply) { spec, node throws(GD2Error) in
-            try await apply(spec.limits, to: node.knownVolume(spec.volume), node)
+            try await batches.apply(spec.limits, to: spec.volume) { limits throws(GD2Error) in
+                try await apply(limits, to: node.knownVolume(spec.volume), node)
+            }
         },
         NodeHandler(LimitCalls.usage) { query, node throws(GD2Error) in
             try await usage(of: query.gfids, in: node.knownVolume(query.volume), node)
         },
     ]
 
+    private static let batches = LimitBatches()
     static let diskWait = TimeAmount.seconds(8)
 
     /// Returns the GFID of `path` from the first brick that has it, or "" if no brick does.
