@@ -44,10 +44,18 @@ public struct SnapRestoreReq: Hashable, Sendable, Codable {
 public struct SnapCloneReq: Hashable, Sendable, Codable {
     /// Name of the new volume.
     public var name: String
+    /// Metadata of the new volume. If absent, it has the snapshot's metadata.
+    public var metadata: [String: String]?
 
-    public init(name: String) { self.name = name }
+    public init(name: String, metadata: [String: String]? = nil) {
+        self.name = name
+        self.metadata = metadata
+    }
 
-    enum CodingKeys: String, CodingKey { case name = "clonename" }
+    enum CodingKeys: String, CodingKey {
+        case name = "clonename"
+        case metadata
+    }
 }
 
 /// A snapshot of a volume.

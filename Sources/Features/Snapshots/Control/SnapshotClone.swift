@@ -3,6 +3,7 @@ import FeatureAPI
 import FeatureModel
 import GD2Error
 import GlusterModel
+import RESTAPI
 import Transaction
 
 /// A new volume with the files of a snapshot.
@@ -20,6 +21,10 @@ struct SnapshotClone {
         let own = try Snapshot.name(spec.name, of: "volume")
         guard try await core.volumes().allSatisfy({ $0.name != own }) else {
             throw GD2Error(.conflict, "volume \(own) already exists; choose another name")
+        }
+        try UserMetadata.check(spec.metadata ?? [:])
+        guard spec.metadata?[SharedStorage.metadataKey] == nil else {
+            throw GD2Error(.invalid, "metadata key \(SharedStorage.metadataKey) is reserved")
         }
         let missing = try await snapshot.missingCopies(
             on: core.allPeers(), or: "cannot clone snapshot \(name)", core)
@@ -39,6 +44,7 @@ struct SnapshotClone {
                 copies[brick.index] = brick.copyName(
                     of: snapshot.id, on: snapshot.disks?[brick.index])
             }, former: snapshot.head.volfileName, missing: missing.isEmpty ? nil : missing.sorted())
+        if let metadata = spec.metadata { volume.head.metadata = metadata }
         Self.stop(missing, in: &volume)
     }
 

@@ -45,6 +45,8 @@ public struct FeatureGate: Hashable, Sendable {
     public static let gluster11Options = FeatureGate("glusterfs-11-options", schema: 4)
     /// gfproxy and user xlators: an older gd2-pmap would leave them out of volfiles.
     public static let extendedGraphs = FeatureGate("extended-graphs", schema: 4)
+    /// The provisioner role: an older gd2-rest cannot read such a user, or list any users.
+    public static let provisioner = FeatureGate("provisioner-role", schema: 4)
 }
 
 /// A build of gd2: the store schemas that it supports, and the schema that each feature requires. A
@@ -67,7 +69,7 @@ public struct SuiteBuild: Hashable, Sendable {
         gates: [
             .thinArbiter, .caRotation, .replaceBrick, .jointLock, .featureKeys, .resetBrick,
             .networks, .events, .clusterOptions, .rename, .moveBrick, .zfs, .gluster11Options,
-            .extendedGraphs,
+            .extendedGraphs, .provisioner,
         ])
 
     public var newest: Int { max(lowest, gates.map(\.schema).max() ?? SchemaPlan.first) }

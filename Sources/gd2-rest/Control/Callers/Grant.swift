@@ -39,7 +39,9 @@ package struct Grant: Hashable, Sendable, Codable {
     /// `volume` is the name of the volume in the route's path.
     func require(_ route: RouteDescription, volume: String?) throws(GD2Error) {
         let access = route.access
-        guard role.includes(access.role) else {
+        if role == .provisioner {
+            try Provisioning.require(route)
+        } else if !role.includes(access.role) {
             throw GD2Error(
                 .notAllowed,
                 "\(route.name) requires the \(access.role.rawValue) role, but your role is "

@@ -16,6 +16,7 @@ struct VolumeHealthRoute: Sendable {
                 let state = try cluster.current()
                 let volumes = state.volumes.values.filter {
                     $0.head.snapshot == nil && call.caller.grant.covers("\($0.name)")
+                        && [nil, "\($0.name)"].contains(call.query["volume"])
                 }
                 let survey = BrickSurvey(
                     nodes: nodes, state: state, timeout: nodes.local.patient.waits.read)

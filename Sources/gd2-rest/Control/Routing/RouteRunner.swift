@@ -56,6 +56,7 @@ package struct RouteRunner: Sendable {
         try await cluster.checkServerQuorum(route.description, call)
         guard try call.flag(dryRunParameter) else { return try await audited(route, call) }
         guard let plan = route.plan else { throw Self.unsupported("dry-run=true", route, call) }
+        try Provisioning.check(call, of: route.description)
         _ = try await tags.require(route.description, call)
         return RouteResponse(status: 200, body: .json(try ByteBuffer(json: await plan(call))))
     }
@@ -151,6 +152,7 @@ package struct RouteRunner: Sendable {
         async throws
         -> RouteResponse
     {
+        try Provisioning.check(call, of: route.description)
         let traits = route.description.traits
         guard !changeRequest.isAsync || traits.contains(.job) else {
             throw Self.unsupported("async=true", route, call)

@@ -46,6 +46,7 @@ package struct Routes: Sendable {
             RoleRoutes(core: core).listed,
             VolumeRoutes(cluster: cluster, bricks: nodes, pmap: pmap).listed,
             VolumeChangeRoutes(core: core, jobs: jobs).listed,
+            CapacityRoute(core: core).listed,
             MetadataRoute(cluster: cluster).listed,
             OptionRoutes(options: core.options, opVersions: opVersions, admissions: core.admissions)
                 .listed,
@@ -62,7 +63,7 @@ package struct Routes: Sendable {
             TraceRoutes(local: local).listed,
             PluginRoutes(plugins: plugins, local: local).listed,
             metrics.listed(events: events),
-            UserRoutes(local: local).listed,
+            UserRoutes(local: local, gates: cluster.gates).listed,
             AuditRoute(log: audit).listed,
             FeatureRoutes(features: features, core: core).listed,
         ]

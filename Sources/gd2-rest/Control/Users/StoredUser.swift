@@ -48,6 +48,12 @@ struct StoredUser: Hashable, Sendable, Codable {
                     + "followed by *"
             )
         }
+        guard request.role != .provisioner || request.volumes != nil else {
+            throw GD2Error(
+                .invalid,
+                "a provisioner must be limited to some volumes; add a pattern, such as "
+                    + "--volume 'k8s-*'")
+        }
         self.name = name
         grant = Grant(role: request.role, volumes: request.volumes)
     }

@@ -3,10 +3,12 @@ import GD2Error
 import RESTAPI
 import StoreAPI
 import StoreMirror
+import StoreSchema
 
 /// Users and their tokens.
 struct UserRoutes: Sendable {
     let local: LocalStore
+    let gates: FeatureGates
 
     var listed: [RouteHandler] { users + tokens }
 
@@ -70,6 +72,7 @@ struct UserRoutes: Sendable {
         old: StoredUser?, new: StoredUser
     ) {
         let wanted = try StoredUser(Self.name(call), body)
+        if body.role == .provisioner { try await gates.require(.provisioner) }
         let key = { (keys: StoreKeys) in keys.user(wanted.name) }
         let (old, new) = try await local.update(at: key, isDryRun: isDryRun) { (old: StoredUser?) in
             guard old != nil || stored.count < Limits.usersMax else {

@@ -9,7 +9,7 @@ struct UserOptions: ParsableArguments {
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The user's name.", completion: .names(in: API.userList())) var name: String
     @Option(
-        help: "The user's role: viewer, operator or admin.",
+        help: "The user's role: viewer, operator, admin or provisioner.",
         completion: .list(Role.allCases.map(\.rawValue)))
     var role: String
     @Option(
@@ -21,7 +21,8 @@ struct UserOptions: ParsableArguments {
     func save() async throws {
         guard let known = Role(rawValue: role.lowercased()) else {
             throw GD2Error(
-                .invalid, "unknown role \"\(role)\"; valid roles: viewer, operator, admin")
+                .invalid,
+                "unknown role \"\(role)\"; valid roles: viewer, operator, admin, provisioner")
         }
         let volumes = volume.flatMap { $0.split { $0 == "," || $0.isWhitespace } }.map(
             String.init)

@@ -51,6 +51,12 @@ extension CapacityLimit {
         volumes.hasSuffix("*") ? "\(name)".hasPrefix(volumes.dropLast()) : "\(name)" == volumes
     }
 
+    /// The bytes that a new volume may have, once the usage is filled in.
+    var room: UInt64 {
+        if let count, usedCount ?? 0 >= count { return 0 }
+        return size.map { $0 - min($0, usedSize ?? 0) } ?? .max
+    }
+
     /// Returns the limit with its current usage filled in.
     func counting(_ all: some Sequence<Volume>) -> CapacityLimit {
         let sizes = all.filter { covers($0.name) }.compactMap(\.topology.capacity)

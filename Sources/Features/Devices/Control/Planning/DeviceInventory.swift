@@ -116,6 +116,24 @@ struct DeviceInventory: Sendable {
         volumes[volume]?.topology.bricks[place] = new
     }
 
+    /// Returns the space for sets of `bricks` equal bricks on different nodes, ignoring zones.
+    func capacity(_ filter: DeviceFilter, bricks: Int, dataBricks: Int) -> CapacityInfo {
+        var rooms: [PeerID: Double] = [:]
+        for entry in entries.values
+        where filter.objection(to: entry.device, in: zone(of: entry.device.peer)) == nil {
+            let isUsable = entry.lack(of: SizeRequest.brickMin) == nil
+            rooms[entry.device.peer, default: 0] += isUsable ? Double(entry.room) : 0
+        }
+        // A node holds at most one brick of each set. Without the N largest nodes, the others must
+        // therefore hold all but N bricks of each set.
+        let largestFirst = rooms.values.sorted(by: >)
+        let brickBytes = (0..<bricks).map {
+            largestFirst.dropFirst($0).reduce(0, +) / Double(bricks - $0)
+        }
+        let bytes = min((brickBytes.min() ?? 0) * Double(dataBricks), Double(SizeRequest.sizeMax))
+        return CapacityInfo(available: UInt64(bytes), nodes: rooms.count)
+    }
+
     /// The device `path` of `peer`. Throws `notFound`.
     func entry(_ peer: Peer, _ path: String) throws(GD2Error) -> Entry {
         let plain = "/" + path.split(separator: "/").joined(separator: "/")

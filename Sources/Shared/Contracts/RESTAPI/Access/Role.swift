@@ -1,12 +1,15 @@
 /// A user's role. A `viewer` can read, an `operator` can also manage existing volumes but not
-/// choose their bricks or delete them, and an `admin` can do everything.
+/// choose their bricks or delete them, and an `admin` can do everything. A `provisioner` can create,
+/// grow, snapshot and delete volumes by size, within its volume patterns.
 public enum Role: String, Hashable, Sendable, Codable, CaseIterable {
     case viewer
     case `operator`
     case admin
+    case provisioner
 
+    /// A provisioner includes no other role. gd2-rest has a list of the routes that it may call.
     public func includes(_ other: Role) -> Bool {
-        self == other || self == .admin || other == .viewer
+        self == other || self == .admin || (other == .viewer && self != .provisioner)
     }
 }
 

@@ -18,6 +18,7 @@ extension API {
         "Doctor", .get, "/v1/doctor", "Check the health of the cluster.")
     public static let volumeHealth = APIRoute<Void, Void, [VolumeHealthInfo]>(
         "VolumeHealth", .get, "/v1/health/volumes", "List the health and capacity of volumes.",
+        query: [.text("volume", "List only the volume with this name.")],
         access: RouteAccess(.viewer))
     public static let taskList = APIRoute<Void, Void, TaskList>(
         "TaskList", .get, "/v1/tasks", "List the background tasks on all nodes.",

@@ -15,6 +15,17 @@ extension API {
     public static let volumeCreate = APIRoute<Void, VolCreateReq, VolumeInfo>(
         "VolumeCreate", .post, "/v1/volumes", "Create a volume.", status: [201],
         access: RouteAccess(.admin), traits: [.job])
+    public static let volumeCapacity = APIRoute<Void, Void, CapacityInfo>(
+        "VolumeCapacity", .get, "/v1/capacity", "Estimate the space for new volumes by size.",
+        query: [
+            .text("volume", "Name of the new volume, which selects the capacity limits."),
+            .number("bricks", "Number of bricks in each set. Defaults to 1."),
+            .number("data-bricks", "Number of data bricks in a disperse set. Defaults to 1."),
+            .text("provisioner", "Count only devices of this type."),
+            .text("device-tags", "Count only devices that have all these comma-separated tags."),
+            .text("zones", "Count only devices in these comma-separated zones."),
+            .flag("snapshot", "Count only devices that support snapshots."),
+        ], access: RouteAccess(.viewer))
     public static let volumeDelete = APIRoute<String, Void, Void>(
         "VolumeDelete", .delete, "/v1/volumes/{volume}", "Delete a stopped volume.", status: [204],
         traits: [.job])
