@@ -164,6 +164,8 @@ proto:
 		protoc -I $$from -I Sources/Shared/Contracts/StoreAPI/Wire --swift_out=$$to --swift_opt=$(OPTIONS) \
 			--grpc-swift-2_out=$$to --grpc-swift-2_opt=$(OPTIONS) $$from/*.proto; \
 	done; rm -f Sources/Shared/Contracts/EtcdAPI/mvcc.grpc.swift
+	from=Sources/gd2-csi/Service/Wire; protoc -I $$from --swift_out=$$from --swift_opt=$(OPTIONS) \
+		--grpc-swift-2_out=$$from --grpc-swift-2_opt=$(OPTIONS),Client=false $$from/csi.proto
 	sed -i '/^package import StoreAPI$$/d' Sources/gd2-store/Service/NodeAPI/node.pb.swift # only its service needs it
 
 # Commands, flags and settings come from the programs; the remaining text comes from docs/operators.

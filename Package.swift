@@ -191,6 +191,8 @@ let package = Package(
         .executable(name: "gd2-pmap", targets: ["gd2-pmap"]),
         .executable(name: "gd2-brickd", targets: ["gd2-brickd"]),
         .executable(name: "glustercli", targets: ["glustercli"]),
+        .executable(name: "gd2-csi", targets: ["gd2-csi"]),
+        .executable(name: "gd2-docker", targets: ["gd2-docker"]),
     ],
     dependencies: [
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
@@ -319,10 +321,18 @@ let package = Package(
         service(
             "GlusterFront", at: "glustercli/Gluster",
             ["CLICommands", "EventLoops", "GlusterRPC", "VolumeOptions"]),
+        service(
+            "Claims", at: "Shared/Claims", ["EventLoops", "FeatureAPI", "GD2Client", "Processes"]),
+        service(
+            "CSIService", at: "gd2-csi/Service",
+            ["Claims", "Daemon", "LocalGRPC", grpcProtobuf, protobuf], exclude: ["Wire/csi.proto"]),
+        service("DockerService", at: "gd2-docker/Service", ["Claims", "Daemon"]),
         service("VolumeData", at: "Shared/VolumeData", ["Feature"]),
 
         // 5 programs
         program("gd2-brickd", ["BrickService"]),
+        program("gd2-csi", ["CSIService"]),
+        program("gd2-docker", ["DockerService"]),
         program("gd2-pmap", ["FeatureModel", "PmapService"]),
         program("gd2-rest", ["RESTGateway"]),
         program("gd2-store", ["FeatureModel", "StoreService"]),

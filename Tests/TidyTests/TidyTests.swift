@@ -110,6 +110,8 @@ import Testing
         "FeatureControl": ["FeatureAPI", "FeatureModel"],
         "FeatureNode": ["FeatureAPI", "FeatureModel"],
         "RESTGateway": ["RESTControl"],
+        "CSIService": ["Claims"],
+        "DockerService": ["Claims"],
         "FeatureCommands": ["CLIClient"],
         "CLICommands": ["CLIClient", "FeatureCommands"],
         "GlusterFront": ["CLIClient", "CLICommands", "FeatureCommands"],
@@ -153,7 +155,8 @@ import Testing
 
     @Test(arguments: [
         ("gd2-store", ["Model"]), ("gd2-pmap", ["Model"]), ("gd2-rest", ["Model", "Control"]),
-        ("gd2-brickd", ["Model", "Node"]), ("glustercli", ["Commands"]),
+        ("gd2-brickd", ["Model", "Node"]), ("glustercli", ["Commands"]), ("gd2-csi", []),
+        ("gd2-docker", []),
     ])
     func eachProgramLinksOnlyItsPartOfTheFeatures(program: String, parts: [String]) {
         var linked: Set = [program]

@@ -1,0 +1,77 @@
+import FoundationEssentials
+import Glibc
+import HostSystem
+
+/// The clients that a plugin has started, also in its earlier runs. Each has a record beside its
+/// mount point, which is written first and removed last. Every call blocks.
+struct MountClients: Sendable {
+    let host: any MountHost
+    let directory: String
+    /// Begins the path of each log file.
+    let logPrefix: String
+
+    /// Reads only the records whose names begin with `key`.
+    func all(key: String = "") throws -> [MountClient] {
+        try Directory(directory, label: directory).names().map(\.text)
+            .filter { $0.hasPrefix(key) && $0.hasSuffix(".json") }.sorted().compactMap { file in
+                let bytes = try DurableFile.read(
+                    "\(directory)/\(file)", atMost: Limits.clientRecordBytes)
+                // A damaged record must not keep all other volumes from being mounted.
+                let source = bytes.flatMap {
+                    try? JSONDecoder().decode(MountSource.self, from: Data($0))
+                }
+                return source.map { client($0, name: String(file.dropLast(".json".count))) }
+            }
+    }
+
+    func add(_ source: MountSource) throws -> MountClient {
+        let client = client(source, name: "\(source.clientKey).\(String.nonce().prefix(8))")
+        try DurableFile.replace(client.recordFile, with: Array(JSONEncoder().encode(source)))
+        guard mkdir(client.point, 0o700) == 0 else { throw FileError(client.point, "mkdir", errno) }
+        return client
+    }
+
+    /// The client exits when its last mount is gone, including those in containers.
+    func remove(_ client: MountClient) throws {
+        for point in [client.scratch, client.point] {
+            try host.unmount(point)
+            guard rmdir(point) == 0 || errno == ENOENT else {
+                throw FileError(point, "rmdir", errno)
+            }
+        }
+        for file in [client.pidFile, client.logFile, client.recordFile] { unlink(file) }
+    }
+
+    /// Unmounts and removes `target`, and returns the clients that served it.
+    func detach(_ target: String) throws -> [MountClient] {
+        let table = try host.table()
+        var former: [MountClient] = []
+        for entry in table.entries.reversed() where entry.point == target {
+            guard entry.isGluster else {
+                throw ClaimError(.refused, "\(target) is a mount of type \(entry.type)")
+            }
+            if let client = try client(of: entry, table) { former.append(client) }
+            try host.unmount(target)
+        }
+        guard rmdir(target) == 0 || errno == ENOENT else { throw FileError(target, "rmdir", errno) }
+        return former
+    }
+
+    func isAlive(_ client: MountClient, _ table: MountTable) throws -> Bool {
+        try table[client.point] != nil && host.isRunning(client)
+    }
+
+    /// Returns the client that serves a bind mount.
+    func client(of entry: MountTable.Entry, _ table: MountTable) throws -> MountClient? {
+        let prefix = directory + "/"
+        let points = table.entries.filter {
+            $0.device == entry.device && $0.point.hasPrefix(prefix)
+        }
+        return try points.flatMap { try all(key: String($0.point.dropFirst(prefix.count))) }.first
+    }
+
+    private func client(_ source: MountSource, name: String) -> MountClient {
+        MountClient(
+            source: source, point: "\(directory)/\(name)", logFile: "\(logPrefix)\(name).log")
+    }
+}

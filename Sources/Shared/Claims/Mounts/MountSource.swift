@@ -1,0 +1,67 @@
+import GlusterModel
+
+/// What to mount. It has all that a mount needs, so mounting works without the REST API.
+package struct MountSource: Hashable, Sendable, Codable {
+    package let volume: String
+    /// The directory, relative to the volume's root.
+    package var path: String
+    /// If set, a volume that is stamped with another ID is not mounted.
+    let volumeID: String?
+    /// The volfile servers.
+    package let servers: [String]
+    /// Additional arguments for the client.
+    package let arguments: [String]
+    /// Whether the client stays mounted for a while after its last use.
+    var lingers = false
+
+    package init(_ handle: ClaimHandle, servers: [String], options: MountOptions = MountOptions()) {
+        (volume, path) = (handle.volume, handle.path)
+        volumeID = if case .volume(_, let id) = handle { id } else { nil }
+        self.servers = Self.distinct(servers)
+        arguments = options.arguments
+    }
+
+    /// A mount for managing a pool. It caches nothing, because other hosts change the pool too.
+    init(pool: String, id: String, servers: [String]) {
+        (volume, path, volumeID, lingers) = (pool, "", id, true)
+        self.servers = Self.distinct(servers)
+        arguments = [
+            "--acl", "--attribute-timeout=0", "--entry-timeout=0",
+            "--xlator-option=*md-cache.md-cache-timeout=0",
+        ]
+    }
+
+    /// Parses host names and addresses, as people type them.
+    package static func servers(_ typed: [String]) throws(ClaimError) -> [String] {
+        try typed.map { text throws(ClaimError) in
+            guard let host = HostAddress(typed: text) else {
+                throw ClaimError(
+                    .invalid, "invalid server \"\(text)\": expected \(HostAddress.expected)")
+            }
+            return "\(host)"
+        }
+    }
+
+    /// Sources with the same key share a client.
+    var clientKey: String {
+        let parts = [volume, volumeID ?? ""] + servers.sorted() + arguments
+        return "\(volume.prefix(100))-\(parts.joined(separator: " ").shortDigest)"
+    }
+
+    private static func distinct(_ servers: [String]) -> [String] {
+        var seen: Set<String> = []
+        return Array(servers.filter { seen.insert($0).inserted }.prefix(Limits.serversMax))
+    }
+}
+
+/// The sizes that statfs(2) reports.
+package struct MountUsage: Hashable, Sendable {
+    package struct Amounts: Hashable, Sendable {
+        package var total: Int64
+        package var used: Int64
+        package var available: Int64
+    }
+
+    package var bytes: Amounts
+    package var inodes: Amounts
+}

@@ -1,0 +1,144 @@
+package import EventLoops
+import Logging
+import Synchronization
+
+extension Mounter {
+    /// Replaces dead clients and unmounts unused ones, until the task is cancelled. `afterPass`
+    /// runs the plugin's own periodic work.
+    package func maintain(clock: ServiceClock = .system, afterPass: () async -> Void = {}) async {
+        // An earlier run may have been killed between two steps.
+        var checksAll = true
+        repeat {
+            checksAll = await !repair(checksAll: checksAll)
+            await afterPass()
+        } while (try? await clock.sleep(Limits.repairPeriod)) != nil
+    }
+
+    /// Returns false if something is left to do. Without `checksAll`, the mount table is read only
+    /// for clients that have died or become idle.
+    func repair(checksAll: Bool) async -> Bool {
+        let idle = uses.withLock { uses in
+            let lingering = uses.filter { $0.value.periodsLeft > 0 }.keys
+            for key in lingering { uses[key]?.periodsLeft -= 1 }
+            return Set(lingering.filter { uses[$0]?.periodsLeft == 0 })
+        }
+        let found = try? await change("the clients") { clients in
+            try clients.all().map { (client: $0, isRunning: try clients.host.isRunning($0)) }
+        }
+        guard let found else { return false }
+        let due = found.filter {
+            checksAll || !$0.isRunning || idle.contains($0.client.source.clientKey)
+        }
+        return await withTaskGroup(of: Bool.self) { group in
+            for (client, isRunning) in due {
+                group.addTask { await self.repair(client, isRunning: isRunning) }
+            }
+            return await group.reduce(true) { $0 && $1 }
+        }
+    }
+
+    /// Runs `body` with a running client, and unmounts the client afterwards unless it is in use.
+    func withClient<Value>(_ source: MountSource, _ body: (MountClient) async throws -> Value)
+        async throws -> Value
+    {
+        let key = source.clientKey
+        uses.withLock { $0[key, default: Use()].count += 1 }
+        let result: Result<Value, any Error>
+        do {
+            result = .success(try await body(keys.run(key) { try await running(source) }))
+        } catch {
+            result = .failure(error)
+        }
+        // After a failure, the next operation checks the mount table.
+        let hasFailed = (try? result.get()) == nil
+        uses.withLock { uses in
+            uses[key]?.count -= 1
+            uses[key]?.periodsLeft = source.lingers ? Limits.idlePeriods : 0
+            if hasFailed { uses[key]?.client = nil }
+        }
+        if !source.lingers, (try? await release(key)) == nil {
+            uses.withLock { $0[key, default: Use()].periodsLeft = 1 }
+        }
+        return try result.get()
+    }
+
+    /// Unmounts the clients with this key that nothing uses.
+    func release(_ key: String) async throws {
+        try await keys.run(key) {
+            let isUnused = uses.withLock { uses in
+                guard uses[key]?.count ?? 0 == 0, uses[key]?.periodsLeft ?? 0 == 0 else {
+                    return false
+                }
+                uses[key] = nil
+                return true
+            }
+            try await change(key) { clients in
+                let table = try clients.host.table()
+                for client in try clients.all(key: key)
+                where table.binds(of: client.point).allSatisfy({ $0.point == client.scratch }) {
+                    if try isUnused || !clients.isAlive(client, table) {
+                        try clients.remove(client)
+                    }
+                }
+            }
+        }
+    }
+
+    private func running(_ source: MountSource) async throws -> MountClient {
+        let key = source.clientKey
+        if let known = uses.withLock({ $0[key]?.client }), try host.isRunning(known) {
+            return known
+        }
+        guard !source.servers.isEmpty else {
+            throw ClaimError(
+                .invalid, "cannot mount volume \(source.volume): no servers are specified")
+        }
+        let (client, isNew) = try await change(key) { clients in
+            let table = try clients.host.table()
+            let alive = try clients.all(key: key).first { try clients.isAlive($0, table) }
+            return (try alive ?? clients.add(source), alive == nil)
+        }
+        if isNew {
+            do { try await host.start(client) } catch {
+                try await change(key) { try $0.remove(client) }
+                throw error
+            }
+        }
+        uses.withLock { $0[key]?.client = client }
+        return client
+    }
+
+    private func repair(_ client: MountClient, isRunning: Bool) async -> Bool {
+        do {
+            let binds = isRunning ? [] : try await table().binds(of: client.point)
+            var failure: (any Error)?
+            for bind in binds where bind.point != client.scratch {
+                // A deleted claim must not keep the other claims of its pool from being repaired.
+                do { try await rebind(bind, of: client) } catch { failure = error }
+            }
+            if let failure { throw failure }
+            try await release(client.source.clientKey)
+            return true
+        } catch {
+            guard !Task.isCancelled else { return false }
+            log.warning(
+                "cannot repair mount",
+                metadata: ["volume": "\(client.source.volume)", "error": "\(error)"])
+            return false
+        }
+    }
+
+    /// A container that is running keeps the dead mount until it restarts.
+    private func rebind(_ entry: MountTable.Entry, of dead: MountClient) async throws {
+        try await targets.run(entry.point) {
+            guard try await table()[entry.point] == entry, try !host.isRunning(dead) else { return }
+            var source = dead.source
+            source.path = String(entry.root.dropFirst())
+            try await bind(
+                source, at: entry.point, flags: entry.flags.intersection(MountOptions.flagNames))
+            log.notice(
+                "dead mount replaced",
+                metadata: ["volume": "\(source.volume)", "path": "\(entry.point)"])
+        }
+    }
+}

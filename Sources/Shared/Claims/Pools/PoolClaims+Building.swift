@@ -1,0 +1,103 @@
+import EventLoops
+import RESTAPI
+
+extension PoolClaims {
+    /// Takes the size of what is copied. Returns the entry's size and the owner of its directory.
+    typealias Plan = (UInt64?) async throws -> (bytes: UInt64, parameters: ClaimParameters?)
+
+    /// Returns the complete entry for `name`, and creates or finishes it first if necessary.
+    func build(
+        _ name: String, from origin: ClaimOrigin?, in area: EntryID.Area, of pool: VolumeInfo,
+        plan: Plan
+    ) async throws -> Entry {
+        let key = try owner.key(name)
+        let mark = ClaimMark(
+            owner: owner.name, name: name, origin: origin?.description,
+            created: clock.unixMs() / 1_000)
+        var entry = try await with(area, of: pool) { try $0.entry(key: key) }
+        if let old = entry, old.phase == .deleted, old.mark.owner == owner.name {
+            try await delete(old.id, in: area)
+            entry = nil
+        }
+        if let entry, try Self.isComplete(entry, for: mark) { return entry }
+        do {
+            var source: Source?
+            if let origin { source = try await self.source(origin) }
+            let (bytes, parameters) = try await plan(source?.entry.bytes)
+            let reserved = try await with(area, of: pool) { try $0.reserve(key, mark) }
+            if try Self.isComplete(reserved, for: mark) { return reserved }
+            entry = reserved
+            if let source {
+                try await fill(reserved.id, in: area, of: pool, from: source)
+            } else {
+                try await with(area, of: pool) {
+                    try $0.makeEmptyData(reserved.id, uid: parameters?.uid, gid: parameters?.gid)
+                }
+            }
+            try await complete(reserved.id, in: area, of: pool, bytes: bytes)
+            return Entry(id: reserved.id, mark: reserved.mark, phase: .ready, bytes: bytes)
+        } catch  where ClaimError(error).isFinal {
+            guard let entry else { throw error }
+            // As for a whole volume, only a copy is undone.
+            guard origin != nil, (try? await delete(entry.id, in: area)) != nil else {
+                throw ClaimError(.unavailable, "cannot finish \(name): \(error)")
+            }
+            throw error
+        }
+    }
+
+    /// Throws if the entry belongs to another request.
+    private static func isComplete(_ entry: Entry, for mark: ClaimMark) throws -> Bool {
+        var expected = mark
+        expected.created = entry.mark.created
+        guard entry.mark == expected else {
+            throw ClaimError(
+                .exists, "cannot create \(mark.name): \(entry.id.key) has another use or source")
+        }
+        guard entry.phase != .deleted else {
+            throw ClaimError(.busy, "an earlier \(mark.name) is being deleted; try again")
+        }
+        return entry.phase == .ready
+    }
+
+    private struct Source {
+        var origin: ClaimOrigin
+        var area: EntryID.Area
+        var pool: VolumeInfo
+        var entry: Entry
+    }
+
+    private func source(_ origin: ClaimOrigin) async throws -> Source {
+        let (id, area): (EntryID, EntryID.Area) =
+            switch origin {
+            case .claim(.directory(let id)): (id, .claims)
+            case .snapshot(.copy(let id)): (id, .snapshots)
+            case .claim(.existing): throw origin.missing
+            case .claim(.volume), .snapshot(.snapshot):
+                throw ClaimError(
+                    .invalid, "cannot copy \(origin) into a pool: the copy must be a whole volume")
+            }
+        guard let (pool, entry) = try await ready(id, in: area) else { throw origin.missing }
+        return Source(origin: origin, area: area, pool: pool, entry: entry)
+    }
+
+    private func fill(
+        _ id: EntryID, in area: EntryID.Area, of pool: VolumeInfo, from source: Source
+    )
+        async throws
+    {
+        if try await with(area, of: pool, { try $0.data(id) != nil }) { return }
+        try await checkListable(source.pool)
+        let copy = try await mounter.withRoot(of: mountSource(source.pool)) { root in
+            try await with(area, of: pool, isLong: true) {
+                guard let data = try root.descendant(source.entry.id.dataPath(in: source.area))
+                else { throw source.origin.missing }
+                return try $0.copy(data, into: id)
+            }
+        }
+        // Files are missing from the copy if a set went offline or a deletion began meanwhile.
+        try await checkListable(source.pool)
+        _ = try await self.source(source.origin)
+        try await with(area, of: pool) { try $0.adopt(copy, as: id) }
+    }
+}

@@ -1,0 +1,109 @@
+import GlusterModel
+import RESTAPI
+
+extension PoolClaims {
+    /// Its value is the pool's own name, because a clone of the pool keeps the key.
+    private static let poolKey = "claim.pool"
+    /// By default, bricks cache a directory's usage for a minute, and accept any amount of data
+    /// during that time.
+    private static let quotaOptions = ["features.soft-timeout": "0", "features.hard-timeout": "0"]
+
+    /// Returns the volumes that have been used as pools, sorted by name.
+    func pools() async throws -> [VolumeInfo] {
+        try await api.volumes(withKey: Self.poolKey).filter(Self.isMarked).sorted {
+            $0.name < $1.name
+        }
+    }
+
+    /// Returns the pool, after enabling quota and marking it if this is its first claim.
+    func prepared(_ name: String) async throws -> VolumeInfo {
+        let known = try await usable(name, isFresh: false)
+        if Self.isMarked(known), known.hasQuota { return known }
+        return try await preparations.run(name) {
+            let pool = try await usable(name, isFresh: true)
+            if Self.isMarked(pool), pool.hasQuota { return pool }
+            if !pool.hasQuota {
+                do { try await api.apply(.enableQuota(id: pool.id)) } catch {
+                    // Another host may have been faster.
+                    guard try await usable(name, isFresh: true).hasQuota else { throw error }
+                }
+            }
+            let unset = Self.quotaOptions.filter { pool.options[$0.key] == nil }
+            if !unset.isEmpty { try await api.apply(.setOptions(id: pool.id, unset)) }
+            try await api.apply(.setMetadata(id: pool.id, [Self.poolKey: name]))
+            return try await usable(name, isFresh: true)
+        }
+    }
+
+    func freeBytes(of name: String) async throws -> UInt64 {
+        UInt64(try await bytes(of: usable(name, isFresh: false)).available)
+    }
+
+    /// The claims in a pool may add up to more than the pool, but a single claim may not.
+    func checkFits(_ claimBytes: UInt64, in pool: VolumeInfo) async throws {
+        let total: UInt64 =
+            if let capacity = pool.capacity { capacity } else {
+                UInt64(try await bytes(of: pool).total)
+            }
+        guard claimBytes <= total else {
+            throw ClaimError(
+                .outOfRange,
+                "cannot allocate \(ByteSize.text(claimBytes)): pool \(pool.name) has only "
+                    + ByteSize.text(total))
+        }
+    }
+
+    /// Throws unless every set is online. GlusterFS leaves the files of an offline set out of
+    /// directory listings, without an error (dht-common.c, `dht_readdirp_cbk`).
+    func checkListable(_ pool: VolumeInfo) async throws {
+        guard pool.subvols.count > 1 else { return }
+        let condition = try await api.health(of: pool.name).first { $0.name == pool.name }?
+            .condition
+        guard condition == "healthy" || condition == "degraded" else {
+            throw ClaimError(
+                .unavailable,
+                "cannot list the files of pool \(pool.name): its condition is "
+                    + "\(condition ?? "unknown"); see glustercli doctor")
+        }
+    }
+
+    /// Runs `body` on a thread of its own. Work that `isLong` continues if the caller gives up, so
+    /// that a later retry finds it done.
+    func with<Value: Sendable>(
+        _ area: EntryID.Area, of pool: VolumeInfo, isLong: Bool = false,
+        _ body: @escaping @Sendable (PoolArea) throws -> Value
+    ) async throws -> Value {
+        let interruptions = PoolTesting.interruptions
+        return try await mounter.withRoot(of: mountSource(pool)) { root in
+            try await BlockingWork.run(
+                on: "pool \(pool.name)", within: isLong ? Limits.treeTime : Limits.fileTime,
+                isCancellable: !isLong
+            ) { try body(PoolArea(area, of: pool.name, root: root, interruptions)) }
+        }
+    }
+
+    func mountSource(_ pool: VolumeInfo) -> MountSource {
+        MountSource(pool: pool.name, id: pool.id, servers: servers + pool.servers)
+    }
+
+    private func bytes(of pool: VolumeInfo) async throws -> MountUsage.Amounts {
+        try await with(.claims, of: pool) { try $0.root.usage().bytes }
+    }
+
+    private static func isMarked(_ pool: VolumeInfo) -> Bool { pool.metadata[poolKey] == pool.name }
+
+    private func usable(_ name: String, isFresh: Bool) async throws -> VolumeInfo {
+        guard let pool = try await api.volume(name, isFresh: isFresh), pool.state == .started else {
+            throw ClaimError(
+                .refused, "pool \(name) is not a started volume; see glustercli volume list")
+        }
+        guard pool.metadata[VolumeClaims.Key.volume] != name else {
+            throw ClaimError(.invalid, "volume \(name) belongs to a claim and cannot be a pool")
+        }
+        return pool
+    }
+}
+
+extension VolumeInfo {
+    var hasQuota: Bool { options["features.quota"] == "on" }
+}

@@ -1,0 +1,145 @@
+import EventLoops
+import GlusterModel
+import RESTAPI
+
+/// Claims that are directories with a quota in a shared volume, the pool. Their snapshots and
+/// clones are copies of their files.
+struct PoolClaims: Sendable {
+    typealias Entry = PoolArea.Entry
+
+    let api: any VolumeAPI
+    let mounter: Mounter
+    let owner: ClaimOwner
+    let servers: [String]
+    let clock: ServiceClock
+    let preparations = KeyedGate()
+
+    func claim(_ id: EntryID) async throws -> Claim? {
+        guard let pool = try await api.volume(id.pool) else { return nil }
+        return try await with(.claims, of: pool) { try $0.entry(id) }.flatMap { claim($0, pool) }
+    }
+
+    func claim(named name: String) async throws -> Claim? {
+        let key = try owner.key(name)
+        for pool in try await pools() {
+            let entry = try await with(.claims, of: pool) { try $0.entry(key: key) }
+            if let claim = entry.flatMap({ claim($0, pool) }), claim.name == name { return claim }
+        }
+        return nil
+    }
+
+    func claims() async throws -> [Claim] {
+        var claims: [Claim] = []
+        for pool in try await pools() {
+            claims += try await entries(.claims, of: pool).compactMap { claim($0, pool) }
+        }
+        return claims
+    }
+
+    func create(_ request: ClaimRequest, in name: String) async throws -> Claim {
+        let pool = try await prepared(name)
+        let entry = try await build(request.name, from: request.origin, in: .claims, of: pool) {
+            copiedBytes in
+            let size = request.size
+            let bytes = try copiedBytes.map(size.choose(atLeast:)) ?? size.chooseForEmptyClaim()
+            try await checkFits(bytes, in: pool)
+            return (bytes, request.parameters)
+        }
+        guard request.size.contains(entry.bytes), let claim = claim(entry, pool) else {
+            throw ClaimError(
+                .exists, "\(request.name) already exists with \(ByteSize.text(entry.bytes))")
+        }
+        return claim
+    }
+
+    func expand(_ id: EntryID, to size: SizeRange) async throws -> UInt64 {
+        guard let (pool, entry) = try await ready(id, in: .claims) else {
+            throw ClaimError(.notFound, "volume \(ClaimHandle.directory(id)) does not exist")
+        }
+        guard entry.bytes < size.least else { return entry.bytes }
+        let bytes = try size.choose()
+        try await checkFits(bytes, in: pool)
+        try await complete(id, in: .claims, of: pool, bytes: bytes)
+        return bytes
+    }
+
+    func delete(_ id: EntryID, in area: EntryID.Area) async throws {
+        guard let pool = try await api.volume(id.pool) else { return }
+        if let entry = try await with(area, of: pool, { try $0.entry(id) }) {
+            guard entry.mark.owner == owner.name else {
+                throw ClaimError(
+                    .refused, "cannot delete \(id.key): it was not created by \(owner.name)")
+            }
+            try await with(area, of: pool, isLong: true) { try $0.removeData(of: id) }
+            if area == .claims, pool.hasQuota {
+                try await api.applyIfPresent(
+                    .removeLimit(id: pool.id, path: "/" + id.dataPath(in: area)))
+            }
+        }
+        try await with(area, of: pool) { try $0.release(id) }
+    }
+
+    func createSnapshot(_ name: String, of source: EntryID) async throws -> ClaimSnapshot {
+        let origin = ClaimOrigin.claim(.directory(source))
+        guard let pool = try await api.volume(source.pool) else { throw origin.missing }
+        let entry = try await build(name, from: origin, in: .snapshots, of: pool) { ($0 ?? 0, nil) }
+        guard let snapshot = snapshot(entry) else { throw origin.missing }
+        return snapshot
+    }
+
+    func snapshot(_ id: EntryID) async throws -> ClaimSnapshot? {
+        try await ready(id, in: .snapshots).flatMap { snapshot($0.entry) }
+    }
+
+    /// Returns the snapshots in one pool, or in all.
+    func snapshots(in name: String?) async throws -> [ClaimSnapshot] {
+        var snapshots: [ClaimSnapshot] = []
+        for pool in try await pools() where name == nil || pool.name == name {
+            snapshots += try await entries(.snapshots, of: pool).compactMap(snapshot)
+        }
+        return snapshots
+    }
+
+    /// Returns a complete entry of this owner, and its pool.
+    func ready(_ id: EntryID, in area: EntryID.Area) async throws -> (
+        pool: VolumeInfo, entry: Entry
+    )? {
+        guard let pool = try await api.volume(id.pool),
+            let entry = try await with(area, of: pool, { try $0.entry(id) }),
+            entry.mark.owner == owner.name, entry.phase == .ready
+        else { return nil }
+        return (pool, entry)
+    }
+
+    func complete(_ id: EntryID, in area: EntryID.Area, of pool: VolumeInfo, bytes: UInt64)
+        async throws
+    {
+        if area == .claims {
+            try await api.apply(
+                .setLimit(id: pool.id, path: "/" + id.dataPath(in: area), bytes: bytes))
+        }
+        try await with(area, of: pool) { try $0.setSize(of: id, to: bytes) }
+    }
+
+    private func entries(_ area: EntryID.Area, of pool: VolumeInfo) async throws -> [Entry] {
+        try await checkListable(pool)
+        return try await with(area, of: pool) { try $0.entries(prefix: owner.prefix) }
+    }
+
+    private func claim(_ entry: Entry, _ pool: VolumeInfo) -> Claim? {
+        guard entry.mark.owner == owner.name else { return nil }
+        return Claim(
+            handle: .directory(entry.id), name: entry.mark.name, phase: entry.phase,
+            bytes: entry.bytes, servers: pool.servers,
+            origin: entry.mark.origin.flatMap(ClaimOrigin.init))
+    }
+
+    private func snapshot(_ entry: Entry) -> ClaimSnapshot? {
+        guard entry.mark.owner == owner.name, entry.phase == .ready,
+            let source = entry.mark.origin.flatMap(ClaimHandle.init),
+            let created = entry.mark.created
+        else { return nil }
+        return ClaimSnapshot(
+            handle: .copy(entry.id), source: source, bytes: entry.bytes, createdSeconds: created)
+    }
+}

@@ -1,0 +1,17 @@
+enum Limits {
+    static let requestBytes = 64 << 10
+    static let recordBytes = 1 << 20
+    /// Docker allows longer names, but they would not fit in a unit's name.
+    static let nameBytes = 200
+    /// How long a lookup waits for gd2 before it uses the saved record. Podman gives up on a call
+    /// after 5 s by default.
+    static let lookupTime = Duration.seconds(2)
+    static let listTime = Duration.seconds(20)
+    static let mountPause = Duration.seconds(1)
+    /// A removal's attribute is ignored after this time, because the removal may have been killed
+    /// or the volume restored from the trash.
+    static let removalSeconds: Int64 = 600
+    /// After a reboot, the marks of this host stay for this time, so that its containers can return.
+    static let returnTime = Duration.seconds(600)
+    static let systemctlTime = Duration.seconds(10)
+}

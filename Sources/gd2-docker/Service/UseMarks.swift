@@ -1,0 +1,84 @@
+import Claims
+import Glibc
+import HostSystem
+
+/// Extended attributes on a claim's directory that record which hosts have it mounted. They are in
+/// the volume, so they work without the REST API, and they outlast a crash of their host.
+///
+/// A mount sets its mark and then looks for a removal. A removal sets its own attribute and then
+/// looks for marks. If both happen at once, at least one of them fails. Every call blocks.
+struct UseMarks: Sendable {
+    /// The namespace of the attributes.
+    let prefix: String
+    /// This host's name and a random suffix, because names need not be unique.
+    let host: String
+
+    private var usePrefix: String { prefix + "used-by." }
+    private var removal: String { prefix + "removal" }
+
+    /// Returns false if the volume is full or read-only. It must still be mounted, so that
+    /// files can be read or deleted, and ``beginRemoval(_:nowSeconds:)`` fails for the same reason.
+    func mark(_ directory: Directory, nowSeconds: Int64) throws -> Bool {
+        var isMarked = true
+        do { try directory.setAttribute(usePrefix + host, to: "yes") } catch {
+            guard Self.isUnwritable(error) else { throw error }
+            isMarked = false
+        }
+        if let began = try directory.attribute(removal).flatMap({ Int64($0) }),
+            (nowSeconds - Limits.removalSeconds...nowSeconds + Limits.removalSeconds).contains(
+                began)
+        {
+            throw ClaimError(.refused, "it is being removed, or was removed less than 10 min ago")
+        }
+        return isMarked
+    }
+
+    func unmark(_ directory: Directory) throws { try directory.removeAttribute(usePrefix + host) }
+
+    /// Removes the marks of all hosts with this name, and returns their number.
+    func unmark(_ directory: Directory, hostName: String) throws -> Int {
+        let hosts = try users(directory).filter { Self.isHost($0, named: hostName) }
+        for host in hosts { try directory.removeAttribute(usePrefix + host) }
+        return hosts.count
+    }
+
+    /// Throws if another host uses the directory, and otherwise keeps hosts from mounting it.
+    func beginRemoval(_ directory: Directory, nowSeconds: Int64) throws {
+        do {
+            try checkUnused(directory)
+            try directory.setAttribute(removal, to: "\(nowSeconds)")
+            try checkUnused(directory)
+        } catch {
+            try? cancelRemoval(directory)
+            guard Self.isUnwritable(error) else { throw error }
+            throw ClaimError(
+                .refused, "it is full or read-only, so the hosts that use it are unknown")
+        }
+    }
+
+    func cancelRemoval(_ directory: Directory) throws { try directory.removeAttribute(removal) }
+
+    static func isHost(_ host: String, named name: String) -> Bool {
+        [host, Self.name(of: host)].map { $0.lowercased() }.contains(name.lowercased())
+    }
+
+    private static func isUnwritable(_ error: any Error) -> Bool {
+        (error as? FileError).map { [ENOSPC, EDQUOT, EROFS].contains($0.code) } ?? false
+    }
+
+    private static func name(of host: String) -> String { String(host.prefix { $0 != "@" }) }
+
+    private func users(_ directory: Directory) throws -> [String] {
+        try directory.attributeNames().filter { $0.hasPrefix(usePrefix) }
+            .map { String($0.dropFirst(usePrefix.count)) }.sorted()
+    }
+
+    private func checkUnused(_ directory: Directory) throws {
+        let others = try users(directory).filter { $0 != host }.map(Self.name)
+        guard !others.isEmpty else { return }
+        throw ClaimError(
+            .refused,
+            "it is in use on \(others.joined(separator: ", ")); stop the containers there, or run "
+                + "gd2-docker release if that host is gone")
+    }
+}
