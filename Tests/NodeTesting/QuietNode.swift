@@ -38,6 +38,8 @@ extension QuietNode {
     public func storedRecords(
         _ feature: String, of volume: Volume
     ) async throws(GD2Error) -> [String: [UInt8]] { [:] }
+    public func settings(_ feature: String) async throws(GD2Error) -> [String: String] { [:] }
+    public func emit(_ event: FeatureEvent) async throws(GD2Error) {}
     public func takeOver(_ brick: GlusterdBrick) async throws(GD2Error) {}
     public func host(of peer: PeerID) async -> String? { nil }
     public func onlineBricks(of volume: Volume) async -> Set<Int> { [] }

@@ -1,6 +1,7 @@
 public import Formats
 public import GlusterModel
 public import Placement
+public import RESTAPI
 public import StoreSchema
 
 /// The part of a feature that every daemon loads. `Features.all` lists the features.
@@ -63,11 +64,17 @@ public struct NodePart: Sendable {
     public let observer: (any VolumeObserver)?
     /// Returns metrics of a started volume with bricks on this node. They get the label `volume`.
     public let measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])?
+    /// Returns metrics that belong to no volume.
+    public let measureNode: (@Sendable (any NodeTools) async -> [MetricSample])?
+    /// Returns the ports of the feature's servers, which gd2-brickd opens in the firewall.
+    public let ports: (@Sendable (any NodeTools) async -> [FirewallPort])?
 
     public init(
         steps: [any StepAction] = [], handlers: [NodeHandler] = [], mounted: [MountedWork] = [],
         reconcilers: [NodeReconciler] = [], observer: (any VolumeObserver)? = nil,
-        measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])? = nil
+        measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])? = nil,
+        measureNode: (@Sendable (any NodeTools) async -> [MetricSample])? = nil,
+        ports: (@Sendable (any NodeTools) async -> [FirewallPort])? = nil
     ) {
         self.steps = steps
         self.handlers = handlers
@@ -75,6 +82,8 @@ public struct NodePart: Sendable {
         self.reconcilers = reconcilers
         self.observer = observer
         self.measure = measure
+        self.measureNode = measureNode
+        self.ports = ports
     }
 }
 

@@ -52,6 +52,10 @@ public protocol NodeTools: Sendable {
     /// The feature's records for the volume (``VolumeCore/storedRecords(_:of:)``).
     func storedRecords(_ feature: String, of volume: Volume) async throws(GD2Error) -> [String:
         [UInt8]]
+    /// Reads the feature's cluster-wide settings (``VolumeCore/settings(_:)``) from the store.
+    func settings(_ feature: String) async throws(GD2Error) -> [String: String]
+    /// Records an event. The feature's gate must be open.
+    func emit(_ event: FeatureEvent) async throws(GD2Error)
     /// Lets a brick process that glusterd started outlive glusterd, so that this node can adopt it
     /// when gd2 manages the volume. Idempotent.
     func takeOver(_ brick: GlusterdBrick) async throws(GD2Error)

@@ -110,7 +110,8 @@ actor FirewallController {
         follow()
         failure = nil
         guard let needed = NeededPorts(await supervisor.cluster) else { return }
-        let ports = needed.list(bricks: await supervisor.brickPorts)
+        var ports = needed.list(bricks: await supervisor.brickPorts)
+        ports += await NeededPorts.ofFeatures(on: node)
         await callHook(ports)
         // Many bricks have the same networks.
         var interfaces: [[String]: [String]] = [:]

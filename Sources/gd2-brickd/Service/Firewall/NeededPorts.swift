@@ -62,14 +62,20 @@ struct NeededPorts {
     }
 
     static func handler(_ supervisor: Supervisor) -> NodeHandler {
-        NodeHandler(FirewallCalls.ports) { _, _ throws(GD2Error) in
+        NodeHandler(FirewallCalls.ports) { _, node throws(GD2Error) in
             guard let needed = NeededPorts(await supervisor.cluster) else {
                 throw GD2Error(
                     .unavailable,
                     "cannot read the node or network configuration from the store")
             }
-            return needed.list(bricks: await supervisor.brickPorts)
+            return needed.list(bricks: await supervisor.brickPorts) + (await ofFeatures(on: node))
         }
+    }
+
+    static func ofFeatures(on node: any NodeTools) async -> [FirewallPort] {
+        var ports: [FirewallPort] = []
+        for part in NodePart.all { ports += await part.ports?(node) ?? [] }
+        return ports
     }
 
     /// Returns this node's addresses in the named networks, or all its addresses if `names` is

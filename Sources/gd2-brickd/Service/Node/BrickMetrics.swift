@@ -31,6 +31,7 @@ final class BrickMetrics: Sendable {
             where volume.head.state == .started && !volume.bricks(of: node.peer).isEmpty {
                 samples += await measure(volume, node)
             }
+            for part in NodePart.all { samples += await part.measureNode?(node) ?? [] }
             let text = MetricText(samples).text
             last.withLock { $0 = text }
             try await Task.sleep(for: Limits.measurePause)

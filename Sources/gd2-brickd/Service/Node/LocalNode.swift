@@ -1,3 +1,4 @@
+import EventLoops
 import Feature
 import GD2Error
 import GlusterModel
@@ -104,6 +105,24 @@ struct LocalNode: NodeTools {
         do {
             let keys = try await store.identity().keys
             return try await store.records(below: keys.featureRecords(feature, of: volume.id))
+        } catch { throw GD2Error(.unavailable, "\(error)") }
+    }
+
+    func settings(_ feature: String) async throws(GD2Error) -> [String: String] {
+        do {
+            let keys = try await store.identity().keys
+            return try await store.records(below: keys.featureSettings(feature))
+                .mapValues { String(decoding: $0, as: UTF8.self) }
+        } catch { throw GD2Error(.unavailable, "\(error)") }
+    }
+
+    func emit(_ event: FeatureEvent) async throws(GD2Error) {
+        let record = StoredEvents(
+            atMs: ServiceClock.system.unixMs(),
+            events: [StoredEvent(event.name, gluster: event.gluster, event.data)])
+        do {
+            let keys = try await store.identity().keys
+            _ = try await store.txn(if: [], then: [keys.putting(record, by: peer)])
         } catch { throw GD2Error(.unavailable, "\(error)") }
     }
 

@@ -1,4 +1,5 @@
 import Feature
+import GlusterModel
 
 /// The types that make changes, shared by core routes and feature routes.
 extension FeatureCore {
@@ -15,6 +16,14 @@ extension FeatureCore {
     var peerChanges: PeerChanges {
         PeerChanges(
             cluster: cluster, runner: transactions.runner, nodes: nodes, admissions: admissions)
+    }
+
+    /// Throws if a feature needs the volume to keep running. The stop reports all other errors.
+    func reviewStop(_ name: String) async throws {
+        guard let volume = try? cluster.volume(name, in: cluster.current()),
+            volume.head.state == .started
+        else { return }
+        try await admissions.review(.stop(volume))
     }
 
     /// False in tests and in gd2-other-build, which load no optional features.

@@ -209,7 +209,8 @@ struct FeatureCore: VolumeCore {
     {
         let changeRequest = ChangeRequest(by: call.caller)
         _ = try await Self.failing {
-            try await isStarted
+            if !isStarted { try await reviewStop("\(volume.id)") }
+            return try await isStarted
                 ? states.start("\(volume.id)", force: true, changeRequest)
                 : states.stop("\(volume.id)", changeRequest)
         }

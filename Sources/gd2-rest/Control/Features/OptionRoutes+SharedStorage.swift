@@ -13,7 +13,13 @@ extension OptionRoutes {
     func planCluster(setting spec: [String: String]) async throws -> DryRunInfo {
         let state = try await options.cluster.fresh()
         var plan = try options.planSetCluster(spec, state.shownClusterOptions)
-        if let change = try sharedStorage(in: spec) { plan.changes += try await change.plan() }
+        guard let change = try sharedStorage(in: spec) else { return plan }
+        if !change.isEnabling, let volume = state.volume(named: SharedStorage.volumeName),
+            volume.isSharedStorage
+        {
+            try await admissions.review(.deletion(volume))
+        }
+        plan.changes += try await change.plan()
         return plan
     }
 

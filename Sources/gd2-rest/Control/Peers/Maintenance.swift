@@ -80,6 +80,7 @@ struct Maintenance {
                 .conflict,
                 "cannot put \(peer.name) into maintenance: " + found.joined(separator: "; "))
         }
+        try await peers.admissions.review(.maintenance(peer.id))
         return (peer, volumes)
     }
 

@@ -50,9 +50,11 @@ struct VolumeChangeRoutes: Sendable {
     /// This route has never decoded its body, so clients may send anything.
     private var stop: RouteHandler {
         job(API.volumeStop, ignoresBody: true) { _, call in
-            try await core.states.planStop(call.volume)
+            try await core.reviewStop(call.volume)
+            return try await core.states.planStop(call.volume)
         } change: { _, call, changeRequest in
-            try await core.states.stop(call.volume, changeRequest)
+            try await core.reviewStop(call.volume)
+            return try await core.states.stop(call.volume, changeRequest)
         }
     }
 

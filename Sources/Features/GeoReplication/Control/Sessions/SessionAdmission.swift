@@ -12,7 +12,8 @@ struct SessionAdmission: Admission {
                 try GeoSessions(of: removal.volume).requireReadable(of: removal.volume)
             }
             return try await Self.review(removal, core) + Self.reviewBacklog(removal, core)
-        case .deletion, .moreCopies, .moreSets, .options, .peerRemoval: return []
+        case .stop, .deletion, .moreCopies, .moreSets, .options, .peerRemoval, .maintenance:
+            return []
         case .rename(let volume):
             // gsyncd keeps a session's state under the volume's name.
             let sessions = GeoSessions(of: volume)

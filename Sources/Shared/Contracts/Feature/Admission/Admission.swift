@@ -13,9 +13,12 @@ public enum VolumeChange: Hashable, Sendable {
     /// Each set of the volume gets more replicas.
     case moreCopies(Volume)
     case moreSets(Volume)
+    case stop(Volume)
     case deletion(Volume)
     case rename(Volume)
     /// `after` holds the options that the volume would have after a set or reset.
     case options(Volume, after: [String: String])
     case peerRemoval(PeerID)
+    /// The node enters maintenance, even if it has no bricks.
+    case maintenance(PeerID)
 }
