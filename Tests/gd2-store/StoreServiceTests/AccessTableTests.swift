@@ -35,7 +35,7 @@ import Testing
             (keys.stepReport(txn, step: 0, by: other), ["gd2-rest", "gd2-pmap", "gd2-brickd"], []),
             (
                 keys.featureRecords("quota", of: VolumeID(high: 0, low: 1)) + "limits/gv0",
-                ["gd2-rest", "gd2-pmap", "gd2-brickd"],
+                ["gd2-rest", "gd2-brickd"],
                 ["gd2-rest"]
             ),
             (

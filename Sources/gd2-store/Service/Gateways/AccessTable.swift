@@ -21,17 +21,19 @@ struct AccessTable: Sendable {
         prefix = keys.prefix
         let cluster = [
             keys.prefix + "cluster/", keys.peers, keys.prefix + "names/", keys.volumes,
-            keys.prefix + "options/", keys.reported, keys.features, keys.alive,
+            keys.prefix + "options/", keys.reported, keys.alive,
         ]
         readable = [
             "admin": [keys.prefix],
             "gd2-rest": cluster + [
                 keys.transactions, keys.jobs, keys.requests, keys.locks, keys.sessions,
                 keys.events, keys.webhooks, keys.audit, keys.secrets(reader: "gd2-rest"),
+                keys.features,
             ],
+            // The records of features can contain password hashes.
             "gd2-pmap": cluster + [keys.secrets(reader: "gd2-pmap")],
             "gd2-brickd": cluster + [
-                keys.transactions, keys.secrets(reader: "gd2-brickd"),
+                keys.transactions, keys.secrets(reader: "gd2-brickd"), keys.features,
             ],
             // Another node's gd2-store, which checks the permissions of its own callers.
             "gd2-store": [keys.prefix],

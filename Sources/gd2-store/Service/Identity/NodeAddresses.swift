@@ -37,7 +37,10 @@ enum NodeAddresses {
         return all.filter { $0 == configured } + all.filter { $0 != configured }
     }
 
-    /// Excludes loopback and link-local addresses.
+    /// A file in this directory marks the address of its name as a floating address.
+    private static let floating = "/run/gd2/floating"
+
+    /// Excludes loopback and link-local addresses, and those that move between nodes.
     static func ofInterfaces() -> [String] {
         var list: UnsafeMutablePointer<ifaddrs>?
         guard getifaddrs(&list) == 0 else { return [] }
@@ -48,7 +51,7 @@ enum NodeAddresses {
             next = entry.pointee.ifa_next
             guard entry.pointee.ifa_flags & UInt32(IFF_LOOPBACK) == 0,
                 let address = entry.pointee.ifa_addr,
-                let text = text(of: address)
+                let text = text(of: address), access("\(floating)/\(text)", F_OK) != 0
             else { continue }
             texts.append(text)
         }
