@@ -191,6 +191,7 @@ install:
 	install -D -m 644 units/gd2-glustereventsd.conf $(DESTDIR)$(PREFIX)/lib/systemd/system/glustereventsd.service.d/gd2.conf
 	install -m 644 units/glusterd-*.conf $(DESTDIR)$(LIBRARIES)/
 	install -m 755 packaging/glusterd-unit $(DESTDIR)$(LIBRARIES)/
+	install -D -m 644 -t $(DESTDIR)$(LIBRARIES)/gateway Sources/Features/Exports/Agent/*.py
 	# The process that stands in for glusterd takes its name from this link.
 	ln -sfn /bin/sleep $(DESTDIR)$(LIBRARIES)/glusterd
 	install -m 644 units/gd2.sysusers $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf

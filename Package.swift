@@ -52,7 +52,8 @@ let x509 = product("X509", of: "swift-certificates")
 
 /// The directories of Sources/Features, each with the parts that it does not have.
 let features: KeyValuePairs<String, [String]> = [
-    "Bitrot": [], "BlockVolumes": [], "BrickDetails": [], "Devices": [], "GeoReplication": [],
+    "Bitrot": [], "BlockVolumes": [], "BrickDetails": [], "Devices": [], "Exports": [],
+    "GeoReplication": [],
     "Gfproxy": ["API", "Control", "Node", "Commands"], "GlusterdImport": [],
     "GlusterTools": ["Commands"], "Hooks": ["API", "Control", "Commands"],
     "Locks": [], "Profile": [], "Quota": [], "Reattach": ["Node"], "Repair": ["Node"],
@@ -110,8 +111,8 @@ func feature(
     }
     return library(
         name, path: "Sources/Features", dependencies,
-        exclude: featureParts.filter { "Feature\($0)" != name }.flatMap(paths), resources: resources
-    )
+        exclude: featureParts.filter { "Feature\($0)" != name }.flatMap(paths) + ["Exports/Agent"],
+        resources: resources)
 }
 
 /// Code that only one program links, or that builds on the contracts. `path` is below Sources.
@@ -288,7 +289,8 @@ let package = Package(
         // Features
         feature("FeatureAPI", ["Formats", "GlusterModel", "RESTAPI"]),
         feature(
-            "FeatureModel", ["BrickFormat", "FeatureAPI", "VolumeData"], resources: gsyncdScripts),
+            "FeatureModel", ["BrickFormat", "FeatureAPI", "Networks", "VolumeData"],
+            resources: gsyncdScripts),
         feature("FeatureControl", ["FeatureModel"]),
         feature("FeatureNode", ["Disks", "FeatureModel", "GlusterRPC", "Processes", crypto, log]),
         feature("FeatureCommands", ["CLIClient", "FeatureAPI"]),

@@ -18,11 +18,11 @@ package enum CommandArguments {
     private static let missing: Set<String> = [
 
         "volume log", "volume sync",
-        "volume geo-replication", "volume tier", "global", "nfs-ganesha", "get-state",
+        "volume geo-replication", "volume tier", "global", "get-state",
     ]
 
     /// Ambiguous prefixes, and the command that each one selects.
-    private static let preferred = ["stat": "status"]
+    private static let preferred = ["stat": "status", "exp": "explain"]
 
     /// How much of an argument an error message shows.
     private static let shownBytes = 200

@@ -48,7 +48,8 @@ enum GlusterHelp {
     /// Returns the error for a glusterd command that gd2 does not implement.
     static func missing(_ command: String) -> String? {
         let advice = [
-            "nfs-ganesha": "see the NFS-Ganesha manual to set it up",
+            "nfs-ganesha": "run glustercli gateway create NAME --address ADDRESS/LENGTH --nodes "
+                + "NODE,... and then glustercli export create; gateway delete undoes that",
             "system:: fsm": "gd2 has no peer state machine, so use glustercli events",
         ]
         return advice[command].map { "gluster \(command): not supported; \($0)" }

@@ -1,0 +1,365 @@
+"""Decides when this node serves the gateway.
+
+    standby --(elected by VRRP, and the lease is free)--> active --(any failure, or a move)--> exit
+
+A process is active at most once. systemd then starts a new one with new servers, so no cache or lock
+survives from an earlier term.
+"""
+import errno
+import json
+import os
+import random
+import select
+import shutil
+import signal
+import threading
+import time
+import traceback
+from typing import Callable, NoReturn, Optional
+
+import host
+import network
+from config import Config
+from fence import Fence
+from lease import Directory, Lease
+from mounts import LEASE_OPTIONS, Mount, Volume
+from servers import Ganesha, Samba
+
+LEASE_SECONDS = max(7.0, float(os.environ.get("LEASE_SECONDS", 0)))
+TICK_SECONDS = 0.5
+# How long a lease that was handed over is reserved for the successor.
+HANDOVER_SECONDS = 10
+# How long a node waits for a missing export or a newer configuration, before it acts without it.
+GRACE_SECONDS = 20
+# When the address is announced, in seconds after the takeover.
+ANNOUNCEMENTS = (0, 1, 2, 5, 10, 30)
+# keepalived adds these to the node's priority, which is below 50. Less than -253 is the fault state.
+FAULT, HOLDER_BONUS, COMPLETE_BONUS = -254, 50, 100
+
+
+def clean(name: str) -> None:
+    """Removes everything that an agent leaves, however it ended."""
+    directory = f"{host.RUN}/{name}"
+    units = [f"gluster-gateway-{kind}@{name}" for kind in ("nfs", "smb", "vrrp")]
+    try:
+        host.run("systemctl", "stop", *units)
+    except host.Failure as error:
+        # systemd rejects this during a shutdown. The fence has killed the servers in any case.
+        host.log("failed to stop the servers", error=error)
+    if os.path.exists(directory + "/address"):
+        address = network.Address(host.read(directory + "/address"), "")
+        address.drop()
+        if os.path.exists(f"{network.FLOATING}/{address.ip}"):
+            os.unlink(f"{network.FLOATING}/{address.ip}")
+    for path in host.mount_points():
+        if path.startswith(directory + "/"):
+            host.unmount(path)
+    if any(path.startswith(directory + "/") for path in host.mount_points()):
+        raise host.Failure(f"cannot unmount the volumes in {directory}")
+    shutil.rmtree(directory, ignore_errors=True)
+
+
+class Timer:
+    """Measures for how long a condition has been true."""
+
+    def __init__(self) -> None:
+        self._since: Optional[float] = None
+
+    def seconds(self, condition: object) -> float:
+        self._since = (self._since or host.now()) if condition else None
+        return host.now() - self._since if self._since else 0
+
+
+class Election:
+    """keepalived, which chooses the node that may take a free lease."""
+
+    def __init__(self, name: str) -> None:
+        self._unit, self._directory = f"gluster-gateway-vrrp@{name}", f"{host.RUN}/{name}/private"
+        self._text, self._bonus, self._pid = "", 0, 0
+        self.state = "STOP"
+        self.problem = "keepalived is starting"
+        os.mkfifo(self._directory + "/vrrp", 0o600)
+        self.fifo = os.open(self._directory + "/vrrp", os.O_RDWR | os.O_NONBLOCK)
+        self.set_bonus(FAULT)
+
+    def set_bonus(self, bonus: int) -> None:
+        if bonus != self._bonus:
+            host.write(self._directory + "/priority", f"{bonus}\n")
+            self._bonus = bonus
+
+    def read(self) -> None:
+        """Each line is like `INSTANCE "name" MASTER 100` (keepalived.conf(5), notify_fifo)."""
+        for line in os.read(self.fifo, 65536).decode().splitlines():
+            if line.startswith("INSTANCE "):
+                self.state = line.split()[2]
+
+    def run(self, config: Callable[[], Config]) -> None:
+        while True:
+            text = config().files["keepalived.conf"]
+            if text != self._text or not host.is_alive(self._pid):
+                self.state, self.problem = "STOP", f"keepalived is not running; see journalctl -u {self._unit}"
+                host.write(self._directory + "/keepalived.conf", text)
+                self._text = text
+                try:
+                    host.run("systemctl", "restart", self._unit, timeout=30)
+                    self._pid = int(host.run("systemctl", "show", "--property=MainPID", "--value", self._unit))
+                except host.Failure:
+                    time.sleep(3)
+            else:
+                self.problem = ""
+            time.sleep(1)
+
+
+class Agent:
+    def __init__(self, name: str) -> None:
+        clean(name)
+        self.name, self.directory = name, f"{host.RUN}/{name}"
+        self._stamp = os.stat(Config.path(name))
+        self.config = Config.load(name)
+        for part, mode in (("", 0o755), ("/private", 0o700), ("/volumes", 0o700), ("/shares", 0o755)):
+            os.makedirs(self.directory + part, mode)
+        host.write(self.directory + "/address", self.config.address)
+        self.address = network.Address(self.config.address, self.config.interface)
+        self.address.prepare()
+        self.fence = Fence()
+        self.election = Election(name)
+        self.ganesha = Ganesha(name, lambda: self.config, self.fence)
+        self.servers = [self.ganesha, Samba(name, lambda: self.config, self.fence)]
+        self.volumes: dict[str, Volume] = {}
+        self.storage = Mount(name, "gluster_shared_storage", LEASE_OPTIONS, self.fence)
+        self.shared = f"{self.storage.path}/gateways/{self.config.id}"
+        self._wake = os.pipe2(os.O_NONBLOCK | os.O_CLOEXEC)
+        self._timers = {key: Timer() for key in ("incomplete", "outdated", "outranked")}
+        self._status: tuple[float, dict] = (0, {})
+
+        # Shared with the lease's thread, which is the only one that waits for shared storage on every tick.
+        self.is_eligible = False
+        self.ticked = host.now()
+        self.deadline: Optional[float] = None
+        self.term = self.newest_revision = 0
+        self.storage_state = (host.now(), "shared storage is not mounted yet")
+        self.exit_reason = ""
+        self.successor = ""
+        self._may_release = threading.Event()
+        self.released = threading.Event()
+
+        # Set at the takeover.
+        self.active_since: Optional[float] = None
+        self._moves = self._failures = 0
+        self._announcements = list(ANNOUNCEMENTS)
+        self._held_until = 0.0
+
+    def run(self) -> NoReturn:
+        signal.signal(signal.SIGTERM, lambda *_: self.request_exit("the unit is stopping"))
+        threading.excepthook = self._crashed
+        for body in (self._keep_lease, lambda: self.election.run(lambda: self.config),
+                     *(server.run for server in self.servers)):
+            host.background(body)
+        host.notify_systemd("READY=1")
+        try:
+            while not self.exit_reason:
+                self._tick()
+                ready = select.select([self.election.fifo, self._wake[0]], [], [], TICK_SECONDS)[0]
+                if self.election.fifo in ready:
+                    self.election.read()
+                if self._wake[0] in ready:
+                    os.read(self._wake[0], 64)
+        except (host.Failure, OSError) as error:
+            self.exit_reason = self.exit_reason or str(error)
+        self._exit()
+
+    def request_exit(self, reason: str) -> None:
+        self.exit_reason = self.exit_reason or reason
+        os.write(self._wake[1], b".")
+
+    def _crashed(self, thread: "threading.ExceptHookArgs") -> None:
+        traceback.print_exception(thread.exc_type, thread.exc_value, thread.exc_traceback)
+        self.request_exit(f"internal error: {thread.exc_value}")
+
+    def _tick(self) -> None:
+        self.ticked = host.now()
+        if self.fence.has_fired:
+            raise host.Failure("the lease has expired")
+        self._follow_config()
+        config = self.config
+        failed = self._failed_exports(config)
+        incomplete = self._timers["incomplete"].seconds(failed)
+        state, problem = self._condition(config)
+        if state == "standby" and failed and (incomplete < GRACE_SECONDS or len(failed) == len(config.exports)):
+            # A client that finds its export missing gets errors, whereas it waits for a missing address.
+            state, problem = "unready", "export {}: {}".format(*next(iter(failed.items())))
+        self.is_eligible = state == "standby"
+        if self.deadline is not None:
+            if self.active_since is None:
+                self._take_over(config)
+            self._check_holder(config, state, incomplete)
+            self._hold_address()
+            state = "active"
+        bonus = (HOLDER_BONUS if state == "active" else 0) + (0 if failed else COMPLETE_BONUS)
+        self.election.set_bonus(bonus if state in ("active", "standby") else FAULT)
+        self._report({"state": state, "problem": problem or None, "failedExports": failed, "term": self.term,
+                      "revision": config.revision if self._is_applied(config) else 0, "vrrp": self.election.state})
+
+    def _follow_config(self) -> None:
+        stamp = os.stat(Config.path(self.name))
+        if (stamp.st_ino, stamp.st_mtime_ns) != (self._stamp.st_ino, self._stamp.st_mtime_ns):
+            self._stamp, config = stamp, Config.load(self.name)
+            if any(getattr(config, key) != getattr(self.config, key) for key in ("id", "node", "address", "interface")):
+                raise host.Failure("the gateway was replaced")
+            self.config = config
+        self.volumes = {name: volume for name, volume in self.volumes.items() if not volume.is_finished}
+        for name in {export["volume"] for export in self.config.exports} - set(self.volumes):
+            self.volumes[name] = Volume(self.name, name, lambda: self.config, self.fence)
+
+    def _failed_exports(self, config: Config) -> dict[str, str]:
+        failed = {}
+        for export in config.exports:
+            problem = self.volumes[export["volume"]].problem(export)
+            for server in self.servers:
+                if not problem and export[server.protocol] and export["id"] not in server.served:
+                    problem = server.problem or f"{server.title} has not loaded the export"
+            if problem:
+                failed[export["name"]] = problem
+        return failed
+
+    def _is_applied(self, config: Config) -> bool:
+        return all(server.applied is config for server in self.servers) and self.newest_revision >= config.revision
+
+    def _condition(self, config: Config) -> tuple[str, str]:
+        """Returns the state that this node has unless it is active, and the cause."""
+        if os.path.exists(host.BRICKD_STATE + "/maintenance"):
+            return "maintenance", ""
+        if self.newest_revision > config.revision:
+            return "outdated", "another node has a newer configuration"
+        checked, storage = self.storage_state
+        problems = [
+            "" if self.address.has_link() else f"interface {config.interface} is down",
+            storage or ("shared storage is not responding" if host.now() - checked > LEASE_SECONDS else ""),
+            *(server.problem for server in self.servers), self.election.problem,
+            "" if self._is_applied(config) else "applying the configuration"]
+        return next((("unready", problem) for problem in problems if problem), ("standby", ""))
+
+    def _take_over(self, config: Config) -> None:
+        self._moves, self._failures = config.moves, self._count_failures()
+        self.ganesha.take_over(self.shared + "/nfs")
+        self.active_since = host.now()
+        host.log("gateway active", address=config.address, term=self.term)
+
+    def _check_holder(self, config: Config, state: str, incomplete: float) -> None:
+        """Raises Failure if the address must leave this node."""
+        timers = self._timers
+        if config.moves != self._moves and config.nodes[0] != config.node:
+            self.successor = config.nodes[0]
+            raise host.Failure("the gateway is being moved")
+        self._moves = config.moves
+        is_outranked = incomplete and self.election.state == "BACKUP"
+        for is_met, reason in (
+            (state == "maintenance", "the node is in maintenance"),
+            (not self.address.has_link(), f"interface {config.interface} is down"),
+            (self._count_failures() > self._failures, "a server failed"),
+            (timers["outdated"].seconds(state == "outdated") > GRACE_SECONDS, "the configuration is outdated"),
+            (timers["outranked"].seconds(is_outranked) > GRACE_SECONDS, "another node can serve all exports"),
+        ):
+            if is_met:
+                raise host.Failure(reason)
+
+    def _count_failures(self) -> int:
+        return sum(part.failures for part in (*self.servers, *self.volumes.values()))
+
+    def _hold_address(self) -> None:
+        assert self.deadline is not None and self.active_since is not None
+        seconds = int(self.deadline - host.now())
+        if seconds >= 1 and host.now() + seconds > self._held_until + 0.7:
+            self.address.hold(seconds)
+            self._held_until = host.now() + seconds
+        if seconds >= 1 and self._announcements and host.now() - self.active_since >= self._announcements[0]:
+            del self._announcements[0]
+            self.address.announce()
+
+    def _report(self, status: dict) -> None:
+        """Writes a GatewayReport (GatewayCalls.swift)."""
+        written, last = self._status
+        if status == last and host.now() - written < 3:
+            return
+        if (status["state"], status["problem"]) != (last.get("state"), last.get("problem")):
+            host.log("gateway state changed", state=status["state"], problem=status["problem"] or "none")
+        host.write(self.directory + "/status.json", json.dumps({**status, "unixSeconds": int(time.time())}))
+        host.notify_systemd(f"WATCHDOG=1\nSTATUS={status['state']}")
+        self._status = (host.now(), status)
+
+    def _exit(self) -> NoReturn:
+        self.is_eligible = False
+        host.log("gateway stopping", reason=self.exit_reason)
+        try:
+            # The clients get a TCP reset while the address is still here, and reconnect at once.
+            pids = [server.pid for server in self.servers if server.pid]
+            for server in self.servers:
+                server.is_retired = True
+            for pid in pids:
+                host.kill_group(pid)
+            for volume in self.volumes.values():
+                volume.mount.kill()
+            self.election.set_bonus(FAULT)
+            is_stopped = host.wait_until(lambda: not any(map(host.is_alive, pids)), 2, pause=0.02)
+            self.address.drop()
+            if is_stopped and self.deadline is not None and not self.fence.has_fired:
+                self._may_release.set()
+                self.released.wait(2)
+        finally:
+            self.storage.kill()
+            os._exit(0)
+
+    def _keep_lease(self) -> None:
+        lease: Optional[Lease] = None
+        while True:
+            try:
+                if lease is None or (lease.deadline is None and not self.storage.is_running):
+                    lease = None
+                    self.storage.start()
+                    records = Directory(self.shared + "/lease", lambda: self.config.nodes)
+                    lease = Lease(self.config.node, records, LEASE_SECONDS, host.now)
+                if lease.deadline is None:
+                    self._stand_by(lease)
+                elif self._may_release.is_set():
+                    lease.release(self.successor)
+                    return self.released.set()
+                else:
+                    self._renew(lease)
+                self.term, self.newest_revision = lease.term, lease.revision
+                self.storage_state = (host.now(), "")
+            except (host.Failure, OSError) as error:
+                self.storage_state = (host.now(), f"shared storage is unavailable: {error}")
+                if lease is None or lease.deadline is None:
+                    time.sleep(2)
+                elif getattr(error, "errno", None) == errno.ENOTCONN:
+                    # The bricks have dropped this node. If it was paused, its clock may not show that.
+                    return self.request_exit("shared storage is unreachable")
+            self._may_release.wait(TICK_SECONDS)
+
+    def _stand_by(self, lease: Lease) -> None:
+        config = self.config
+        lease.observe()
+        lease.publish(config.revision)
+        successor = lease.successor(config.nodes[0], HANDOVER_SECONDS)
+        is_chosen = successor == config.node if successor else self.election.state == "MASTER"
+        if not (is_chosen and self.is_eligible and lease.revision <= config.revision and lease.is_free()):
+            return
+        if not lease.acquire():
+            time.sleep(random.uniform(0, 1))
+            return
+        assert lease.deadline is not None
+        self.fence.extend(lease.deadline)
+        self.term, self.deadline = lease.term, lease.deadline
+        os.write(self._wake[1], b".")
+
+    def _renew(self, lease: Lease) -> None:
+        # If the main thread hangs, the address expires, so the lease must expire too.
+        if host.now() - self.ticked > 2 * LEASE_SECONDS:
+            return
+        lease.observe()
+        if lease.is_superseded:
+            return self.request_exit("another node has taken the lease")
+        lease.renew(self.config.revision)
+        assert lease.deadline is not None
+        self.fence.extend(lease.deadline)
+        self.deadline = lease.deadline

@@ -1,0 +1,163 @@
+"""The gateway's own FUSE mounts. They are connected before a failover, and then need no gd2-pmap."""
+import errno
+import os
+import subprocess
+import time
+from typing import Callable, Optional
+
+import host
+from config import Config, Export
+from fence import Fence
+
+# An SMB client never repeats a write that was acknowledged, so the write must have reached the bricks.
+# A client looks for snapd at the address of its volfile server.
+DATA_OPTIONS = ["--volfile-server=127.0.0.1", "--acl", "--xlator-option=*-write-behind.pass-through=true"]
+# Without caches, every read of the lease starts with a lookup on a quorum of bricks. A dead brick must time
+# out well before the lease does.
+LEASE_OPTIONS = [
+    "--volfile-server=/run/glusterd.socket", "--volfile-server-transport=unix",
+    "--entry-timeout=0", "--attribute-timeout=0", "--direct-io-mode=enable"] + [
+    "--xlator-option=" + option for option in (
+        "*-write-behind.pass-through=true", "*-md-cache.pass-through=true", "*-open-behind.pass-through=true",
+        "*-io-cache.pass-through=true", "*-read-ahead.pass-through=true", "*-nl-cache.pass-through=true",
+        "*-quick-read.max-file-size=0", "*-replicate-*.eager-lock=off", "*-replicate-*.ensure-durability=off",
+        "*-client-*.transport.tcp-user-timeout=3", "*-client-*.transport.socket.keepalive-time=1",
+        "*-client-*.transport.socket.keepalive-interval=1", "*-client-*.ping-timeout=2")]
+PROBE_SECONDS = 2
+# Longer than a client waits for a dead brick.
+STALE_SECONDS = 15
+
+
+class Mount:
+    def __init__(self, gateway: str, volume: str, options: list[str], fence: Fence) -> None:
+        self.path = f"{host.RUN}/{gateway}/volumes/{volume}"
+        self.log = f"{host.LOGS}/gateway-{gateway}-{volume}.log"
+        self._volume, self._options, self._fence = volume, options, fence
+        self._process: Optional[subprocess.Popen[bytes]] = None
+
+    @property
+    def is_running(self) -> bool:
+        return self._process is not None and self._process.poll() is None
+
+    def start(self) -> None:
+        self.stop()
+        os.makedirs(self.path, exist_ok=True)
+        self._process = subprocess.Popen(
+            ["/usr/sbin/glusterfs", "--no-daemon", "--volfile-id=" + self._volume, "--log-file=" + self.log,
+             "--log-level=WARNING", *self._options, self.path],
+            stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True, env={})
+        self._fence.protect("mount/" + self._volume, self._process.pid)
+        try:
+            host.wait_until(lambda: self.path in host.mount_points() or not self.is_running, 20)
+            # This waits for the bricks.
+            if os.stat(self.path).st_ino != 1:
+                raise OSError("not mounted")
+        except OSError as error:
+            self.stop()
+            raise host.Failure(f"cannot mount volume {self._volume}; see {self.log}") from error
+
+    def kill(self) -> None:
+        if self._process:
+            self._process.kill()
+
+    def stop(self) -> None:
+        self.kill()
+        if self._process:
+            self._process.wait()
+        host.unmount(self.path)
+
+
+class Volume:
+    """Checks the exported directories of one volume, and provides them to Samba."""
+
+    def __init__(self, gateway: str, name: str, config: Callable[[], Config], fence: Fence) -> None:
+        self._name, self._config = name, config
+        self._shares = f"{host.RUN}/{gateway}/shares"
+        self._bound: set[int] = set()
+        self._results: tuple[float, dict[int, str]] = (host.now(), {})
+        self.mount = Mount(gateway, name, DATA_OPTIONS, fence)
+        self.is_finished = False
+        # Counts the times that the mount has died under Samba.
+        self.failures = 0
+        host.background(self._run)
+
+    def problem(self, export: Export) -> str:
+        """Returns why the export's directory is unavailable, or an empty string."""
+        checked, problems = self._results
+        if host.now() - checked > STALE_SECONDS:
+            return f"volume {self._name} is not responding"
+        return problems.get(export["id"], "starting")
+
+    def _run(self) -> None:
+        while True:
+            config = self._config()
+            exports = [export for export in config.exports if export["volume"] == self._name]
+            for number in self._bound - {export["id"] for export in exports if export["smb"]}:
+                self._unbind(number)
+            if not exports:
+                self.mount.stop()
+                self.is_finished = True
+                return
+            try:
+                if not self.mount.is_running:
+                    self.failures += bool(self._bound)
+                    for number in list(self._bound):
+                        self._unbind(number)
+                    self.mount.start()
+                # No cache answers this call.
+                os.statvfs(self.mount.path)
+                problems = {export["id"]: self._check(export) for export in exports}
+            except (host.Failure, OSError) as error:
+                cause = f"volume {self._name}: {error.strerror}" if isinstance(error, OSError) else str(error)
+                problems = {export["id"]: cause for export in exports}
+                time.sleep(1)
+            self._results = (host.now(), problems)
+            host.wait_until(lambda: self._config() is not config, PROBE_SECONDS, pause=0.5)
+
+    def _check(self, export: Export) -> str:
+        try:
+            directory = open_directory(self.mount.path, export["path"])
+        except OSError as error:
+            if error.errno in (errno.ENOENT, errno.ENOTDIR, errno.ELOOP):
+                self._unbind(export["id"])
+            return f"cannot open its directory: {error.strerror}"
+        try:
+            if export["smb"]:
+                self._bind(export["id"], directory)
+        finally:
+            os.close(directory)
+        return ""
+
+    def _bind(self, number: int, directory: int) -> None:
+        """Samba would follow a symbolic link in a share's path, to any directory of the node."""
+        share = f"{self._shares}/{number}"
+        try:
+            if number in self._bound and os.path.samestat(os.stat(share), os.fstat(directory)):
+                return
+        except OSError as error:
+            if error.errno not in (errno.ENOENT, errno.ESTALE):
+                raise
+        self._unbind(number)
+        os.mkdir(share, 0)
+        host.bind(directory, share)
+        self._bound.add(number)
+
+    def _unbind(self, number: int) -> None:
+        share = f"{self._shares}/{number}"
+        host.unmount(share)
+        self._bound.discard(number)
+        if os.path.isdir(share):
+            os.rmdir(share)
+
+
+def open_directory(root: str, path: str) -> int:
+    """Opens a directory below `root` without following symbolic links."""
+    flags = os.O_PATH | os.O_DIRECTORY | os.O_NOFOLLOW
+    descriptor = os.open(root, flags)
+    for part in filter(None, path.encode().split(b"/")):
+        parent = descriptor
+        try:
+            descriptor = os.open(part, flags, dir_fd=parent)
+        finally:
+            os.close(parent)
+    return descriptor

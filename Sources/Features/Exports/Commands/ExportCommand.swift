@@ -1,0 +1,184 @@
+import ArgumentParser
+import CLIClient
+import FeatureAPI
+import GD2Error
+import RESTAPI
+
+struct ExportCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "export", abstract: "Serve volumes and directories over NFS and SMB.",
+        discussion: """
+            Example:
+              glustercli export create gv0 --gateway office --nfs --clients 192.168.7.0/24
+              glustercli export create gv0/projects --gateway office --smb --name projects
+            """,
+        subcommands: [ExportCreate.self, ExportList.self, ExportSet.self, ExportDelete.self])
+
+    fileprivate static func apply(
+        _ request: APIRequest<ExportInfo>, _ verb: String, _ common: CommonOptions,
+        _ change: ChangeOptions
+    ) async throws {
+        guard let info = try await common.apply(request, change)?.value else { return }
+        try render(info, as: common.output, names: [info.name]) {
+            "export \(info.name) \(verb); clients use \(info.places.joined(separator: " or "))\n"
+        }
+        for note in info.notes ?? [] { writeError("note: \(note)") }
+    }
+}
+
+struct ExportFlags: ParsableArguments {
+    @Option(help: "Addresses or subnets of the clients, separated by commas. Required for NFS.")
+    var clients: [String] = []
+    @Flag(inversion: .prefixedNo, help: "Reject all changes.") var readOnly: Bool?
+    @Flag(inversion: .prefixedNo, help: "NFS: treat root as an anonymous user.")
+    var rootSquash: Bool?
+    @Flag(inversion: .prefixedNo, help: "SMB: admit clients without a password.") var guest: Bool?
+    @Option(help: "SMB: admit only these users, separated by commas (default: all SMB users).")
+    var users: [String] = []
+    @Flag(inversion: .prefixedNo, help: "SMB: show active snapshots as Previous Versions.")
+    var previousVersions: Bool?
+
+    var options: ExportOptions {
+        var options = ExportOptions()
+        options.clients = clients.isEmpty ? nil : GatewayCommand.items(clients)
+        options.users = users.isEmpty ? nil : GatewayCommand.items(users)
+        (options.readOnly, options.rootSquash) = (readOnly, rootSquash)
+        (options.guest, options.previousVersions) = (guest, previousVersions)
+        return options
+    }
+
+    /// An unset shell variable must not open an export to everyone.
+    func validate() throws {
+        guard options.clients?.isEmpty != true, options.users?.isEmpty != true else {
+            throw ValidationError("--clients and --users must not be empty")
+        }
+    }
+}
+
+struct ExportCreate: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "create", abstract: "Export a volume or a directory.",
+        discussion: """
+            Example: glustercli export create gv0 --gateway office --nfs --clients 192.168.7.0/24
+            A missing directory is created. The volume's network timeouts are shortened to 5 s.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "VOLUME or VOLUME/DIRECTORY.", completion: .volumes) var source: String
+    @Option(help: "The gateway that serves it.", completion: .names(in: API.gatewayList()))
+    var gateway: String
+    @Flag(help: "Serve NFS version 4.") var nfs = false
+    @Flag(help: "Serve SMB version 3.") var smb = false
+    @Option(help: "The name that clients use (default: the name of the directory or volume).")
+    var name: String?
+    @OptionGroup var flags: ExportFlags
+
+    var request: ExportCreateReq {
+        let bytes = source.utf8.drop { $0 == UInt8(ascii: "/") }
+        let volume = bytes.prefix { $0 != UInt8(ascii: "/") }
+        var request = ExportCreateReq(
+            volume: String(decoding: volume, as: UTF8.self), gateway: gateway)
+        request.path = "/" + String(decoding: bytes.dropFirst(volume.count + 1), as: UTF8.self)
+        (request.name, request.nfs, request.smb, request.options) = (name, nfs, smb, flags.options)
+        return request
+    }
+
+    func run() async throws {
+        try await running {
+            try await ExportCommand.apply(
+                API.exportCreate(body: request), "created", common, change)
+        }
+    }
+}
+
+struct ExportList: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list", abstract: "List the exports.",
+        discussion: "Example: glustercli export list")
+    @OptionGroup var common: CommonOptions
+
+    func run() async throws {
+        try await running {
+            let all = try await common.client.get(API.exportList())
+            try render(all, as: common.output, names: all.map(\.name)) {
+                Table(
+                    headers: ["NAME", "DIRECTORY", "GATEWAY", "LOCATION", "CLIENTS", "OPTIONS"],
+                    rows: all.map(\.row)
+                ).text
+            }
+        }
+    }
+}
+
+struct ExportSet: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "set", abstract: "Change the options of an export.",
+        discussion: """
+            Example: glustercli export set projects --read-only --users ann,bob
+            Omitted options are unchanged. The export's SMB clients are disconnected.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "The export's name.", completion: .names(in: API.exportList())) var name: String
+    @OptionGroup var flags: ExportFlags
+    @Flag(help: "SMB: admit all SMB users.") var allUsers = false
+    @Flag(help: "SMB: admit clients at any address.") var allClients = false
+
+    func run() async throws {
+        try await running {
+            var options = flags.options
+            guard !(allUsers && options.users != nil), !(allClients && options.clients != nil)
+            else {
+                throw GD2Error(
+                    .invalid,
+                    "cannot combine --all-users with --users, or --all-clients with --clients")
+            }
+            if allUsers { options.users = [] }
+            if allClients { options.clients = [] }
+            guard options != ExportOptions() else {
+                throw GD2Error(.invalid, "pass an option to change, such as --read-only")
+            }
+            try await ExportCommand.apply(
+                API.exportEdit(name, body: options), "changed", common, change)
+        }
+    }
+}
+
+struct ExportDelete: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "delete", abstract: "Delete an export, but not its files.",
+        discussion: "Example: glustercli export delete projects")
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "The export's name.", completion: .names(in: API.exportList())) var name: String
+
+    func run() async throws {
+        try await running {
+            try await common.apply(
+                API.exportDelete(name), change,
+                confirming: "Delete export \(name)? Its clients lose access immediately.",
+                outcome: "export \(name) deleted")
+        }
+    }
+}
+
+extension ExportInfo {
+    fileprivate var places: [String] {
+        let host = address.contains(":") ? "[\(address)]" : address
+        return (nfs ? ["\(host):/\(name)"] : []) + (smb ? ["//\(host)/\(name)"] : [])
+    }
+
+    fileprivate var row: [String] {
+        let (clients, users) = (options.clients ?? [], options.users ?? [])
+        let flags = [
+            ("read-only", options.readOnly), ("root-squash", options.rootSquash),
+            ("guest", options.guest), ("previous-versions", options.previousVersions),
+            ("users=" + users.joined(separator: ","), !users.isEmpty),
+        ].filter { $1 == true }.map(\.0)
+        return [
+            name, volume + (path == "/" ? "" : path), gateway, places.joined(separator: " "),
+            clients.isEmpty ? "any" : clients.joined(separator: ","),
+            flags.isEmpty ? "-" : flags.joined(separator: " "),
+        ]
+    }
+}

@@ -1,0 +1,126 @@
+import ArgumentParser
+import CLIClient
+import FeatureAPI
+import GD2Error
+import Glibc
+import RESTAPI
+
+struct SMBUserCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "smb-user", abstract: "Manage the users of SMB shares.",
+        discussion: """
+            Example: glustercli smb-user create ann
+            Passwords are read from the terminal, or from the first line of standard input.
+            """,
+        subcommands: [
+            SMBUserCreate.self, SMBUserList.self, SMBUserPassword.self, SMBUserDelete.self,
+        ])
+
+    fileprivate static func apply(
+        _ verb: String, _ common: CommonOptions, _ change: ChangeOptions,
+        _ request: (_ password: String) throws -> APIRequest<SMBUserInfo>
+    ) async throws {
+        try common.refuseKey(because: "the store would keep a digest of the password")
+        let request = try request(password())
+        if change.dryRun { return try await common.plan(request) }
+        let info = try await common.client.send(request).value
+        try render(info, as: common.output, names: [info.name]) {
+            "SMB user \(info.name) \(verb)\n"
+        }
+    }
+
+    private static func password() throws(GD2Error) -> String {
+        guard isatty(STDIN_FILENO) == 1 else {
+            guard let line = readLine() else {
+                throw GD2Error(.invalid, "expected the password on standard input")
+            }
+            return line
+        }
+        let typed = ["Password: ", "Repeat the password: "].map { (prompt: String) in
+            getpass(prompt).map { String(cString: $0) }
+        }
+        guard let password = typed[0], password == typed[1] else {
+            throw GD2Error(.invalid, "the passwords do not match")
+        }
+        return password
+    }
+}
+
+struct SMBUserCreate: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "create", abstract: "Create an SMB user on all gateways.",
+        discussion: """
+            Example: glustercli smb-user create ann --uid 1000 < password.txt
+            The user gets no account on the nodes.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "The login name.") var name: String
+    @Option(help: "The owner of the user's files (default: a new ID above 200000).") var uid: Int?
+    @Option(help: "The user's group (default: 200000).") var gid: Int?
+
+    func run() async throws {
+        try await running {
+            try await SMBUserCommand.apply("created", common, change) { password in
+                var request = SMBUserCreateReq(name: name, password: password)
+                (request.uid, request.gid) = (uid, gid)
+                return API.smbUserCreate(body: request)
+            }
+        }
+    }
+}
+
+struct SMBUserList: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list", abstract: "List the SMB users.",
+        discussion: "Example: glustercli smb-user list")
+    @OptionGroup var common: CommonOptions
+
+    func run() async throws {
+        try await running {
+            let all = try await common.client.get(API.smbUserList())
+            try render(all, as: common.output, names: all.map(\.name)) {
+                Table(
+                    headers: ["NAME", "UID", "GID"],
+                    rows: all.map { [$0.name, "\($0.uid)", "\($0.gid)"] }
+                ).text
+            }
+        }
+    }
+}
+
+struct SMBUserPassword: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "password",
+        abstract: "Change an SMB user's password, and disconnect the user.",
+        discussion: "Example: glustercli smb-user password ann")
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "The login name.", completion: .names(in: API.smbUserList())) var name: String
+
+    func run() async throws {
+        try await running {
+            try await SMBUserCommand.apply("has a new password", common, change) {
+                try API.smbUserEdit(name, body: SMBPasswordReq(password: $0))
+            }
+        }
+    }
+}
+
+struct SMBUserDelete: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "delete", abstract: "Delete and disconnect an SMB user.",
+        discussion: "Example: glustercli smb-user delete ann")
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "The login name.", completion: .names(in: API.smbUserList())) var name: String
+
+    func run() async throws {
+        try await running {
+            try await common.apply(
+                API.smbUserDelete(name), change,
+                confirming: "Delete SMB user \(name)? The user's files are kept.",
+                outcome: "SMB user \(name) deleted")
+        }
+    }
+}

@@ -1,0 +1,248 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import Networks
+import RESTAPI
+
+extension ExportChange {
+    mutating func createExport(_ request: ExportCreateReq) async throws {
+        let gateway = try old.gateway(request.gateway)
+        let volume = try await core.startedVolume(request.volume)
+        let path = try VolumePath(validating: request.path ?? "/")
+        let name = try Self.name(request, volume, path)
+        var export = Export(
+            id: nextExportID, name: name, gateway: gateway.name, volume: volume.name, path: path)
+        (export.nfs, export.smb) = (request.nfs ?? false, request.smb ?? false)
+        guard export.hasValidPath else {
+            throw GD2Error(
+                .invalid,
+                "invalid path: expected up to \(ExportLimits.pathBytes) bytes without control "
+                    + "characters")
+        }
+        let refusal = "cannot export \(export.source)"
+        try requireRoom(for: export, of: volume, or: refusal)
+        try set(request.options ?? ExportOptions(), of: &export, or: refusal)
+        let sites = try await sites(
+            on: gateway.peers, of: gateway, nfs: export.nfs, smb: export.smb, or: refusal)
+        guard let node = sites.keys.min() else {
+            throw GD2Error(.unavailable, "\(refusal): no node of gateway \(gateway.name) responds")
+        }
+        try await requireDirectory(of: export, on: node, or: refusal)
+        if volume.topology.layout == .distribute {
+            plan.notes.append(
+                "volume \(volume.name) has no redundancy, so a failed node takes its files offline")
+        }
+        try tune(volume, for: export, on: gateway, or: refusal)
+        describe(
+            .create, "export/\(name)",
+            "\(export.source) would be exported as \(name) at \(gateway.address.host)")
+        new.counters.lastExportID = export.id
+        update(export, event: "created")
+        (goal.needsAddress, goal.export) = (true, name)
+        createdName = name
+    }
+
+    mutating func editExport(_ name: String, _ options: ExportOptions) async throws {
+        var export = try old.export(name)
+        let (before, refusal) = (export, "cannot change export \(export.name)")
+        try set(options, of: &export, or: refusal)
+        // A repeated request waits for the gateway again.
+        gateways = [export.gateway.key]
+        guard export != before else { return }
+        if export.previousVersions {
+            let volume = try await core.volume("\(export.volume)")
+            try tune(volume, for: export, on: old.gateway(export.gateway.key), or: refusal)
+        }
+        describe(.set, "export/\(export.name)", "export \(export.name) would be changed")
+        if export.smb { plan.notes.append("the SMB clients of \(export.name) must reconnect") }
+        update(export, event: "changed")
+    }
+
+    mutating func deleteExport(_ name: String) throws {
+        let export = try old.export(name)
+        describe(
+            .delete, "export/\(export.name)",
+            "export \(export.name) would be deleted; the files stay in \(export.source)")
+        update(export, event: "deleted")
+        new.exports[export.name.key] = nil
+    }
+
+    /// IDs are reused only after all 65,535 have been used, so old file handles stay invalid.
+    private var nextExportID: Int {
+        let used = Set(old.exports.values.map(\.id))
+        var id = old.counters.lastExportID
+        repeat { id = max(id, 0) % 65_535 + 1 } while used.contains(id)
+        return id
+    }
+
+    private static func name(_ request: ExportCreateReq, _ volume: Volume, _ path: VolumePath)
+        throws(GD2Error) -> ExportName
+    {
+        let last = path.description.split(separator: "/").last.map(String.init)
+        do { return try ExportName(request.name ?? last ?? "\(volume.name)", of: .export) } catch {
+            guard request.name == nil else { throw error }
+            throw GD2Error(.invalid, error.message + "; set the name with --name")
+        }
+    }
+
+    private func requireRoom(for export: Export, of volume: Volume, or refusal: String)
+        throws(GD2Error)
+    {
+        guard export.nfs || export.smb else {
+            throw GD2Error(.invalid, "\(refusal): pass --nfs, --smb or both")
+        }
+        guard !volume.isSharedStorage else {
+            throw GD2Error(.invalid, "\(refusal): it holds the gateways' own state")
+        }
+        if let other = old.exports[export.name.key] {
+            throw GD2Error(
+                .conflict,
+                "\(refusal): export \(other.name) already exists; choose another name with --name")
+        }
+        guard old.exports.count < ExportLimits.exports else {
+            throw GD2Error(.conflict, "\(refusal): the limit is \(ExportLimits.exports) exports")
+        }
+        // Each gateway's Samba has its own table of open files.
+        let overlapping = old.exports.values.filter {
+            $0.smb && export.smb && $0.gateway != export.gateway && $0.overlaps(export)
+        }
+        if let other = overlapping.min(by: { $0.name < $1.name }) {
+            throw GD2Error(
+                .conflict,
+                "\(refusal): gateway \(other.gateway) serves \(other.source) over SMB, and two "
+                    + "gateways do not share SMB locks; use --gateway \(other.gateway)")
+        }
+    }
+
+    private func set(_ options: ExportOptions, of export: inout Export, or refusal: String)
+        throws(GD2Error)
+    {
+        func require(_ condition: Bool, _ cause: String) throws(GD2Error) {
+            guard condition else { throw GD2Error(.invalid, "\(refusal): \(cause)") }
+        }
+        if let clients = options.clients {
+            try require(
+                clients.count <= ExportLimits.clients,
+                "expected at most \(ExportLimits.clients) clients; use subnets")
+            do { export.clients = try clients.map(Subnet.init) } catch {
+                throw GD2Error(.invalid, "\(error)")
+            }
+        }
+        if let users = options.users {
+            export.users = try Set(users.map { $0.lowercased() }).sorted().map {
+                name throws(GD2Error) in try old.user(name).name
+            }
+        }
+        export.readOnly = options.readOnly ?? export.readOnly
+        export.rootSquash = options.rootSquash ?? export.rootSquash
+        export.guest = options.guest ?? export.guest
+        export.previousVersions = options.previousVersions ?? export.previousVersions
+        try require(
+            !export.nfs || !export.clients.isEmpty,
+            "NFS has no passwords, so it needs --clients, such as 192.168.7.0/24")
+        // Ganesha could not parse its file (config_parsing/conf_lex.l, `CIDR`).
+        try require(
+            !export.nfs || !export.clients.contains { (100..<128).contains($0.length) },
+            "NFS-Ganesha supports no prefix length from 100 to 127; list the addresses")
+        try require(export.nfs || !export.rootSquash, "--root-squash applies only to NFS")
+        try require(
+            export.smb || !(export.guest || export.previousVersions || !export.users.isEmpty),
+            "--guest, --users and --previous-versions apply only to SMB")
+        try require(!export.guest || export.users.isEmpty, "--guest contradicts --users")
+        let host = try old.gateway(export.gateway.key).address.host
+        try require(
+            export.clients.isEmpty || export.clients.contains { $0.address.isIPv4 == host.isIPv4 },
+            "no client is in the address family of \(host)")
+    }
+
+    private mutating func requireDirectory(of export: Export, on node: PeerID, or refusal: String)
+        async throws(GD2Error)
+    {
+        let directory = GatewayCalls.Directory(of: export)
+        switch await core.query(GatewayCalls.directory, directory, on: [node])[node] {
+        case .failure(let error): throw GD2Error(error.code, "\(refusal): \(error.message)")
+        case nil: throw GD2Error(.unavailable, "\(refusal): \(core.peerName(node)) is unreachable")
+        case .success(.writable): break
+        case .success(.rootOnly):
+            guard !export.readOnly, export.smb || export.rootSquash else { break }
+            plan.notes.append(
+                "only root can write to \(export.source); change its owner or mode on a mount "
+                    + "(SMB users are in group \(SMBUser.sharedID))")
+        case .success(.missing):
+            describe(
+                .create, "volume/\(export.volume)", "directory \(export.source) would be created")
+            plan.notes.append("\(export.source) is a new directory")
+            preparations.append { [core] _ in
+                try core.requireAll(
+                    await core.perform(GatewayCalls.makeDirectory, directory, on: [node]),
+                    or: refusal)
+            }
+        }
+    }
+
+    private mutating func tune(
+        _ volume: Volume, for export: Export, on gateway: ExportGateway, or refusal: String
+    ) throws(GD2Error) {
+        var defaults = FailoverOptions.timeouts
+        // Lets Ganesha see other clients' changes. glusterd sets it with ganesha.enable
+        // (glusterd-ganesha.c, `ganesha_manage_export`).
+        if export.nfs { defaults["features.cache-invalidation"] = "on" }
+        if export.previousVersions { try requireSnapshots(of: volume, on: gateway, or: refusal) }
+        tune(
+            volume, defaults: defaults,
+            required: export.previousVersions ? ["features.uss": "on"] : [:])
+    }
+
+    /// A client uses the snapd of its own node, which runs only beside a brick.
+    func requireSnapshots(of volume: Volume, on gateway: ExportGateway, or refusal: String)
+        throws(GD2Error)
+    {
+        if let peer = gateway.members.map(\.peer).first(where: { volume.bricks(of: $0).isEmpty }) {
+            throw GD2Error(
+                .conflict,
+                "\(refusal): Previous Versions need a brick of volume \(volume.name) on "
+                    + core.peerName(peer))
+        }
+        guard volume.hasDefaultSnapshotDirectory else {
+            throw GD2Error(
+                .conflict, "\(refusal): Previous Versions need features.snapshot-directory .snaps")
+        }
+    }
+
+    private mutating func update(_ export: Export, event verb: String) {
+        new.exports[export.name.key] = export
+        gateways = [export.gateway.key]
+        event = FeatureEvent(
+            "export.\(verb)", gluster: nil,
+            data: [
+                "export.name": "\(export.name)", "gateway.name": "\(export.gateway)",
+                "volume.name": "\(export.volume)", "path": "\(export.path)",
+            ])
+    }
+}
+
+extension Volume {
+    var hasDefaultSnapshotDirectory: Bool {
+        options["features.snapshot-directory", default: ".snaps"] == ".snaps"
+    }
+}
+
+extension Export {
+    func overlaps(_ other: Export) -> Bool {
+        let (one, two) = ((source + "/").utf8, (other.source + "/").utf8)
+        return one.starts(with: two) || two.starts(with: one)
+    }
+
+    func info(_ records: ExportRecords) throws(GD2Error) -> ExportInfo {
+        var options = ExportOptions()
+        (options.clients, options.users) = (clients.map(\.description), users.map(\.description))
+        (options.readOnly, options.rootSquash) = (readOnly, rootSquash)
+        (options.guest, options.previousVersions) = (guest, previousVersions)
+        return ExportInfo(
+            name: "\(name)", gateway: "\(gateway)",
+            address: "\(try records.gateway(gateway.key).address.host)", volume: "\(volume)",
+            path: "\(path)", nfs: nfs, smb: smb, options: options)
+    }
+}

@@ -1,0 +1,82 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import RESTAPI
+
+extension ExportChange {
+    /// 0 is root, and the largest 32-bit value means "no ID" in system calls.
+    private static let ids = 1...4_294_967_294
+
+    mutating func createUser(_ request: SMBUserCreateReq) throws {
+        let name = try ExportName(request.name, of: .user)
+        let refusal = "cannot create SMB user \(name)"
+        guard old.users[name.key] == nil else {
+            throw GD2Error(.conflict, "SMB user \(name) already exists")
+        }
+        guard old.users.count < ExportLimits.users else {
+            throw GD2Error(.conflict, "\(refusal): the limit is \(ExportLimits.users) users")
+        }
+        let used = Set(old.users.values.map(\.uid) + [SMBUser.sharedID])
+        if request.uid == nil {
+            // A new user must not own the files of a deleted one.
+            repeat { new.counters.lastUID += 1 } while used.contains(new.counters.lastUID)
+        }
+        let (uid, gid) = (request.uid ?? new.counters.lastUID, request.gid ?? SMBUser.sharedID)
+        guard Self.ids.contains(uid), Self.ids.contains(gid) else {
+            throw GD2Error(.invalid, "\(refusal): expected IDs from 1 to \(Self.ids.upperBound)")
+        }
+        guard !used.contains(uid) else {
+            throw GD2Error(.conflict, "\(refusal): another SMB user has the user ID \(uid)")
+        }
+        new.users[name.key] = SMBUser(
+            name: name, uid: uid, gid: gid, ntHash: try Self.hash(request.password))
+        describe(.create, "smb-user/\(name)", "SMB user \(name) would be created with ID \(uid)")
+        createdName = name
+        updateUser(name, event: "created")
+    }
+
+    mutating func editUser(_ name: String, _ request: SMBPasswordReq) throws {
+        let name = try old.user(name).name
+        new.users[name.key]?.ntHash = try Self.hash(request.password)
+        // Also for the same password, or a dry run could be used to guess it.
+        describe(.set, "smb-user/\(name)", "the password of SMB user \(name) would be set")
+        updateUser(name, event: "changed")
+    }
+
+    mutating func deleteUser(_ name: String) throws {
+        let name = try old.user(name).name
+        // An export whose list became empty would admit every user.
+        let exports = old.exports.values.filter { $0.users.contains(name) }
+        guard exports.isEmpty else {
+            throw GD2Error(
+                .conflict,
+                "cannot delete SMB user \(name): the user is listed in \(exports.listed); run "
+                    + "glustercli export set with --users first")
+        }
+        new.users[name.key] = nil
+        describe(.delete, "smb-user/\(name)", "SMB user \(name) would be deleted")
+        updateUser(name, event: "deleted")
+    }
+
+    private static func hash(_ password: String) throws(GD2Error) -> String {
+        guard (1...ExportLimits.passwordBytes).contains(password.utf8.count),
+            !password.utf8.contains(where: { $0 < 0x20 })
+        else {
+            throw GD2Error(
+                .invalid,
+                "invalid password: expected 1 to \(ExportLimits.passwordBytes) bytes without "
+                    + "control characters")
+        }
+        return NTHash.hexadecimal(of: password)
+    }
+
+    private mutating func updateUser(_ name: ExportName, event verb: String) {
+        gateways = Set(old.exports.values.filter(\.smb).map(\.gateway.key))
+        event = FeatureEvent("smb-user.\(verb)", gluster: nil, data: ["user.name": "\(name)"])
+    }
+}
+
+extension SMBUser {
+    var info: SMBUserInfo { SMBUserInfo(name: "\(name)", uid: uid, gid: gid) }
+}

@@ -1,0 +1,85 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+
+/// Reports a gateway's problems on each volume that it exports, or else on shared storage.
+enum ExportHealth {
+    @Sendable static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
+        // The doctor has its own findings for a store that cannot be read.
+        guard let storage = try? await core.sharedStorage(),
+            let settings = try? await core.settings(Feature.exports.name)
+        else { return [] }
+        let records: ExportRecords
+        do { records = try ExportRecords(settings) } catch {
+            return [
+                FeatureFinding(
+                    code: "EXPORT_FAILED", isError: true, volume: storage.name, why: error.message,
+                    next: "the gateways keep their configuration; repair or delete the record",
+                    command: "glustercli explain EXPORT_FAILED")
+            ]
+        }
+        guard !records.gateways.isEmpty else { return [] }
+        var all = await GatewayState.all(records.sortedGateways, core).flatMap { state in
+            findings(of: state, records.exports(of: state.gateway), storage.name, core)
+        }
+        for name in Set(records.exports.values.map(\.volume) + [storage.name]) {
+            if let volume = try? await core.volume("\(name)") { all += slowFailover(of: volume) }
+        }
+        // A finding is identified by its code and volume.
+        return Dictionary(grouping: all) { "\($0.code) \($0.volume)" }.values.map { same in
+            var merged = same[0]
+            merged.why = same.map(\.why).joined(separator: "; ")
+            return merged
+        }
+    }
+
+    static func findings(
+        of state: GatewayState, _ exports: [Export], _ storage: VolumeName, _ core: any VolumeCore
+    ) -> [FeatureFinding] {
+        let (name, nodes) = (state.gateway.name, state.nodes(core))
+        let volumes = exports.isEmpty ? [storage] : Set(exports.map(\.volume)).sorted()
+        let show = "glustercli gateway show \(name)"
+        // A standby node would have taken over, unless an unreachable node is active.
+        let mayBeActive = state.hasStandby && nodes.contains { $0.state == .unknown }
+        guard state.active != nil || mayBeActive else {
+            return volumes.map {
+                FeatureFinding(
+                    code: "GATEWAY_DOWN", isError: true, volume: $0,
+                    why: "no reachable node serves gateway \(name): \(state.summary(core))",
+                    next: "fix the cause on one of the nodes", command: show)
+            }
+        }
+        let failed = state.active.flatMap { state.reports[$0]?.failedExports } ?? [:]
+        let broken = exports.compactMap { export in
+            failed["\(export.name)"].map {
+                FeatureFinding(
+                    code: "EXPORT_FAILED", isError: true, volume: export.volume,
+                    why: "export \(export.name) is unavailable: \($0)",
+                    next: "fix the cause, or delete the export", command: show)
+            }
+        }
+        let unfit = nodes.filter { $0.problem != nil && $0.state != .maintenance }
+        guard broken.isEmpty, !unfit.isEmpty else { return broken }
+        return volumes.map {
+            FeatureFinding(
+                code: "GATEWAY_DEGRADED", isError: false, volume: $0,
+                why: "in gateway \(name), " + unfit.map(\.summary).joined(separator: ", "),
+                next: "fix the cause, so that every node can take over", command: show)
+        }
+    }
+
+    private static func slowFailover(of volume: Volume) -> [FeatureFinding] {
+        let slow = FailoverOptions.slow(in: volume)
+        guard !slow.isEmpty else { return [] }
+        let pairs = slow.map { "\($0) \(FailoverOptions.timeouts[$0] ?? "")" }
+        return [
+            FeatureFinding(
+                code: "FAILOVER_SLOW", isError: false, volume: volume.name,
+                why: "its timeouts would stall a gateway after the failure of a node",
+                next: "shorten them, then move each gateway so that it reconnects",
+                command: "glustercli volume set \(volume.name) " + pairs.joined(separator: " "))
+        ]
+    }
+}

@@ -1,0 +1,51 @@
+import Feature
+import GlusterModel
+import RESTAPI
+
+/// The volume options that a failover depends on.
+enum FailoverOptions {
+    /// With GlusterFS's defaults, clients wait for a dead brick, and bricks keep a dead client's
+    /// locks, for 42 s or more. These values end both before the gateway's lease expires.
+    static let timeouts = ["client", "server"].reduce(into: [String: String]()) { options, side in
+        options["\(side).tcp-user-timeout"] = "5"
+        options["\(side).keepalive-time"] = "2"
+        options["\(side).keepalive-interval"] = "1"
+        options["\(side).keepalive-count"] = "3"
+    }
+
+    /// Returns the timeouts that are not set, or are set to a longer time. Zero means the default.
+    static func slow(in volume: Volume) -> [String] {
+        timeouts.filter { key, wanted in
+            let value = volume.options[key].flatMap { Int($0.prefix(while: \.isNumber)) } ?? 0
+            return value == 0 || value > Int(wanted) ?? 0
+        }.keys.sorted()
+    }
+
+    /// Whether two nodes that cannot reach each other can never both write to the volume.
+    static func hasMajorityQuorum(_ volume: Volume) -> Bool {
+        let copies = volume.topology.layout.bricksCount
+        return copies >= 3 && 2 * (WriteQuorum(of: volume)?.bricks ?? 0) > copies
+    }
+}
+
+extension ExportChange {
+    /// Sets those of `defaults` that the administrator has not set, and all of `required`.
+    mutating func tune(
+        _ volume: Volume, defaults: [String: String], required: [String: String] = [:]
+    ) {
+        let changes = defaults.filter { volume.options[$0.key] == nil }
+            .merging(required.filter { volume.options[$0.key] != $0.value }) { $1 }
+        guard !changes.isEmpty else { return }
+        for (key, value) in changes.sorted(by: <) {
+            plan.changes.append(
+                PendingChange(
+                    .set, "option/\(key)", "\(key) of volume \(volume.name) would be \(value)",
+                    from: volume.options[key], to: value))
+        }
+        if changes.keys.contains(where: FailoverOptions.timeouts.keys.contains) {
+            plan.notes.append(
+                "new connections to the bricks of volume \(volume.name) time out after 5 s")
+        }
+        preparations.append { [core] in try await core.setOptions(changes, of: volume, for: $0) }
+    }
+}

@@ -1,0 +1,64 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+
+/// What the nodes of a gateway report.
+struct GatewayState {
+    let gateway: ExportGateway
+    /// One for each member.
+    let reports: [PeerID: GatewayReport]
+
+    static func all(_ gateways: [ExportGateway], _ core: any VolumeCore) async -> [GatewayState] {
+        let answers = await core.query(
+            GatewayCalls.reports, true, on: Set(gateways.flatMap(\.peers)))
+        return gateways.map { gateway in
+            let reports = answers.filter { gateway.peers.contains($0.key) }.mapValues { answer in
+                switch answer {
+                case .failure(let error): GatewayReport(.unknown, problem: error.message)
+                case .success(let reports):
+                    reports["\(gateway.name)"]
+                        ?? GatewayReport(.stopped, problem: "the gateway is not configured")
+                }
+            }
+            return GatewayState(gateway: gateway, reports: reports)
+        }
+    }
+
+    /// A report may be a few seconds old, so the latest takeover counts.
+    var active: PeerID? {
+        reports.filter { $0.value.state == .active }.max { $0.value.term < $1.value.term }?.key
+    }
+
+    var hasStandby: Bool { reports.values.contains { $0.state == .standby } }
+
+    func nodes(_ core: any VolumeCore) -> [GatewayNodeInfo] {
+        gateway.members.map { member in
+            let report = reports[member.peer] ?? GatewayReport(.unknown)
+            var info = GatewayNodeInfo(name: core.peerName(member.peer), state: report.state)
+            let failed = report.failedExports.min { $0.key < $1.key }
+            info.problem = report.problem ?? failed.map { "export \($0): \($1)" }
+            if report.revision > gateway.revision, info.problem == nil {
+                info.problem = "its configuration is newer than the store's"
+            }
+            return info
+        }
+    }
+
+    func summary(_ core: any VolumeCore) -> String {
+        nodes(core).map(\.summary).joined(separator: "; ")
+    }
+
+    func info(_ records: ExportRecords, _ core: any VolumeCore) -> GatewayInfo {
+        var info = GatewayInfo(
+            name: "\(gateway.name)", address: "\(gateway.address)", nodes: nodes(core),
+            exports: records.exports(of: gateway).map(\.name.description))
+        info.active = active.map(core.peerName)
+        return info
+    }
+}
+
+extension GatewayNodeInfo {
+    var summary: String { "\(name) is \(state.rawValue)" + (problem.map { " (\($0))" } ?? "") }
+}

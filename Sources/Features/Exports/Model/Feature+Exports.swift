@@ -1,0 +1,38 @@
+package import Feature
+package import StoreSchema
+
+extension Feature {
+    /// Serves volumes over NFS and SMB at addresses that move between nodes.
+    package static let exports = Feature(
+        name: "exports", gate: .exports,
+        options: [
+            OwnedOption(
+                "ganesha.enable",
+                command: "export create NAME --gateway GATEWAY --nfs --clients SUBNET, or "
+                    + "glustercli export delete")
+        ])
+}
+
+extension FeatureGate {
+    /// An older gd2-rest would stop an exported volume.
+    package static let exports = FeatureGate("exports", schema: 4)
+}
+
+package enum ExportLimits {
+    /// A change to an SMB user rewrites all gateways in one store transaction.
+    package static let gateways = 64
+    /// Each node reads every other node's lease record twice a second.
+    package static let nodes = 8
+    package static let exports = 1_000
+    package static let clients = 256
+    package static let users = 2_000
+    package static let passwordBytes = 256
+    package static let pathBytes = 1_024
+    /// How long a change waits for the gateway, which includes one failover.
+    package static let applyWait = Duration.seconds(60)
+    /// The part of ``applyWait`` during which it also waits for the standby nodes.
+    package static let standbyWait = Duration.seconds(15)
+    package static let poll = Duration.milliseconds(400)
+    /// An agent writes its report at least every 3 s.
+    package static let reportAgeSeconds: Int64 = 20
+}

@@ -1,0 +1,60 @@
+import EventLoops
+import Feature
+import FeatureAPI
+import FeatureModel
+import Formats
+import Glibc
+import GlusterModel
+import HostSystem
+import RESTAPI
+
+extension NodePart {
+    static let exports = NodePart(
+        handlers: GatewayHandlers.all, mounted: GatewayHandlers.mounted,
+        reconcilers: [GatewaySync.reconciler], observer: GatewayEvacuation(),
+        measureNode: { GatewayFiles($0).metrics }, ports: { GatewayFiles($0).ports })
+}
+
+/// Moves the addresses away before gd2-brickd stops the bricks for maintenance.
+struct GatewayEvacuation: VolumeObserver {
+    var clock = ServiceClock.system
+
+    func see(_ update: VolumeUpdate, on node: any NodeTools) async {
+        let files = GatewayFiles(node)
+        guard let isOn = update.peers[node.peer]?.isInMaintenance,
+            isOn != (access(files.maintenance, F_OK) == 0)
+        else { return }
+        guard isOn else {
+            _ = logged("unlink", files.maintenance, unlink(files.maintenance))
+            return
+        }
+        attempt("write", files.maintenance) { try DurableFile.replace(files.maintenance, with: []) }
+        // The caller cancels this wait after a few seconds.
+        while (try? files.reports())?.values.contains(where: { $0.state == .active }) == true {
+            guard (try? await clock.sleep(.milliseconds(100))) != nil else { return }
+        }
+    }
+
+    func run(on node: any NodeTools) async {}
+}
+
+extension GatewayFiles {
+    var metrics: [MetricSample] {
+        ((try? reports()) ?? [:]).flatMap { name, report in
+            let labels = ["gateway": name]
+            let states = [
+                MetricSample("gd2_gateway_active", report.state == .active, labels),
+                MetricSample("gd2_gateway_standby", report.state == .standby, labels),
+            ]
+            guard report.state != .stopped else { return states }
+            return states + [
+                MetricSample("gd2_gateway_failed_exports", report.failedExports.count, labels),
+                MetricSample("gd2_gateway_takeovers", report.term, labels),
+            ]
+        }
+    }
+
+    var ports: [FirewallPort] {
+        ((try? names()) ?? []).flatMap { bundle($0)?.ports(of: $0) ?? [] }
+    }
+}

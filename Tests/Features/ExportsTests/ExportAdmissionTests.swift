@@ -1,0 +1,84 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import Synchronization
+import Testing
+
+@testable import FeatureControl
+
+@Suite struct ExportAdmissionTests {
+    private func isRefused(_ change: VolumeChange, _ site: ExportSite) async -> Bool {
+        (try? await ExportAdmission().review(change, site)) == nil
+    }
+
+    @Test func anExportedVolumeKeepsRunning() async throws {
+        let site = try await ExportSite.withGateway()
+        let volume = try await site.volume("gv0")
+        let changes: [VolumeChange] = [.stop(volume), .deletion(volume), .rename(volume)]
+        for change in changes { #expect(await !isRefused(change, site)) }
+        try await site.add(ExportSite.share("/a") { $0.previousVersions = true })
+        for change in changes { #expect(await isRefused(change, site)) }
+        #expect(await isRefused(.options(try await site.volume("gv0"), after: [:]), site))
+        #expect(await site.refusal { try $0.deleteGateway("office") }.contains("export a"))
+    }
+
+    @Test func aGatewayKeepsItsStorageAndNodes() async throws {
+        let site = try await ExportSite.withGateway()
+        let storage = try await site.volume(SharedStorage.volumeName)
+        let changes: [VolumeChange] = [
+            .stop(storage), .deletion(storage), .peerRemoval(ExportSite.id(2)),
+            .options(storage, after: ["cluster.quorum-type": "none"]),
+            .brickRemoval(
+                BrickRemoval(.fewerCopies, of: [storage.topology.bricks[0]], from: storage)),
+        ]
+        for change in changes { #expect(await isRefused(change, site)) }
+        #expect(await !isRefused(.peerRemoval(ExportSite.id(4)), site))
+        try await site.apply { try $0.deleteGateway("office") }
+        for change in changes { #expect(await !isRefused(change, site)) }
+    }
+
+    @Test func maintenanceOfTheActiveNodeNeedsAStandby() async throws {
+        let site = try await ExportSite.withGateway()
+        #expect(await !isRefused(.maintenance(ExportSite.id(1)), site))
+        site.state.withLock { ($0.down, $0.reports[2]) = ([3], GatewayReport(.outdated)) }
+        #expect(await isRefused(.maintenance(ExportSite.id(1)), site))
+        #expect(await !isRefused(.maintenance(ExportSite.id(2)), site))
+    }
+
+    @Test func aDamagedRecordIsNotTakenForAbsent() async throws {
+        let site = try await ExportSite.withGateway()
+        try await site.setSettings(["export/a": "{"], "exports")
+        #expect(await isRefused(.stop(try await site.volume("gv0")), site))
+        #expect(await ExportHealth.examine(site).map(\.code) == ["EXPORT_FAILED"])
+    }
+
+    @Test func aClusterWithoutSharedStorageReadsNothing() async throws {
+        let site = ExportSite()
+        site.state.withLock { $0.volumes.removeLast(1) }
+        #expect(await !isRefused(.stop(try await site.volume("gv0")), site))
+        #expect(await ExportHealth.examine(site).isEmpty)
+        #expect(site.state.withLock { $0.reads == 0 && $0.calls.isEmpty })
+    }
+
+    @Test func doctorDistinguishesDownFromUnknown() async throws {
+        let site = try await ExportSite.withGateway()
+        try await site.add(ExportSite.share("/a"))
+        func codes(down: Set<UInt64> = [], _ reports: [UInt64: GatewayReport] = [:]) async
+            -> [String]
+        {
+            site.state.withLock { ($0.down, $0.reports) = (down, reports) }
+            return await ExportHealth.examine(site).map { "\($0.code) \($0.volume)" }
+        }
+        var failing = GatewayReport(.active)
+        failing.failedExports = ["a": "no directory"]
+        let unready = GatewayReport(.unready, problem: "no link")
+        #expect(await codes().isEmpty)
+        #expect(await codes([2: GatewayReport(.maintenance)]).isEmpty)
+        #expect(await codes(down: [1]) == ["GATEWAY_DEGRADED gv0"])
+        #expect(await codes([2: unready]) == ["GATEWAY_DEGRADED gv0"])
+        #expect(await codes([1: failing]) == ["EXPORT_FAILED gv0"])
+        #expect(await codes(down: [1], [2: unready, 3: unready]) == ["GATEWAY_DOWN gv0"])
+    }
+}

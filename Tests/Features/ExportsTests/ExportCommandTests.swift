@@ -1,0 +1,20 @@
+import ArgumentParser
+import FeatureAPI
+import Testing
+
+@testable import FeatureCommands
+
+@Suite struct ExportCommandTests {
+    @Test(arguments: [("gv0", "/"), ("gv0/", "/"), ("/gv0/a b/c", "/a b/c")])
+    func theSourceIsAVolumeAndADirectory(source: String, path: String) throws {
+        let arguments = [source, "--gateway", "g", "--nfs", "--clients", "a, b", "--clients", "c"]
+        let request = try ExportCreate.parse(arguments).request
+        #expect(request.volume == "gv0" && request.path == path)
+        #expect(request.options?.clients == ["a", "b", "c"] && request.options?.readOnly == nil)
+    }
+
+    @Test(arguments: ["--clients", "--users"])
+    func anEmptyListDoesNotOpenAnExport(option: String) {
+        #expect(throws: (any Error).self) { try ExportSet.parse(["x", option, ""]) }
+    }
+}

@@ -1,0 +1,215 @@
+"""The clients of gateways.sh. Each subcommand is a function below, and takes its arguments.
+
+libnfs 4 speaks only NFS 4.0 and does not reclaim locks, so `Session` is a minimal client for 4.1 and 4.2 (RFC 8881).
+"""
+import ctypes
+import hashlib
+import itertools
+import os
+import socket
+import struct
+import subprocess
+import sys
+import threading
+import time
+
+# libnfs 4.0.0 cannot encode a larger NFSv4 write.
+BLOCK = 2048
+
+
+def block(number):
+    return hashlib.sha256(str(number).encode()).digest() * (BLOCK // 32)
+
+
+def is_open(address, port):
+    try:
+        socket.create_connection((address, port), 0.2).close()
+        return True
+    except OSError:
+        time.sleep(0.05)
+        return False
+
+
+def smb(address, share, command):
+    return subprocess.run(["smbclient", "-A", "/data/ann", "-t", "5", f"//{address}/{share}", "-c", command],
+                          capture_output=True).returncode == 0
+
+
+def write_nfs(address, export, name):
+    """Writes and commits blocks with libnfs, and prints the number of each acknowledged block."""
+    nfs = ctypes.CDLL("libnfs.so")
+    nfs.nfs_init_context.restype = ctypes.c_void_p
+    number = 0
+    while True:
+        while not is_open(address, 2049):
+            pass
+        context, file = ctypes.c_void_p(nfs.nfs_init_context()), ctypes.c_void_p()
+        nfs.nfs_set_version(context, 4)
+        nfs.nfs_set_timeout(context, 8000)
+        nfs.nfs_set_autoreconnect(context, 0)
+        nfs.nfs4_set_client_name(context, b"writer")
+        path = b"/" + name.encode()
+        if nfs.nfs_mount(context, address.encode(), b"/" + export.encode()) == 0 and \
+                nfs.nfs_open2(context, path, os.O_WRONLY | (0 if number else os.O_CREAT), 0o644, ctypes.byref(file)) == 0:
+            while nfs.nfs_pwrite(context, file, ctypes.c_uint64(number * BLOCK), ctypes.c_uint64(BLOCK), block(number)) == BLOCK \
+                    and nfs.nfs_fsync(context, file) == 0:
+                print(number, flush=True)
+                number += 1
+                time.sleep(0.05)
+        time.sleep(1)
+
+
+def write_smb(address, share, name):
+    """Puts files with smbclient, and prints the number of each acknowledged file."""
+    for number in itertools.count():
+        with open("/tmp/block", "wb") as file:
+            file.write(block(number))
+        if is_open(address, 445) and smb(address, share, f"put /tmp/block {name}-{number}"):
+            print(number, flush=True)
+        time.sleep(0.2)
+
+
+def verify(address, export, share, name):
+    """Reads all acknowledged writes through the gateway."""
+    blocks, files = ([int(line) for line in open(f"/data/{name}.{kind}")] for kind in ("nfs", "smb"))
+    data = subprocess.check_output(["nfs-cat", f"nfs://{address}/{export}/{name}?version=4"])
+    assert smb(address, share, f"lcd /tmp; prompt; mget {name}-*")
+    lost = [f"block {n}" for n in blocks if data[n * BLOCK:(n + 1) * BLOCK] != block(n)]
+    lost += [f"file {n}" for n in files if open(f"/tmp/{name}-{n}", "rb").read() != block(n)]
+    assert blocks and files and not lost, lost
+    print(f"{len(blocks)} NFS blocks and {len(files)} SMB files were acknowledged, and none is lost")
+
+
+def answers(address, export, share, since):
+    """Prints how long after the Unix time `since` each protocol listed a directory."""
+    def wait(title, port, lists):
+        while not (is_open(address, port) and lists()):
+            pass
+        print(f"{title} {time.time() - float(since):.1f}", flush=True)
+
+    listing = ["nfs-ls", f"nfs://{address}/{export}?version=4"]
+    threading.Thread(target=wait, args=("NFS", 2049, lambda: subprocess.run(listing, capture_output=True).returncode == 0)).start()
+    wait("SMB", 445, lambda: smb(address, share, "ls"))
+
+
+def numbers(*values):
+    return struct.pack(f">{len(values)}I", *values)
+
+
+def opaque(data):
+    return numbers(len(data)) + data + bytes(-len(data) % 4)
+
+
+class Refused(Exception):
+    pass
+
+
+class Session:
+    def __init__(self, address, owner, minor):
+        self.socket, self.minor, self.sequence = socket.create_connection((address, 2049), 3), minor, 0
+        self.socket.settimeout(10)
+        reply = self.call(numbers(42) + bytes(8) + opaque(owner) + numbers(0, 0, 0))[8:]  # EXCHANGE_ID
+        self.client = reply[:8]
+        self.server = reply[28:32 + struct.unpack(">I", reply[28:32])[0]]
+        channel = numbers(0, 1 << 20, 1 << 20, 4096, 16, 4, 0)
+        self.id = self.call(numbers(43) + reply[:12] + numbers(0) + channel * 2 + numbers(0x40000000, 1, 0))[8:24]  # CREATE_SESSION
+
+    def send(self, *operations):
+        credentials = opaque(numbers(0) + opaque(b"client") + numbers(0, 0, 0))
+        message = numbers(int.from_bytes(os.urandom(4), "big"), 0, 2, 100003, 4, 1, 1) + credentials + numbers(0, 0)
+        message += numbers(0, self.minor, len(operations)) + b"".join(operations)
+        self.socket.sendall(numbers(0x80000000 | len(message)) + message)
+
+    def receive(self, count):
+        data = b""
+        while len(data) < count:
+            more = self.socket.recv(count - len(data))
+            if not more:
+                raise ConnectionResetError()
+            data += more
+        return data
+
+    def call(self, *operations):
+        self.send(*operations)
+        reply = self.receive(struct.unpack(">I", self.receive(4))[0] & 0x7fffffff)[24:]
+        if reply[:4] != numbers(0):
+            raise Refused(struct.unpack(">I", reply[:4])[0])
+        return reply[12:]
+
+    def next(self):
+        self.sequence += 1
+        return numbers(53) + self.id + numbers(self.sequence, 0, 0, 0)  # SEQUENCE
+
+    def run(self, *operations):
+        """Returns the results after that of SEQUENCE. Waits for the end of a grace period."""
+        while True:
+            try:
+                return self.call(self.next(), *operations)[44:]
+            except Refused as error:
+                if error.args[0] not in (10008, 10013):  # NFS4ERR_DELAY, NFS4ERR_GRACE
+                    raise
+                time.sleep(0.5)
+
+    def handle(self, *names):
+        """Returns a PUTFH operation."""
+        reply = self.run(numbers(24), *(numbers(15) + opaque(name.encode()) for name in names), numbers(10))
+        return numbers(22) + reply[8 * (len(names) + 2):]
+
+    def lock(self, handle, reclaims):
+        claim = numbers(1, 0) if reclaims else numbers(4)  # CLAIM_PREVIOUS, CLAIM_FH
+        state = self.run(handle, numbers(18, 0, 3, 0) + self.client + opaque(b"open") + numbers(0) + claim)[16:32]
+        self.run(handle, numbers(12, 2, reclaims, 0, 0, 0, 100, 1, 0) + state + numbers(0) + self.client + opaque(b"lock"))
+
+    def complete(self):
+        self.run(numbers(58, 0))  # RECLAIM_COMPLETE
+
+    def verifier(self, handle):
+        return self.run(handle, numbers(5, 0, 0, 0))[16:24]  # COMMIT
+
+
+def hold_lock(address, export, name, minor):
+    """Locks a file, and reclaims the lock with the same file handle after each failover."""
+    owner = b"locker " + name.encode()
+    session = Session(address, owner, int(minor))
+    session.complete()
+    handle = session.handle(export, name)
+    session.lock(handle, False)
+    server, verifiers = session.server, [session.verifier(handle)]
+    print("locked", flush=True)
+    while True:
+        try:
+            while True:
+                session.run(handle)
+                time.sleep(0.5)
+        except OSError:
+            pass
+        while not is_open(address, 2049):
+            pass
+        session = Session(address, owner, int(minor))
+        assert session.server == server, "the server's owner has changed"
+        session.lock(handle, True)
+        session.complete()
+        print("reclaimed", flush=True)
+        verifiers.append(session.verifier(handle))
+        assert len(set(verifiers)) == len(verifiers), "the write verifier has not changed"
+
+
+def write_on_request(address, export, name):
+    """Opens a session. Once /data/go exists, sends a write and does not wait for the response."""
+    session = Session(address, b"late writer", 1)
+    session.complete()
+    handle = session.handle(export, name)
+
+    def write(data):
+        return numbers(38) + bytes(16) + numbers(0, 0, 2) + opaque(data)
+
+    session.run(handle, write(b"first"))
+    print("ready", flush=True)
+    while not os.path.exists("/data/go"):
+        time.sleep(0.05)
+    session.send(session.next(), handle, write(b"stale"))
+    print("sent", flush=True)
+    time.sleep(3600)
+
+
+globals()[sys.argv[1].replace("-", "_")](*sys.argv[2:])
