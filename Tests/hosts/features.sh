@@ -30,6 +30,7 @@ check hook 'd=/var/lib/glusterd/hooks/1/start/post; mkdir -p $d && printf "#!/bi
 gd2 volume create rep replica 2 h1:/data/rep{1,2} force
 gd2 volume create dist h1:/data/dist1 force
 serve rep; serve dist
+check "only root can enter the volume" 'setpriv --reuid 1000 --regid 1000 --clear-groups ls /mnt/dist'
 await "the hook has not run" 'grep -x -- --volname=rep /data/hooked && grep -x status=1 /var/lib/glusterd/vols/rep/info'
 await "the webhook has no event" 'grep volume.started /data/events'
 

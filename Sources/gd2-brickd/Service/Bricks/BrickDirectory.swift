@@ -106,7 +106,8 @@ struct BrickDirectory: Sendable {
         let isMade =
             Subvolume.isPossible(at: parent)
             ? Subvolume(unfinished).make() : mkdir(unfinished, 0o775)
-        guard isMade == 0 || errno == EEXIST else {
+        // This becomes the mode of the volume's root, which the unit's umask must not restrict.
+        guard isMade == 0 || errno == EEXIST, chmod(unfinished, 0o755) == 0 else {
             throw refusal(.invalid, "\(text) cannot be created: \(errorText())")
         }
         guard Xattrs(unfinished).set(Self.madeFor, to: volume.bytes) else {

@@ -60,6 +60,8 @@ struct EmptiedBrick: BrickCopy {
         }
         let made = Subvolume.isPossible(at: old) ? Subvolume(path).make() : mkdir(path, 0o755)
         try require(made == 0 || errno == EEXIST)
+        // The unit's umask would leave the volume's root accessible only to root.
+        try require(chmod(path, 0o755) == 0)
         try require(mkdir("\(path)/.glusterfs", 0o600) == 0 || errno == EEXIST)
         if refill == .heal {
             try require(Xattrs(path).set(BrickPath.emptyAttribute, to: volume.bytes))
