@@ -19,6 +19,7 @@ PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd
 PACKAGES = acl attr btrfs-progs chrpath curl dbus etcd-client etcd-server g++ glusterfs-client glusterfs-server iproute2 jq kmod \
 	libc6-dev libcap-dev libssl-dev libsystemd-dev lvm2 openssh-server openssl pkg-config procps pyflakes3 python3 \
 	rsync shellcheck systemd thin-provisioning-tools user-mode-linux util-linux xfsprogs xxd zlib1g-dev
+PACKAGES += iptables keepalived libnfs-dev libnfs-utils nfs-ganesha nfs-ganesha-gluster samba samba-vfs-modules smbclient
 # Only for the scripts that `make test` skips.
 MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base locales mmdebstrap nftables prometheus python3-pexpect \
 	python3-selenium python3-xattr python3-yaml rpm zsh
@@ -60,7 +61,7 @@ setup:
 	@missing=; for p in $(PACKAGES); do dpkg -s $$p >/dev/null 2>&1 || missing="$$missing $$p"; done; \
 	if [ -n "$$missing" ]; then \
 		echo "installing:$$missing"; \
-		new=; for unit in glusterd etcd firewalld prometheus; do systemctl cat $$unit >/dev/null 2>&1 || new="$$new $$unit"; done; \
+		new=; for unit in glusterd etcd firewalld prometheus keepalived nfs-ganesha nfs-ganesha-lock rpcbind rpcbind.socket smbd nmbd samba-ad-dc; do systemctl cat $$unit >/dev/null 2>&1 || new="$$new $$unit"; done; \
 		own=; [ -e /usr/sbin/policy-rc.d ] || { own=1; printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d; }; \
 		apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -qy --no-install-recommends $$missing; \
 		status=$$?; [ -z "$$own" ] || rm -f /usr/sbin/policy-rc.d; \
@@ -136,6 +137,7 @@ bench: setup
 	swift build --configuration release --package-path Tests/bench/bare --scratch-path .build/bare
 	BARE=$(CURDIR)/.build/bare/release BIN=$(CURDIR)/.build/release Tests/bench/run
 	BIN=$(CURDIR)/.build/release Tests/bench/stalls
+	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/hosts/run Tests/bench/gateway.sh
 
 NODES ?= 1000
 SCALE ?= nodes volumes side-by-side bricks roles
@@ -220,9 +222,9 @@ rpm: build
 
 uninstall:
 	@# A running gd2 would keep port 24007 and prevent glusterd from starting.
-	@if [ -z "$(DESTDIR)" ] && systemctl list-units --plain --no-legend --state=active 'gd2-*' 2>/dev/null | grep -q .; then \
+	@if [ -z "$(DESTDIR)" ] && systemctl list-units --plain --no-legend --state=active 'gd2-*' 'gluster-gateway@*' 2>/dev/null | grep -q .; then \
 		echo "cannot uninstall while gd2 runs on this host. Stop it first:" >&2; \
-		echo "    systemctl disable gd2.target gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest; systemctl stop 'gd2-*'" >&2; exit 1; fi
+		echo "    systemctl disable gd2.target gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest; systemctl stop 'gd2-*' 'gluster-gateway@*'" >&2; exit 1; fi
 	[ -n "$(DESTDIR)" ] || packaging/glusterd-unit release
 	for p in $(PROGRAMS); do rm -f $(DESTDIR)$(PREFIX)/sbin/$$p; done
 	rm -rf $(DESTDIR)$(PREFIX)/bin/glustercli $(DESTDIR)$(LIBRARIES) $(DESTDIR)$(PREFIX)/share/gd2

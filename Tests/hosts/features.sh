@@ -4,7 +4,7 @@
 . Tests/hosts/sandboxed
 for directory in Sources/Features/*/; do
     name=$(basename "$directory")
-    grep -qx "feature $name" Tests/hosts/features*.sh || fail "no script runs $directory under the units: add \"feature $name\" and its checks"
+    grep -qx "feature $name" Tests/hosts/{features*,gateways}.sh || fail "no script runs $directory under the units: add \"feature $name\" and its checks"
 done
 sandboxed_start 1
 check disks 'cd /data && truncate -s 2G btrfs.img && mkfs.btrfs -q btrfs.img >/dev/null && mkdir images /mnt/{btrfs,rep,dist,sized,loop,copy,block} &&

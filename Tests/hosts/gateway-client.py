@@ -194,6 +194,27 @@ def hold_lock(address, export, name, minor):
         assert len(set(verifiers)) == len(verifiers), "the write verifier has not changed"
 
 
+def lookup(address, export):
+    session = Session(address, b"lookup", 2)
+    session.complete()
+    session.handle(export)
+
+
+def throughput(address, export, name, mebibytes):
+    """Writes a file in large requests and commits it, then reads it with libnfs. Prints both speeds in MiB/s."""
+    session, count, size = Session(address, b"throughput", 2), int(mebibytes) * 2, 512 << 10
+    session.complete()
+    handle, data = session.handle(export, name), opaque(os.urandom(size))
+    start = time.monotonic()
+    for number in range(count):
+        session.run(handle, numbers(38) + bytes(16) + struct.pack(">QI", number * size, 0) + data)
+    session.verifier(handle)
+    written = time.monotonic()
+    reader = subprocess.Popen(["nfs-cat", f"nfs://{address}/{export}/{name}?version=4"], stdout=subprocess.PIPE)
+    assert sum(map(len, iter(lambda: reader.stdout.read(size), b""))) == count * size and reader.wait() == 0
+    print(f"{count / 2 / (written - start):.1f} {count / 2 / (time.monotonic() - written):.1f}")
+
+
 def write_on_request(address, export, name):
     """Opens a session. Once /data/go exists, sends a write and does not wait for the response."""
     session = Session(address, b"late writer", 1)

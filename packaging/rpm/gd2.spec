@@ -14,6 +14,7 @@ License: Apache-2.0
 Requires: glusterfs-server >= 10, glusterfs-fuse, etcd >= 3.4, openssl >= 3, procps-ng, systemd
 Requires(post): systemd
 Suggests: acl, glusterfs-geo-replication, lvm2, openssh-clients, openssh-server, rsync, xfsprogs
+Suggests: dbus-daemon, keepalived, nfs-ganesha-gluster, samba
 
 %description
 gd2 manages GlusterFS clusters in place of glusterd: nodes, volumes, bricks
@@ -55,6 +56,9 @@ fi
 if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
     systemctl disable --quiet gd2.target gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest || true
     systemctl stop gd2.target 'gd2-*' || true
+    # The gateways' agent is in this package. Their addresses move to other nodes.
+    rm -f /etc/systemd/system/multi-user.target.wants/gluster-gateway@*.service
+    systemctl stop 'gluster-gateway@*' || true
 fi
 if [ "$1" = 0 ]; then sh /usr/lib/gd2/glusterd-unit release || true; fi
 

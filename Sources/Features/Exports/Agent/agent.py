@@ -21,11 +21,10 @@ import host
 import network
 from config import Config
 from fence import Fence
-from lease import Directory, Lease
+from lease import LEASE_SECONDS, Directory, Lease
 from mounts import LEASE_OPTIONS, Mount, Volume
 from servers import Ganesha, Samba
 
-LEASE_SECONDS = max(7.0, float(os.environ.get("LEASE_SECONDS", 0)))
 TICK_SECONDS = 0.5
 # How long a lease that was handed over is reserved for the successor.
 HANDOVER_SECONDS = 10

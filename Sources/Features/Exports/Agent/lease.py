@@ -10,6 +10,7 @@ import os
 from dataclasses import asdict, dataclass, replace
 from typing import Callable, NamedTuple, Optional, Protocol
 
+LEASE_SECONDS = max(7, int(os.environ.get("LEASE_SECONDS", 0)))
 IDLE, CLAIM, HOLD = "idle", "claim", "hold"
 # The holder stops this long before the lease expires, because the kernel removes the address up to 1 s late.
 MARGIN_SECONDS = 1.5

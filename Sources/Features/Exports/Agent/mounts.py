@@ -8,6 +8,7 @@ from typing import Callable, Optional
 import host
 from config import Config, Export
 from fence import Fence
+from lease import LEASE_SECONDS
 
 # An SMB client never repeats a write that was acknowledged, so the write must have reached the bricks.
 # A client looks for snapd at the address of its volfile server.
@@ -21,8 +22,9 @@ LEASE_OPTIONS = [
         "*-write-behind.pass-through=true", "*-md-cache.pass-through=true", "*-open-behind.pass-through=true",
         "*-io-cache.pass-through=true", "*-read-ahead.pass-through=true", "*-nl-cache.pass-through=true",
         "*-quick-read.max-file-size=0", "*-replicate-*.eager-lock=off", "*-replicate-*.ensure-durability=off",
-        "*-client-*.transport.tcp-user-timeout=3", "*-client-*.transport.socket.keepalive-time=1",
-        "*-client-*.transport.socket.keepalive-interval=1", "*-client-*.ping-timeout=2")]
+        "*-client-*.transport.socket.keepalive-time=1", "*-client-*.transport.socket.keepalive-interval=1",
+        f"*-client-*.transport.tcp-user-timeout={LEASE_SECONDS * 3 // 7}",
+        f"*-client-*.ping-timeout={LEASE_SECONDS * 2 // 7}")]
 PROBE_SECONDS = 2
 # Longer than a client waits for a dead brick.
 STALE_SECONDS = 15

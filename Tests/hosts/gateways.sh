@@ -1,0 +1,316 @@
+# NFS and SMB gateways under the shipped units: access rules, and failovers that lose no acknowledged write and never leave
+# two nodes with the address. CASES selects the cases after the setup. Tests/bench/gateway.sh checks the failover times.
+. Tests/hosts/library
+. Tests/hosts/gateways
+wanted() { [[ $1 =~ ${CASES:-.} ]] && say "$1"; }
+long() { { ! short || [ -n "${CASES:-}" ]; } && wanted "$1"; }
+refused() { local said; ! said=$(on "$HOST" glustercli --yes "${@:2}" 2>&1) && grep -q -- "$1" <<<"$said" || fail "not refused with \"$1\": ${*:2}: $said"; }
+url() { echo "nfs://$VIP/$1?version=4"; }
+nfs_put() { on h4 nfs-cp /etc/hostname "$(url "$1")"; }
+smb() { on h4 smbclient -A /data/ann "//$VIP/$1" -c "$2"; }
+guest() { on h4 smbclient -N "//$VIP/$1" -c "$2"; }
+lines() { wc -l <"$DATA/$1"; }
+has_more() { [ "$(lines "$1")" -gt "$2" ]; }
+progress() { local file; for file; do wait_for 60 has_more "$file" "$(lines "$file")" || fail "$file makes no progress"; done; }
+writers_start() { client_start "$1.nfs" write-nfs "$VIP" gv0 "$1"; client_start "$1.smb" write-smb "$VIP" projects "$1"; progress "$1".{nfs,smb}; }
+writers_verify() {
+    progress "$1".{nfs,smb}
+    on h4 systemctl stop "client-$1".{nfs,smb}.service
+    client verify "$VIP" gv0 projects "$1" || fail "an acknowledged write is lost"
+}
+has_left() { is_held "$VIP" && [ "$(holders)" != "$1" ]; }
+moves_from() { wait_for 60 has_left "$1" || fail "the address does not leave $1, or reaches no other host"; }
+other() { local host; for host in $NODES; do [[ " $* " == *" $host "* ]] || { echo "$host"; return; }; done; }
+each() { local host; for host in $NODES; do [ -z "$(boot pid "$host")" ] || on "$host" "$@" || fail "$* on $host"; done; }
+# Sampling takes time, so the address must be on the same two hosts twice.
+watch_start() {
+    while sleep 0.2; do
+        seen=$(holders); [ "$(wc -w <<<"$seen")" -lt 2 ] || [ "$seen" != "$(holders)" ] || echo $seen
+    done >"$LABDIR/doubled" &
+    watcher=$!
+}
+watch_stop() { kill "$watcher"; watcher=; [ ! -s "$LABDIR/doubled" ] || fail "two hosts had the address: $(head -n 1 "$LABDIR/doubled")"; }
+watcher=''
+trap '[ -z "$watcher" ] || kill "$watcher"' EXIT
+
+if wanted lease; then python3 Tests/hosts/gateway-lease.py || fail "the lease is unsafe"; fi
+
+feature Exports
+gateway_cluster
+# The gate runs on busy machines, where the default lease can expire without a fault.
+! short || each sh -c 'd=/etc/systemd/system/gluster-gateway@.service.d; mkdir $d && printf "[Service]\nEnvironment=LEASE_SECONDS=14\n" >$d/lease.conf'
+create=(gateway create office --address "$VIP/24" --nodes "h1,h2,h3")
+if long refusals; then
+    HOST=h3 check hide 'mv /usr/sbin/keepalived{,.away}'
+    refused "on h3, install keepalived" "${create[@]}"
+    HOST=h3 check restore 'mv /usr/sbin/keepalived{.away,}'
+    refused "already in use" gateway create office --address "$NET.4/24" --nodes h1,h2
+    refused "no address in 10.9.0.0/24" gateway create office --address 10.9.0.1/24 --nodes h1,h2
+    refused "gluster_shared_storage would be created" "${create[@]}" --dry-run
+    check "a refusal created something" '[ "$(glustercli volume list -o name)" = gv0 ] && [ ! -e /var/lib/gd2/brickd/gateways ]'
+    check "no advice for nfs-ganesha" '/usr/lib/gd2/gluster nfs-ganesha enable 2>&1 | grep "glustercli gateway create"'
+    check "no advice for ganesha.enable" '/usr/lib/gd2/gluster volume set gv0 ganesha.enable on 2>&1 | grep "export create gv0"'
+fi
+gd2 "${create[@]}"
+gd2 export create gv0 --gateway office --nfs --clients "$NET.0/24"
+gd2 export create gv0/projects --gateway office --smb --name projects
+printf '%s\r\n' "$PASSWORD" | gd2 smb-user create Ann || exit 1
+nfs_put gv0/locked && smb projects 'put /etc/hostname first' || fail "the first commands give no working exports"
+refused "exports gv0, projects" volume stop gv0
+
+if wanted clients; then
+    gd2 export create gv0/private --gateway office --nfs --smb --clients "$NET.4"
+    nfs_put private/file && smb private ls >/dev/null || fail "a listed client is rejected"
+    on h2 nfs-ls "$(url gv0)" >/dev/null || fail "h2 is no client at all"
+    ! on h2 nfs-ls "$(url private)" || fail "NFS admits a client outside the list"
+    cp "$DATA/ann" "$LABDIR/h2/data"
+    ! on h2 smbclient -A /data/ann "//$VIP/private" -c ls || fail "SMB admits a client outside the list"
+    gd2 export delete private
+    ! on h4 nfs-ls "$(url private)" && ! smb private ls || fail "a deleted export is reachable"
+fi
+
+if long access; then
+    # Opens an SMB connection that lists the share until it fails.
+    connect() {
+        on h4 systemd-run -q --collect --unit "client-$1" -p "StandardOutput=truncate:/data/$1" \
+            sh -c "while echo ls; do sleep 0.3; done | stdbuf -oL smbclient -A ${3:-/data/ann} //$VIP/$2 2>&1"
+        wait_for 30 grep -q 'blocks available' "$DATA/$1" || fail "cannot connect to $2"
+    }
+    is_cut() { wait_for 30 grep -q NT_STATUS "$DATA/$1"; }
+    client_start lock hold-lock "$VIP" gv0 locked 1
+    wait_for 30 grep -q locked "$DATA/lock" || fail "NFS 4.1 cannot lock"
+    connect steady projects
+
+    odd='a "b\ ;}#%U é'
+    gd2 export create "gv0/$odd" --gateway office --nfs --smb --name odd --clients "$NET.0/24"
+    nfs_put odd/nfs && smb odd 'put /etc/hostname smb' && on h2 test -f "/data/disk/gv0/$odd/nfs" -a -f "/data/disk/gv0/$odd/smb" || fail "a path is not text"
+    ! guest odd ls || fail "a guest is admitted"
+    gd2 export set odd --guest --root-squash
+    guest odd 'put /etc/hostname guest' || fail "a guest is rejected"
+    ! nfs_put odd/root || fail "root is not squashed"
+    gd2 export set odd --read-only --no-root-squash --no-guest
+    ! nfs_put odd/more && ! smb odd 'put /etc/hostname more' && on h4 nfs-cat "$(url odd/smb)" || fail "the export is not read-only"
+    connect narrowed odd
+    gd2 export set odd --clients "$NET.9"
+    is_cut narrowed && ! on h4 nfs-ls "$(url odd)" || fail "a client keeps its access"
+    gd2 export set odd --clients 0.0.0.0/0 --users ann
+    on h4 nfs-ls "$(url odd)" >/dev/null && smb odd ls >/dev/null || fail "0.0.0.0/0 admits no client"
+
+    echo other | gd2 smb-user create bob || exit 1
+    printf 'username=bob\npassword=other\n' >"$DATA/bob"
+    ! on h4 smbclient -A /data/bob "//$VIP/odd" -c ls || fail "an unlisted user is admitted"
+    connect bob projects /data/bob
+    echo changed | gd2 smb-user password bob || exit 1
+    is_cut bob && ! on h4 smbclient -A /data/bob "//$VIP/projects" -c ls || fail "the old password works"
+    gd2 smb-user delete bob
+
+    check "replace the directory with a link" "mount -t glusterfs h1:/gv0 /mnt && cd /mnt && mv '$odd' moved && ln -s /etc '$odd'; cd / && umount /mnt"
+    await "doctor misses the export" 'glustercli doctor | grep EXPORT_FAILED'
+    ! smb odd 'get hostname -' || fail "a share follows a link out of the volume"
+    gd2 export delete odd
+
+    each sh -c 'mkdir -p /etc/gd2/gateways && echo "server string = Kept by gd2" >/etc/gd2/gateways/office.smb.conf'
+    gd2 export create gv0/more --gateway office --smb
+    on h4 smbclient -A /data/ann -L "$VIP" | grep "Kept by gd2" || fail "the administrator's settings are not used"
+    gd2 export delete more
+    progress steady
+    ! grep NT_STATUS "$DATA/steady" && [ "$(cat "$DATA/lock")" = locked ] && on h4 systemctl -q is-active client-lock || fail "a change interrupted another export"
+    on h4 systemctl stop 'client-*'
+fi
+
+if long product; then
+    refused "exports gv0, projects" volume stop gv0 --dry-run
+    refused "gateway office needs it" volume set all cluster.enable-shared-storage disable --dry-run
+    refused "gateway office needs it" volume stop gluster_shared_storage
+    refused "it serves exports" gateway delete office
+    hash=$(on h1 sh -c 'grep ^ann: /run/gluster-gateway/office/private/smbpasswd | cut -d: -f4')
+    [ ${#hash} = 32 ] || fail "ann has no hash"
+    each sh -c "! { journalctl; cat /var/log/glusterfs/*.log; glustercli history -o json; glustercli events -o json; glustercli smb-user list -o json
+        cat /proc/[0-9]*/cmdline | tr '\0' ' ' | sed 's/[!] {.*//'; } 2>&1 | grep -aiE 's3c[r]et|${hash:0:8}[${hash:8:1}]${hash:9}'"
+    await "no events" 'glustercli events --since 1h -o name | sort -u | grep -cE "^(gateway.(created|active)|export.created|smb-user.created)$" | grep -x 4'
+    HOST=$(active) await "no metrics" 'curl -s --unix-socket /run/gd2/rest.sock http://x/metrics | grep "^gd2_gateway_active{.*office.*} 1"'
+    check "the address is published as a node's own" "! glustercli peer list -o json | grep -F $VIP"
+    await "doctor reports a problem" '! glustercli doctor | grep -E "GATEWAY_|EXPORT_|FAILOVER_"'
+    pids=$(on "$(active)" systemctl show -P MainPID gluster-gateway{,-nfs,-smb}@office)
+    each systemctl restart gd2.target
+    settle $NODES
+    [ "$pids" = "$(on "$(active)" systemctl show -P MainPID gluster-gateway{,-nfs,-smb}@office)" ] || fail "a restart of gd2 restarts the servers"
+fi
+
+if long versions; then
+    gd2 export set projects --previous-versions
+    gd2 snapshot create nightly gv0 --timestamp
+    snapshot=$(on h1 glustercli snapshot list -o name)
+    gd2 snapshot activate "$snapshot"
+    smb projects 'put /etc/hosts first' || fail put
+    has_version() { version=$(smb projects 'allinfo first' | grep -m 1 ^@GMT); }
+    wait_for 30 has_version || fail "no previous version is listed"
+    [ "$(smb projects "get $version/first -" 2>/dev/null)" = h4 ] || fail "the previous version has other contents"
+    refused "stop it first" snapshot restore "$snapshot"
+    gd2 snapshot deactivate "$snapshot"
+    gd2 snapshot delete "$snapshot"
+fi
+
+# NAME [UNITS]: the active node loses power during writes, while the units are stopped on all nodes.
+power_failure() {
+    local old since
+    all_ready; old=$(active)
+    writers_start "$1"
+    client_start lock hold-lock "$VIP" gv0 locked 2
+    wait_for 60 grep -q locked "$DATA/lock" || fail "NFS 4.2 cannot lock"
+    [ $# = 1 ] || each systemctl stop "${@:2}"
+    progress "$1".{nfs,smb}
+    since=$(date +%s.%N)
+    power_off "$old"
+    LIMIT_ON=60 client answers "$VIP" gv0 projects "$since" | xargs printf '%s responds after %s s\n'
+    moves_from "$old"
+    wait_for 30 grep -q reclaimed "$DATA/lock" || fail "the lock is not reclaimed"
+    writers_verify "$1"
+    HOST=$(active) check "the bricks do not have the lock" "python3 -c 'import fcntl; fcntl.lockf(open(\"/run/gluster-gateway/office/volumes/gv0/locked\", \"r+\"),
+        fcntl.LOCK_EX | fcntl.LOCK_NB)' 2>&1 | grep BlockingIOError"
+    on h4 systemctl stop client-lock || fail "the lock's client has failed"
+    ! short || return 0
+    each systemctl start gd2.target
+    power_on "$old"; healed
+}
+if long power; then power_failure power; fi
+if long without-etcd; then power_failure without-etcd gd2-etcd; fi
+if wanted without-gd2; then power_failure without-gd2 gd2.target 'gd2-*'; fi
+
+if long partition; then
+    all_ready; old=$(active); watch_start; writers_start partition
+    # Only VRRP is blocked, so keepalived elects every node.
+    each iptables -A INPUT -p 112 -j DROP
+    is_master() { on "$1" jq -e '.vrrp == "MASTER"' /run/gluster-gateway/office/status.json; }
+    for host in $NODES; do wait_for 30 is_master "$host" || fail "$host is not elected"; done
+    progress partition.{nfs,smb}
+    [ "$(holders)" = "$old" ] || fail "the address has moved"
+    each iptables -F
+    # The client still reaches the active node, but the other nodes do not.
+    on "$old" iptables -A INPUT ! -i lo ! -s "$NET.4" ! -s "$NET.${old#h}" -j DROP
+    moves_from "$old"
+    progress partition.{nfs,smb}
+    on "$old" iptables -F
+    writers_verify partition
+    healed; all_ready; watch_stop
+fi
+
+if long freeze; then
+    all_ready; old=$(active); watch_start
+    wait_for 60 nfs_put gv0/late || fail put
+    client_start late write-on-request "$VIP" gv0 late
+    wait_for 60 grep -q ready "$DATA/late" || fail "no session"
+    freezer=$(findmnt -rn -t cgroup2 -o TARGET | head -n 1)/$LAB/$old/cgroup.freeze
+    echo 1 >"$freezer"
+    wait_for 30 grep -qx 'frozen 1' "${freezer%freeze}events"
+    # The frozen node's kernel queues this write.
+    touch "$DATA/go"
+    wait_for 30 grep -q sent "$DATA/late" && wait_for 60 has_left "$old"; moved=$?
+    echo 0 >"$freezer"
+    [ $moved = 0 ] || fail "the address does not leave a frozen node"
+    healed; all_ready; watch_stop
+    each grep -qx first /data/disk/gv0/late
+    on h4 systemctl stop client-late
+fi
+
+if long crash; then
+    for unit in gluster-gateway{-nfs,-smb,}@office; do
+        all_ready; old=$(active)
+        term=$(on "$old" jq .term /run/gluster-gateway/office/status.json)
+        on "$old" systemctl kill -s KILL --kill-whom=main "$unit"
+        HOST=$old await "no takeover follows the crash of $unit" "jq -e '.term > $term' /run/gluster-gateway/office/status.json"
+    done
+    # A node whose server cannot start does not get the address.
+    all_ready; old=$(active); broken=$(other "$old")
+    HOST=$broken check break 'mv /usr/sbin/smbd{,.away} && systemctl kill -s KILL gluster-gateway-smb@office'
+    await "doctor misses the broken node" "glustercli doctor | grep -A 2 GATEWAY_DEGRADED | grep '$broken is unready'"
+    on "$old" systemctl stop gluster-gateway@office
+    moves_from "$old"
+    [ "$(holders)" != "$broken" ] || fail "the address went to a node without Samba"
+    HOST=$broken check repair 'mv /usr/sbin/smbd{.away,}'
+    all_ready
+fi
+
+if long maintenance; then
+    all_ready; healed; old=$(active); writers_start maintenance
+    gd2 peer maintenance enter "$old"
+    [ "$(holders)" != "$old" ] || fail "a node in maintenance has the address"
+    moves_from "$old"
+    gd2 peer maintenance exit "$old"
+    all_ready
+    gd2 gateway move office "$old"
+    [ "$(holders)" = "$old" ] || fail "the address has not moved"
+    writers_verify maintenance
+fi
+
+if long rollout; then
+    all_ready; healed
+    each sh -c "printf '#!/bin/sh\nip -o address show to $VIP >/data/upgraded\n' >/etc/gd2/upgrade-glusterfs && chmod +x /etc/gd2/upgrade-glusterfs"
+    gd2 rollout start
+    LIMIT_ON=150 gd2 rollout status --wait --timeout 600
+    each sh -c '[ -e /data/upgraded ] && [ ! -s /data/upgraded ]'
+fi
+
+if long outdated; then
+    gd2 export create gv0/old --gateway office --nfs --clients "$NET.4"
+    all_ready; old=$(active); HOST=$(other "$old")
+    on "$old" systemctl stop gd2-brickd.socket gd2-brickd
+    gd2 export delete old
+    ! on h4 nfs-ls "$(url old)" && [ "$(holders)" != "$old" ] || fail "a node that missed the deletion still serves the export"
+    is_outdated() { [ "$(state "$old")" = outdated ]; }
+    wait_for 30 is_outdated || fail "$old does not report that it is outdated"
+    on "$old" systemctl start gd2-brickd
+    all_ready; HOST=h1
+fi
+
+if long second; then
+    for host in $NODES h4; do on "$host" ip address add "fd00:7::${host#h}/64" dev eth0 nodad; done
+    gd2 gateway create lab --address fd00:7::50/64 --nodes h1,h2,h3
+    gd2 export create gv0/lab --gateway lab --nfs --smb --clients fd00:7::/64
+    refused "do not share SMB locks" export create gv0/projects/x --gateway lab --smb
+    for host in "$(active)" "$(other "$(active)")"; do
+        gd2 gateway move lab "$host"
+        [ "$(holders fd00:7::50)" = "$host" ] || fail "the IPv6 address has not moved"
+        on h4 smbclient -A /data/ann //fd00:7::50/lab -c ls >/dev/null && client lookup fd00:7::50 lab && smb projects ls >/dev/null || fail "two gateways do not work"
+        ! smb lab ls || fail "a share is served at another gateway's address"
+    done
+    gd2 export delete lab
+    gd2 gateway delete lab
+fi
+
+if long firewalld; then
+    each systemctl start firewalld
+    for host in $NODES; do HOST=$host await "the ports are closed" 'firewall-cmd --list-ports | grep -w 2049/tcp | grep -w 445/tcp'; done
+    all_ready; old=$(active); watch_start
+    gd2 gateway move office "$(other "$old")"
+    on h4 nfs-ls "$(url gv0)" >/dev/null && smb projects ls >/dev/null || fail "firewalld blocks the clients"
+    all_ready; watch_stop
+    each systemctl stop firewalld
+fi
+
+if long reboot; then
+    # Without etcd, the gateway can only come from the nodes' own files.
+    all_ready; healed
+    each systemctl mask -q gd2-etcd
+    each sync
+    for host in $NODES; do power_off "$host"; done
+    for host in $NODES; do boot heal "$host"; done
+    boot start 4 >/dev/null
+    all_ready
+    smb projects 'get first -' >/dev/null && on h4 nfs-ls "$(url gv0)" >/dev/null || fail "the exports do not return after a reboot"
+    each systemctl unmask -q gd2-etcd
+    each systemctl start gd2-etcd
+    settle $NODES
+fi
+
+if long delete; then
+    gd2 export delete gv0
+    gd2 export delete projects
+    gd2 gateway delete office
+    [ -z "$(holders)" ] || fail "the address remains"
+    each sh -c '[ -z "$(find /run/gluster-gateway /run/gd2/floating -mindepth 1)" ] && [ ! -e /var/lib/gd2/brickd/gateways ] &&
+        ! systemctl list-units --plain --no-legend "gluster-gateway*@*" | grep . && ! ls /etc/systemd/system/*.wants | grep gateway'
+    gd2 volume stop gv0
+    nothing_denied
+fi
+say "done"
