@@ -12,7 +12,7 @@ package enum ClaimHandle: Hashable, Sendable, CustomStringConvertible {
 
     package init?(_ text: String) {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
-        if parts.count == 3, parts[0] == "volume", parts.allSatisfy(\.isPlainName) {
+        if parts.count == 3, parts[0] == "volume", parts[1].isPlainName, parts[2].isPlainName {
             self = .volume(name: parts[1], id: parts[2])
         } else if parts[0] == "directory", let id = EntryID(parts.dropFirst()) {
             self = .directory(id)

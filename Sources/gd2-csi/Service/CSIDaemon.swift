@@ -41,13 +41,13 @@ package enum CSIDaemon {
             calls.append(
                 NodeService(
                     id: id.isEmpty ? ProcessInfo.processInfo.hostName : id,
-                    mounter: try mounter("node", outlivesPlugin: true), servers: servers))
+                    mounter: try mounter("node", outlivesPlugin: true), servers: servers, log: log))
         }
         let server = LocalServer(
             listening: try context.listener(
                 "csi", or: .unix(path: configuration.socketPath, mode: 0o600)),
             callers: CallerTable(names: [:], self: geteuid()),
-            interceptors: [StatusInterceptor(log: log)], services: calls, log: log)
+            services: calls, log: log)
         return services + [server]
     }
 

@@ -23,86 +23,103 @@ struct ControllerService: CSIController.SimpleServiceProtocol {
     func createVolume(request: CSICreateVolumeRequest, context: ServerContext) async throws
         -> CSIVolumeResponse
     {
-        let name = try required(request.name, "the name")
-        try Self.check(request.capabilities)
-        guard request.mutableParameters.isEmpty else {
-            throw ClaimError(.invalid, "volume attribute classes are not supported")
+        try await serving(context, log) {
+            let name = try required(request.name, "the name")
+            try Self.check(request.capabilities)
+            guard request.mutableParameters.isEmpty else {
+                throw ClaimError(.invalid, "volume attribute classes are not supported")
+            }
+            let claim = try await provisioner.create(
+                ClaimRequest(
+                    name: name, size: SizeRange(request.capacityRange),
+                    parameters: ClaimParameters(storageClass: request.parameters),
+                    origin: ClaimOrigin(request.contentSource)))
+            log.info("claim created", metadata: ["handle": "\(claim.handle)"])
+            return CSIVolumeResponse(claim)
         }
-        let claim = try await provisioner.create(
-            ClaimRequest(
-                name: name, size: SizeRange(request.capacityRange),
-                parameters: ClaimParameters(storageClass: request.parameters),
-                origin: ClaimOrigin(request.contentSource)))
-        log.info("claim created", metadata: ["handle": "\(claim.handle)"])
-        return CSIVolumeResponse(claim)
     }
 
     func deleteVolume(request: CSIVolumeRequest, context: ServerContext) async throws -> CSIEmpty {
-        guard let handle = ClaimHandle(try required(request.volumeID, "the volume ID")) else {
+        try await serving(context, log) {
+            guard let handle = ClaimHandle(try required(request.volumeID, "the volume ID")) else {
+                return CSIEmpty()
+            }
+            if case .existing = handle { return CSIEmpty() }
+            try await provisioner.delete(handle)
+            log.info("claim deleted", metadata: ["handle": "\(handle)"])
             return CSIEmpty()
         }
-        if case .existing = handle { return CSIEmpty() }
-        try await provisioner.delete(handle)
-        log.info("claim deleted", metadata: ["handle": "\(handle)"])
-        return CSIEmpty()
     }
 
     func controllerGetVolume(request: CSIVolumeRequest, context: ServerContext) async throws
         -> CSIVolumeResponse
     {
-        let claim = try await provisioner.ready(ClaimHandle(volumeID: request.volumeID))
-        return CSIVolumeResponse(claim, try await provisioner.health(of: claim.handle.volume))
+        try await serving(context, log) {
+            let claim = try await provisioner.ready(ClaimHandle(volumeID: request.volumeID))
+            return CSIVolumeResponse(claim, try await provisioner.health(of: claim.handle.volume))
+        }
     }
 
     func listVolumes(request: CSIListRequest, context: ServerContext) async throws -> CSIVolumeList
     {
-        let claims = try await provisioner.claims().filter { $0.phase == .ready }
-        let page = try request.page(of: claims) { "\($0.handle)" }
-        let health = try await provisioner.health(of: nil)
-        var list = CSIVolumeList()
-        list.entries = page.items.map { CSIVolumeResponse($0, health) }
-        list.nextToken = page.nextToken
-        return list
+        try await serving(context, log) {
+            let claims = try await provisioner.claims().filter { $0.phase == .ready }
+            let page = try request.page(of: claims) { "\($0.handle)" }
+            let health = try await provisioner.health(of: nil)
+            var list = CSIVolumeList()
+            list.entries = page.items.map { CSIVolumeResponse($0, health) }
+            list.nextToken = page.nextToken
+            return list
+        }
     }
 
     func validateVolumeCapabilities(request: CSIValidationRequest, context: ServerContext)
         async throws -> CSIValidationResponse
     {
-        _ = try required(request.volumeID, "the volume ID")
-        guard !request.capabilities.isEmpty else { throw Self.noCapabilities }
-        _ = try await provisioner.ready(ClaimHandle(volumeID: request.volumeID))
-        var response = CSIValidationResponse()
-        do {
-            try Self.check(request.capabilities)
-            response.confirmed.capabilities = request.capabilities
-            response.confirmed.volumeContext = request.volumeContext
-        } catch {
-            response.message = error.description
+        try await serving(context, log) {
+            _ = try required(request.volumeID, "the volume ID")
+            guard !request.capabilities.isEmpty else { throw Self.noCapabilities }
+            _ = try await provisioner.ready(ClaimHandle(volumeID: request.volumeID))
+            var response = CSIValidationResponse()
+            do {
+                try Self.check(request.capabilities)
+                response.confirmed.capabilities = request.capabilities
+                response.confirmed.volumeContext = request.volumeContext
+            } catch {
+                response.message = "\(error)"
+            }
+            return response
         }
-        return response
     }
 
     func controllerExpandVolume(request: CSIExpansionRequest, context: ServerContext) async throws
         -> CSIExpansionResponse
     {
-        _ = try required(request.volumeID, "the volume ID")
-        guard request.hasCapacityRange else { throw ClaimError(.invalid, "the size is missing") }
-        let bytes = try await provisioner.expand(
-            ClaimHandle(volumeID: request.volumeID), to: SizeRange(request.capacityRange))
-        var response = CSIExpansionResponse()
-        response.capacityBytes = Int64(clamping: bytes)
-        return response
+        try await serving(context, log) {
+            _ = try required(request.volumeID, "the volume ID")
+            guard request.hasCapacityRange else {
+                throw ClaimError(.invalid, "the size is missing")
+            }
+            let bytes = try await provisioner.expand(
+                ClaimHandle(volumeID: request.volumeID), to: SizeRange(request.capacityRange))
+            var response = CSIExpansionResponse()
+            response.capacityBytes = Int64(clamping: bytes)
+            return response
+        }
     }
 
     func getCapacity(request: CSICapacityRequest, context: ServerContext) async throws
         -> CSICapacityResponse
     {
-        var response = CSICapacityResponse()
-        // There is no space for block devices.
-        guard request.capabilities.allSatisfy(\.hasMount) else { return response }
-        let parameters = try ClaimParameters(storageClass: request.parameters)
-        response.availableBytes = Int64(clamping: try await provisioner.capacity(for: parameters))
-        return response
+        try await serving(context, log) {
+            var response = CSICapacityResponse()
+            // There is no space for block devices.
+            guard request.capabilities.allSatisfy(\.hasMount) else { return response }
+            let parameters = try ClaimParameters(storageClass: request.parameters)
+            response.availableBytes = Int64(
+                clamping: try await provisioner.capacity(for: parameters))
+            return response
+        }
     }
 
     // MARK: Snapshots
@@ -110,50 +127,59 @@ struct ControllerService: CSIController.SimpleServiceProtocol {
     func createSnapshot(request: CSICreateSnapshotRequest, context: ServerContext) async throws
         -> CSISnapshotResponse
     {
-        let name = try required(request.name, "the name")
-        if let key = request.parameters.keys.first(where: { !$0.hasPrefix("csi.storage.k8s.io/") })
-        {
-            throw ClaimError(.invalid, "unknown parameter \"\(key)\": snapshots have none")
+        try await serving(context, log) {
+            let name = try required(request.name, "the name")
+            if let key = request.parameters.keys.first(where: {
+                !$0.hasPrefix("csi.storage.k8s.io/")
+            }) {
+                throw ClaimError(.invalid, "unknown parameter \"\(key)\": snapshots have none")
+            }
+            let source = try ClaimHandle(volumeID: request.sourceVolumeID)
+            return CSISnapshotResponse(try await provisioner.createSnapshot(name, of: source))
         }
-        let source = try ClaimHandle(volumeID: request.sourceVolumeID)
-        return CSISnapshotResponse(try await provisioner.createSnapshot(name, of: source))
     }
 
     func deleteSnapshot(request: CSISnapshotRequest, context: ServerContext) async throws
         -> CSIEmpty
     {
-        if let handle = SnapshotHandle(try required(request.snapshotID, "the snapshot ID")) {
-            try await provisioner.deleteSnapshot(handle)
+        try await serving(context, log) {
+            if let handle = SnapshotHandle(try required(request.snapshotID, "the snapshot ID")) {
+                try await provisioner.deleteSnapshot(handle)
+            }
+            return CSIEmpty()
         }
-        return CSIEmpty()
     }
 
     func getSnapshot(request: CSISnapshotRequest, context: ServerContext) async throws
         -> CSISnapshotResponse
     {
-        let id = try required(request.snapshotID, "the snapshot ID")
-        guard let snapshot = try await snapshot(id) else {
-            throw ClaimError(.notFound, "snapshot \(id) does not exist")
+        try await serving(context, log) {
+            let id = try required(request.snapshotID, "the snapshot ID")
+            guard let snapshot = try await snapshot(id) else {
+                throw ClaimError(.notFound, "snapshot \(id) does not exist")
+            }
+            return CSISnapshotResponse(snapshot)
         }
-        return CSISnapshotResponse(snapshot)
     }
 
     func listSnapshots(request: CSIListRequest, context: ServerContext) async throws
         -> CSISnapshotList
     {
-        let source = request.sourceVolumeID
-        var snapshots: [ClaimSnapshot] = []
-        if !request.snapshotID.isEmpty {
-            snapshots = try await snapshot(request.snapshotID).map { [$0] } ?? []
-        } else if source.isEmpty || ClaimHandle(source) != nil {
-            snapshots = try await provisioner.snapshots(of: ClaimHandle(source))
+        try await serving(context, log) {
+            let source = request.sourceVolumeID
+            var snapshots: [ClaimSnapshot] = []
+            if !request.snapshotID.isEmpty {
+                snapshots = try await snapshot(request.snapshotID).map { [$0] } ?? []
+            } else if source.isEmpty || ClaimHandle(source) != nil {
+                snapshots = try await provisioner.snapshots(of: ClaimHandle(source))
+            }
+            snapshots.removeAll { !source.isEmpty && "\($0.source)" != source }
+            let page = try request.page(of: snapshots) { "\($0.handle)" }
+            var list = CSISnapshotList()
+            list.entries = page.items.map(CSISnapshotResponse.init)
+            list.nextToken = page.nextToken
+            return list
         }
-        snapshots.removeAll { !source.isEmpty && "\($0.source)" != source }
-        let page = try request.page(of: snapshots) { "\($0.handle)" }
-        var list = CSISnapshotList()
-        list.entries = page.items.map(CSISnapshotResponse.init)
-        list.nextToken = page.nextToken
-        return list
     }
 
     private func snapshot(_ id: String) async throws -> ClaimSnapshot? {

@@ -1,5 +1,6 @@
 import Claims
 import GRPCCore
+import Logging
 
 /// Mounts volumes for pods. It never calls the REST API, so it works while gd2's store is down, and
 /// nodes need no token.
@@ -7,6 +8,7 @@ struct NodeService: CSINode.SimpleServiceProtocol {
     let id: String
     let mounter: Mounter
     let servers: [String]
+    let log: Logger
 
     func nodeGetCapabilities(request: CSIEmpty, context: ServerContext) -> CSINodeCapabilities {
         var capabilities = CSINodeCapabilities()
@@ -27,47 +29,53 @@ struct NodeService: CSINode.SimpleServiceProtocol {
     func nodePublishVolume(request: CSIPublishRequest, context: ServerContext) async throws
         -> CSIEmpty
     {
-        let target = try required(request.targetPath, "the target path")
-        guard request.hasCapability else {
-            throw ClaimError(.invalid, "the volume capability is missing")
+        try await serving(context, log) {
+            let target = try required(request.targetPath, "the target path")
+            guard request.hasCapability else {
+                throw ClaimError(.invalid, "the volume capability is missing")
+            }
+            var options = try MountOptions(request.capability)
+            if request.readonly { options.flags.insert("ro") }
+            let handle = try ClaimHandle(volumeID: request.volumeID)
+            let own = try MountSource.servers(
+                ClaimParameters.list(request.volumeContext[serversKey] ?? ""))
+            // An existing volume may be in another cluster, and ours may have one with the same name.
+            let isElsewhere = if case .existing = handle { !own.isEmpty } else { false }
+            let source = MountSource(
+                handle, servers: isElsewhere ? own : servers + own, options: options)
+            try await mounter.publish(source, at: target, flags: options.flags)
+            return CSIEmpty()
         }
-        var options = try MountOptions(request.capability)
-        if request.readonly { options.flags.insert("ro") }
-        let handle = try ClaimHandle(volumeID: request.volumeID)
-        let own = try MountSource.servers(
-            ClaimParameters.list(request.volumeContext[serversKey] ?? ""))
-        // An existing volume may be in another cluster, and ours may have one with the same name.
-        let isElsewhere = if case .existing = handle { !own.isEmpty } else { false }
-        let source = MountSource(
-            handle, servers: isElsewhere ? own : servers + own, options: options)
-        try await mounter.publish(source, at: target, flags: options.flags)
-        return CSIEmpty()
     }
 
     func nodeUnpublishVolume(request: CSIPathRequest, context: ServerContext) async throws
         -> CSIEmpty
     {
-        _ = try required(request.volumeID, "the volume ID")
-        try await mounter.unpublish(required(request.path, "the target path"))
-        return CSIEmpty()
+        try await serving(context, log) {
+            _ = try required(request.volumeID, "the volume ID")
+            try await mounter.unpublish(required(request.path, "the target path"))
+            return CSIEmpty()
+        }
     }
 
     func nodeGetVolumeStats(request: CSIPathRequest, context: ServerContext) async throws
         -> CSIVolumeStats
     {
-        let path = try required(request.path, "the volume path")
-        let handle = try ClaimHandle(volumeID: request.volumeID)
-        var stats = CSIVolumeStats()
-        do {
-            let usage = try await mounter.usage(at: path)
-            stats.usage = [.init(usage.bytes, .bytes)]
-            // A directory would report the inodes of its whole pool.
-            if handle.path.isEmpty { stats.usage.append(.init(usage.inodes, .inodes)) }
-            stats.condition.message = "the volume is mounted"
-        } catch  where ClaimError(error).kind == .unavailable {
-            stats.condition.abnormal = true
-            stats.condition.message = "\(error)"
+        try await serving(context, log) {
+            let path = try required(request.path, "the volume path")
+            let handle = try ClaimHandle(volumeID: request.volumeID)
+            var stats = CSIVolumeStats()
+            do {
+                let usage = try await mounter.usage(at: path)
+                stats.usage = [.init(usage.bytes, .bytes)]
+                // A directory would report the inodes of its whole pool.
+                if handle.path.isEmpty { stats.usage.append(.init(usage.inodes, .inodes)) }
+                stats.condition.message = "the volume is mounted"
+            } catch  where ClaimError(error).kind == .unavailable {
+                stats.condition.abnormal = true
+                stats.condition.message = "\(error)"
+            }
+            return stats
         }
-        return stats
     }
 }
