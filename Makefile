@@ -20,17 +20,21 @@ PACKAGES = acl attr btrfs-progs chrpath curl dbus etcd-client etcd-server g++ gl
 	libc6-dev libcap-dev libssl-dev libsystemd-dev lvm2 openssh-server openssl pkg-config procps pyflakes3 python3 \
 	rsync shellcheck systemd thin-provisioning-tools user-mode-linux util-linux xfsprogs xxd zlib1g-dev
 PACKAGES += iptables keepalived libnfs-dev libnfs-utils nfs-ganesha nfs-ganesha-gluster samba samba-vfs-modules smbclient
+# For the tests of gd2-docker and gd2-csi.
+PACKAGES += busybox-static crun docker.io podman protobuf-compiler python3-grpcio python3-protobuf
 # Only for the scripts that `make test` skips.
 MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base locales mmdebstrap nftables prometheus python3-pexpect \
 	python3-selenium python3-xattr python3-yaml rpm zsh
+MORE_PACKAGES += docker-compose
 # zfs-fuse conflicts with OpenZFS, which apt would remove.
 MORE_PACKAGES += $(if $(wildcard /sbin/zfs),,zfs-fuse)
+CONTAINER_UNITS = containerd docker docker.socket podman podman.socket podman-auto-update podman-auto-update.timer podman-restart
 export SWIFT_BACKTRACE = enable=no
 # A release build links only the libraries that it uses (docs/internals/build.md): clang, which invokes the linker,
 # puts --as-needed before the libraries from swiftc. The prefix map keeps the build directory out of compiled C code.
 RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-prefix-map=$(CURDIR)/='
 
-.PHONY: help setup setup-all build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults conformance bench scale check fix openapi proto man install uninstall deb rpm packages
+.PHONY: help setup setup-all build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults conformance bench scale check fix openapi proto man install install-docker install-csi uninstall deb rpm packages
 
 help:
 	@echo 'setup      install the Debian packages for building and for make test; setup-all: for every test (root)'
@@ -51,9 +55,10 @@ help:
 	@echo 'openapi    write docs/openapi.json from the routes, their types and doc comments'
 	@echo 'man        generate the man pages from the built programs, in .build/man'
 	@echo 'install    install programs, units, man pages and docs under DESTDIR (root)'
+	@echo 'install-docker, install-csi  install the volume plugin for Docker and Podman, or the CSI driver (root)'
 	@echo 'uninstall  remove the installed files'
-	@echo 'deb        build the Debian packages gd2 and glustercli, in .build/deb'
-	@echo 'rpm        build the RPM package, in .build/rpm'
+	@echo 'deb        build the Debian packages gd2, glustercli, gd2-docker and gd2-csi, in .build/deb'
+	@echo 'rpm        build the RPM packages gd2 and gd2-docker, in .build/rpm'
 
 # Keep the distribution's glusterd, etcd and firewalld from starting during installation, because they would
 # bind or block gd2's ports. Newly installed units are disabled; existing units are left unchanged.
@@ -61,7 +66,7 @@ setup:
 	@missing=; for p in $(PACKAGES); do dpkg -s $$p >/dev/null 2>&1 || missing="$$missing $$p"; done; \
 	if [ -n "$$missing" ]; then \
 		echo "installing:$$missing"; \
-		new=; for unit in glusterd etcd firewalld prometheus keepalived nfs-ganesha nfs-ganesha-lock rpcbind rpcbind.socket smbd nmbd samba-ad-dc; do systemctl cat $$unit >/dev/null 2>&1 || new="$$new $$unit"; done; \
+		new=; for unit in $(CONTAINER_UNITS) glusterd etcd firewalld prometheus keepalived nfs-ganesha nfs-ganesha-lock rpcbind rpcbind.socket smbd nmbd samba-ad-dc; do systemctl cat $$unit >/dev/null 2>&1 || new="$$new $$unit"; done; \
 		own=; [ -e /usr/sbin/policy-rc.d ] || { own=1; printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d; }; \
 		apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -qy --no-install-recommends $$missing; \
 		status=$$?; [ -z "$$own" ] || rm -f /usr/sbin/policy-rc.d; \
@@ -211,6 +216,19 @@ install:
 	@echo 'next: systemd-sysusers && systemd-tmpfiles --create && systemctl daemon-reload &&'
 	@echo '      systemctl enable --now gd2.target'
 
+# The plugins run on hosts without gd2, so each has its own copy of the Swift runtime.
+install-docker:
+	install -d $(DESTDIR)$(PREFIX)/sbin $(DESTDIR)/etc/gd2
+	packaging/install-program $(BIN)/gd2-docker $(PREFIX)/sbin $(PREFIX)/lib/gd2-docker "$(DESTDIR)"
+	install -m 755 packaging/resume-containers $(DESTDIR)$(PREFIX)/lib/gd2-docker/
+	install -D -m 644 -t $(DESTDIR)$(PREFIX)/lib/systemd/system units/docker/*.service units/docker/*.socket
+	install -D -m 644 units/docker/podman.conf $(DESTDIR)/etc/containers/containers.conf.d/gd2.conf
+	install -D -m 644 -t $(DESTDIR)$(DOC)-docker docs/operators/docker.md docs/operators/claims.md
+
+install-csi:
+	install -d $(DESTDIR)$(PREFIX)/sbin
+	packaging/install-program $(BIN)/gd2-csi $(PREFIX)/sbin $(PREFIX)/lib/gd2-csi "$(DESTDIR)"
+
 deb: CONFIGURATION = release
 deb: PACKAGES += debhelper
 deb: setup build
@@ -227,6 +245,8 @@ uninstall:
 		echo "    systemctl disable gd2.target gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest; systemctl stop 'gd2-*' 'gluster-gateway@*'" >&2; exit 1; fi
 	[ -n "$(DESTDIR)" ] || packaging/glusterd-unit release
 	for p in $(PROGRAMS); do rm -f $(DESTDIR)$(PREFIX)/sbin/$$p; done
+	rm -rf $(DESTDIR)$(PREFIX)/{sbin,lib}/gd2-{csi,docker} $(DESTDIR)$(PREFIX)/lib/systemd/system/gd2-docker* \
+		$(DESTDIR)/etc/containers/containers.conf.d/gd2.conf $(DESTDIR)$(DOC)-docker
 	rm -rf $(DESTDIR)$(PREFIX)/bin/glustercli $(DESTDIR)$(LIBRARIES) $(DESTDIR)$(PREFIX)/share/gd2
 	for u in units/*.service units/*.socket units/*.path units/*.target units/*.slice; do rm -f $(DESTDIR)$(PREFIX)/lib/systemd/system/$${u##*/}; done
 	for d in $(DESTDIR)$(PREFIX)/lib/systemd/system/{etcd,glustereventsd}.service.d; do \

@@ -3,7 +3,7 @@
 %global _build_id_links none
 %global __os_install_post %{nil}
 # The Swift runtime is private to the package.
-%global __provides_exclude_from ^/usr/lib/gd2/
+%global __provides_exclude_from ^/usr/lib/gd2(-docker)?/
 %global __requires_exclude ^lib(swift|_?Foundation|dispatch|BlocksRuntime)
 
 Name: gd2
@@ -22,7 +22,18 @@ and their health. Its state is kept in etcd.
 
 Installing the package does not start any services. Run "systemctl enable --now gd2.target".
 
+%package docker
+Summary: GlusterFS volume plugin for Docker, Swarm and Podman
+Requires: glusterfs-fuse, systemd, util-linux
+
+%description docker
+gd2-docker creates and mounts volumes of a GlusterFS cluster that runs gd2.
+
+Installing the package does not start any services. Run "systemctl enable --now gd2-docker.socket".
+
 %install
+make -s -C '%{checkout}' install-docker BIN='%{programs}' DESTDIR='%{buildroot}'
+'%{checkout}/packaging/strip-runtime' '%{buildroot}/usr/lib/gd2-docker'
 make -s -C '%{checkout}' install BIN='%{programs}' DESTDIR='%{buildroot}' SSL_DIRECTORY=/etc/pki/tls >/dev/null
 '%{checkout}/packaging/strip-runtime' '%{buildroot}/usr/lib/gd2'
 mv '%{buildroot}'/usr/share/zsh/vendor-completions '%{buildroot}'/usr/share/zsh/site-functions
@@ -59,6 +70,8 @@ if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
     # The gateways' agent is in this package. Their addresses move to other nodes.
     rm -f /etc/systemd/system/multi-user.target.wants/gluster-gateway@*.service
     systemctl stop 'gluster-gateway@*' || true
+    # That pattern also matches the volume plugin, which has its own package.
+    ! systemctl is-enabled --quiet gd2-docker.socket 2>/dev/null || systemctl start gd2-docker.socket || true
 fi
 if [ "$1" = 0 ]; then sh /usr/lib/gd2/glusterd-unit release || true; fi
 
@@ -70,7 +83,31 @@ if [ "$1" = 0 ]; then
     [ ! -d /var/lib/glusterd/vols ] || find /var/lib/glusterd/vols -maxdepth 1 \( -lname '../gd2/*' -o -lname '/var/lib/glusterd/gd2/*' \) -delete
 fi
 
+%post docker
+if [ -d /run/systemd/system ]; then
+    systemctl daemon-reload
+    # Mounts and containers keep running.
+    systemctl try-restart gd2-docker.service || true
+fi
+
+%preun docker
+if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
+    systemctl disable --quiet gd2-docker.socket || true
+    systemctl stop gd2-docker.socket gd2-docker.service || true
+    rm -f /run/docker/plugins/gd2.sock
+fi
+
+%files docker
+%dir /etc/gd2
+%config(noreplace) /etc/containers/containers.conf.d/gd2.conf
+/usr/sbin/gd2-docker
+/usr/lib/gd2-docker
+/usr/lib/systemd/system/gd2-docker*
+%doc /usr/share/doc/gd2-docker
+
 %files
+%exclude /usr/sbin/gd2-docker
+%exclude /usr/lib/systemd/system/gd2-docker*
 %dir /etc/gd2
 /usr/bin/glustercli
 /usr/sbin/gd2-*
