@@ -15,6 +15,8 @@ import time
 
 # libnfs 4.0.0 cannot encode a larger NFSv4 write.
 BLOCK = 2048
+# A new verifier makes the server drop the state of an earlier process.
+BOOT = os.urandom(8)
 
 
 def block(number):
@@ -108,7 +110,7 @@ class Session:
     def __init__(self, address, owner, minor):
         self.socket, self.minor, self.sequence = socket.create_connection((address, 2049), 3), minor, 0
         self.socket.settimeout(10)
-        reply = self.call(numbers(42) + bytes(8) + opaque(owner) + numbers(0, 0, 0))[8:]  # EXCHANGE_ID
+        reply = self.call(numbers(42) + BOOT + opaque(owner) + numbers(0, 0, 0))[8:]  # EXCHANGE_ID
         self.client = reply[:8]
         self.server = reply[28:32 + struct.unpack(">I", reply[28:32])[0]]
         channel = numbers(0, 1 << 20, 1 << 20, 4096, 16, 4, 0)
@@ -192,6 +194,16 @@ def hold_lock(address, export, name, minor):
         print("reclaimed", flush=True)
         verifiers.append(session.verifier(handle))
         assert len(set(verifiers)) == len(verifiers), "the write verifier has not changed"
+
+
+def is_locked(address, export, name):
+    session = Session(address, b"second locker", 1)
+    session.complete()
+    try:
+        session.lock(session.handle(export, name), False)
+    except Refused as error:
+        sys.exit(error.args[0] != 10010)  # NFS4ERR_DENIED
+    sys.exit(1)
 
 
 def lookup(address, export):

@@ -99,9 +99,9 @@ if long access; then
     echo other | gd2 smb-user create bob || exit 1
     printf 'username=bob\npassword=other\n' >"$DATA/bob"
     ! on h4 smbclient -A /data/bob "//$VIP/odd" -c ls || fail "an unlisted user is admitted"
-    connect bob projects /data/bob
+    connect changed projects /data/bob
     echo changed | gd2 smb-user password bob || exit 1
-    is_cut bob && ! on h4 smbclient -A /data/bob "//$VIP/projects" -c ls || fail "the old password works"
+    is_cut changed && ! on h4 smbclient -A /data/bob "//$VIP/projects" -c ls || fail "the old password works"
     gd2 smb-user delete bob
 
     check "replace the directory with a link" "mount -t glusterfs h1:/gv0 /mnt && cd /mnt && mv '$odd' moved && ln -s /etc '$odd'; cd / && umount /mnt"
@@ -138,6 +138,7 @@ if long product; then
 fi
 
 if long versions; then
+    # This also changes the volume's graph under the running servers.
     gd2 export set projects --previous-versions
     gd2 snapshot create nightly gv0 --timestamp
     snapshot=$(on h1 glustercli snapshot list -o name)
@@ -166,8 +167,7 @@ power_failure() {
     moves_from "$old"
     wait_for 30 grep -q reclaimed "$DATA/lock" || fail "the lock is not reclaimed"
     writers_verify "$1"
-    HOST=$(active) check "the bricks do not have the lock" "python3 -c 'import fcntl; fcntl.lockf(open(\"/run/gluster-gateway/office/volumes/gv0/locked\", \"r+\"),
-        fcntl.LOCK_EX | fcntl.LOCK_NB)' 2>&1 | grep BlockingIOError"
+    client is-locked "$VIP" gv0 locked || fail "another client gets the reclaimed lock"
     on h4 systemctl stop client-lock || fail "the lock's client has failed"
     ! short || return 0
     each systemctl start gd2.target
@@ -186,11 +186,19 @@ if long partition; then
     progress partition.{nfs,smb}
     [ "$(holders)" = "$old" ] || fail "the address has moved"
     each iptables -F
-    # The client still reaches the active node, but the other nodes do not.
-    on "$old" iptables -A INPUT ! -i lo ! -s "$NET.4" ! -s "$NET.${old#h}" -j DROP
+    # The active node loses one other node. Both still reach a quorum of the bricks.
+    drop() { on "$old" sh -c "iptables -A INPUT -s $NET.${1#h} -j DROP && iptables -A OUTPUT -d $NET.${1#h} -j DROP" || fail iptables; }
+    first=$(other "$old")
+    drop "$first"
+    is_cut_off() { ! on "$first" ss -Htn state established dst "$NET.${old#h}" '( dport > 24008 )' | grep -q .; }
+    wait_for 60 is_cut_off || fail "the connections do not time out"
+    progress partition.{nfs,smb}
+    # Then it loses the other, and only the client reaches it.
+    old=$(active)
+    for host in $NODES; do [ "$host" = "$old" ] || drop "$host"; done
     moves_from "$old"
     progress partition.{nfs,smb}
-    on "$old" iptables -F
+    each iptables -F
     writers_verify partition
     healed; all_ready; watch_stop
 fi

@@ -128,6 +128,17 @@ import Testing
         }
     }
 
+    @Test func overlappingExportsWarnAboutLocks() async throws {
+        let site = try await ExportSite.withGateway()
+        try await site.add(ExportSite.share("/p"))
+        for (path, warns) in [("/", true), ("/q", false)] {
+            var request = ExportSite.share(path) { $0.clients = ["10.0.0.9"] }
+            (request.nfs, request.smb) = (true, false)
+            let plan = try await ExportChange.plan(site) { try await $0.createExport(request) }
+            #expect(plan.notes.contains("file locks are not shared with export p") == warns)
+        }
+    }
+
     @Test func contradictoryExportsAreRejected() async throws {
         let site = try await ExportSite.withGateway()
         func nfs(_ change: (inout ExportOptions) -> Void) -> ExportCreateReq {

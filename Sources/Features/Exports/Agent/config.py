@@ -29,6 +29,9 @@ class Config:
     @staticmethod
     def load(name: str) -> "Config":
         fields = json.loads(host.read(Config.path(name)))
+        for export in fields["exports"]:
+            # The JSON form of a VolumePath.
+            export["path"] = export["path"]["description"]
         return Config(**{key: fields[key] for key in Config.__dataclass_fields__})
 
     def exports_for(self, protocol: str) -> dict[int, Export]:

@@ -11,13 +11,12 @@ from fence import Fence
 from lease import LEASE_SECONDS
 
 # An SMB client never repeats a write that was acknowledged, so the write must have reached the bricks.
-# A client looks for snapd at the address of its volfile server.
-DATA_OPTIONS = ["--volfile-server=127.0.0.1", "--acl", "--xlator-option=*-write-behind.pass-through=true"]
+# By default, a client looks for snapd at the address of its volfile server, which is a Unix socket here.
+DATA_OPTIONS = ["--acl", "--xlator-option=*-write-behind.pass-through=true",
+                "--xlator-option=*-snapd-client.remote-host=127.0.0.1"]
 # Without caches, every read of the lease starts with a lookup on a quorum of bricks. A dead brick must time
 # out well before the lease does.
-LEASE_OPTIONS = [
-    "--volfile-server=/run/glusterd.socket", "--volfile-server-transport=unix",
-    "--entry-timeout=0", "--attribute-timeout=0", "--direct-io-mode=enable"] + [
+LEASE_OPTIONS = ["--entry-timeout=0", "--attribute-timeout=0", "--direct-io-mode=enable"] + [
     "--xlator-option=" + option for option in (
         "*-write-behind.pass-through=true", "*-md-cache.pass-through=true", "*-open-behind.pass-through=true",
         "*-io-cache.pass-through=true", "*-read-ahead.pass-through=true", "*-nl-cache.pass-through=true",
@@ -44,9 +43,12 @@ class Mount:
     def start(self) -> None:
         self.stop()
         os.makedirs(self.path, exist_ok=True)
+        # A FUSE client of 127.0.0.1 gets no more volfiles after a restart of gd2-pmap, because it tries the next
+        # server from the same source address (rpc-transport/socket/src/socket.c, `socket_connect`).
         self._process = subprocess.Popen(
-            ["/usr/sbin/glusterfs", "--no-daemon", "--volfile-id=" + self._volume, "--log-file=" + self.log,
-             "--log-level=WARNING", *self._options, self.path],
+            ["/usr/sbin/glusterfs", "--no-daemon", "-s", "/run/glusterd.socket", "--volfile-server-transport=unix",
+             "--volfile-id=" + self._volume, "--log-file=" + self.log, "--log-level=WARNING", *self._options,
+             self.path],
             stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True, env={})
         self._fence.protect("mount/" + self._volume, self._process.pid)
         try:
@@ -133,14 +135,12 @@ class Volume:
     def _bind(self, number: int, directory: int) -> None:
         """Samba would follow a symbolic link in a share's path, to any directory of the node."""
         share = f"{self._shares}/{number}"
-        try:
-            if number in self._bound and os.path.samestat(os.stat(share), os.fstat(directory)):
-                return
-        except OSError as error:
-            if error.errno not in (errno.ENOENT, errno.ESTALE):
-                raise
-        self._unbind(number)
-        os.mkdir(share, 0)
+        if number not in self._bound:
+            os.makedirs(share, 0, exist_ok=True)
+        elif is_current(share, directory):
+            return
+        # Nothing can be mounted on a directory that has lost its name.
+        host.unmount(share)
         host.bind(directory, share)
         self._bound.add(number)
 
@@ -163,3 +163,20 @@ def open_directory(root: str, path: str) -> int:
         finally:
             os.close(parent)
     return descriptor
+
+
+def is_current(share: str, directory: int) -> bool:
+    """False if the directory was replaced, or if the kernel has dropped its name.
+
+    That happens when a volume's graph changes. getcwd(3) then fails in the share, and smbd aborts.
+    """
+    try:
+        bound = os.open(share, os.O_PATH)
+        try:
+            return os.readlink(f"/proc/self/fd/{bound}") == share and os.path.sameopenfile(bound, directory)
+        finally:
+            os.close(bound)
+    except OSError as error:
+        if error.errno not in (errno.ENOENT, errno.ESTALE):
+            raise
+        return False

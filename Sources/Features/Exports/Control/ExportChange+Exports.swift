@@ -30,6 +30,7 @@ extension ExportChange {
             throw GD2Error(.unavailable, "\(refusal): no node of gateway \(gateway.name) responds")
         }
         try await requireDirectory(of: export, on: node, or: refusal)
+        noteSeparateLocks(of: export)
         if volume.topology.layout == .distribute {
             plan.notes.append(
                 "volume \(volume.name) has no redundancy, so a failed node takes its files offline")
@@ -113,6 +114,21 @@ extension ExportChange {
                 .conflict,
                 "\(refusal): gateway \(other.gateway) serves \(other.source) over SMB, and two "
                     + "gateways do not share SMB locks; use --gateway \(other.gateway)")
+        }
+    }
+
+    /// Ganesha 4.3 takes an NFSv4 lock on a duplicate of the file descriptor and then closes it,
+    /// which releases the lock on the bricks (FSAL/FSAL_GLUSTER/handle.c, `find_fd`).
+    private mutating func noteSeparateLocks(of export: Export) {
+        let others = old.exports.values.filter { other in
+            other.overlaps(export)
+                && (other.gateway != export.gateway || (other.nfs && export.smb)
+                    || (other.smb && export.nfs))
+        }
+        if !others.isEmpty {
+            plan.notes.append("file locks are not shared with \(others.listed)")
+        } else if export.nfs, export.smb {
+            plan.notes.append("file locks are not shared between NFS and SMB clients")
         }
     }
 

@@ -28,8 +28,9 @@ package enum ExportLimits {
     package static let users = 2_000
     package static let passwordBytes = 256
     package static let pathBytes = 1_024
-    /// How long a change waits for the gateway, which includes one failover.
-    package static let applyWait = Duration.seconds(60)
+    /// How long a change waits for the gateway, which includes one failover. A request times out
+    /// after 60 s.
+    package static let applyWait = Duration.seconds(45)
     /// The part of ``applyWait`` during which it also waits for the standby nodes.
     package static let standbyWait = Duration.seconds(15)
     package static let poll = Duration.milliseconds(400)

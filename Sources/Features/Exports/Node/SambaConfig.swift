@@ -42,7 +42,6 @@ enum SambaConfig {
             "passdb backend = smbpasswd:\(run)/private/smbpasswd",
             "map to guest = bad user", "guest account = \(SMBUser.guestName)",
             // Samba cannot see changes by NFS and GlusterFS clients, so its clients must not cache.
-            // It passes byte-range locks to the bricks.
             "oplocks = no", "durable handles = no",
             "create mask = 0664", "directory mask = 2775",
             "include = /etc/gd2/gateways/\(gateway.name).smb.conf",
