@@ -388,6 +388,9 @@ let package = Package(
         tests("FormatsTests", in: "Shared/Values", ["Formats", "Seeded"]),
         tests("GlusterModelTests", in: "Shared/Values", ["GlusterModel", "Seeded"]),
         tests(
+            "ClaimsTests", in: "Shared",
+            ["CSIService", "DockerService", "Seeded", "TemporaryFolder", "TestTiming"]),
+        tests(
             "VolumeDataTests", in: "Shared",
             ["BrickService", "NodeTesting", "RESTControl", "TemporaryFolder"]),
         tests(

@@ -1,5 +1,6 @@
 import FeatureAPI
 import GlusterModel
+import RESTAPI
 import Testing
 
 @testable import FeatureControl
@@ -21,6 +22,22 @@ import Testing
         let output = await site.refusal { try await DevicePlanner.admit(volume, as: name, site) }
         #expect(output.contains(says))
         #expect(try await DevicePlanner.isLimited(new, site) == new.hasPrefix("web-"))
+    }
+
+    @Test func capacityFollowsTheSmallestNodesAndTheLimits() async throws {
+        let site = try await DeviceSite(nodes: 3, each: 10 * gib)
+        try await site.create("db", 6 * gib) { $0.replica = 1 }
+        _ = try await site.send(
+            "CapacityLimitSet", CapacityLimit(volumes: "web-*", size: 3 * gib, count: nil))
+        let cases: [(name: String, bricks: Int, data: Int, gibibytes: UInt64)] = [
+            ("a", 1, 1, 24), ("a", 2, 1, 12), ("a", 3, 1, 4), ("a", 3, 2, 8), ("a", 4, 1, 0),
+            ("web-1", 1, 1, 3),
+        ]
+        for (name, bricks, data, gibibytes) in cases {
+            let info = try await DevicePlanner.capacity(
+                for: VolCreateReq(name: name, subvols: []), bricks: bricks, dataBricks: data, site)
+            #expect(info == CapacityInfo(available: gibibytes * gib, nodes: 3))
+        }
     }
 
     @Test func aCloneCountsAgainstTheLimit() async throws {

@@ -69,6 +69,23 @@ struct SnapshotCloneTests {
         #expect(clone.quotaVersion == 3 && clone.head.tasks?.count == 1)
     }
 
+    @Test func requestedMetadataReplacesTheSnapshots() async throws {
+        let core = try SnapshotVolumes()
+        core.change { $0.head.metadata = ["old": "1"] }
+        let snapshot = Snapshot(
+            core.current.volume, id: VolumeID(high: 0, low: 7), takenMs: 0, description: nil)
+        func metadata(_ requested: [String: String]?) async throws -> [String: String] {
+            let request = SnapCloneReq(name: "copy", metadata: requested)
+            return try await SnapshotClone(
+                request, of: snapshot, VolumeName(validating: "s1"), core
+            )
+            .volume.head.metadata
+        }
+        #expect(try await metadata(nil) == ["old": "1"])
+        #expect(try await metadata(["new": "2"]) == ["new": "2"])
+        await #expect(throws: GD2Error.self) { try await metadata(["_reserved": ""]) }
+    }
+
     @Test func namesInUseOrOfNoUseAreRefused() async throws {
         for name in ["gv0", "", "a b", "all"] {
             await #expect(throws: GD2Error.self, "\(name)") { _ = try await clone(name) }

@@ -134,7 +134,8 @@ struct VolumeClaims: Sendable {
     }
 
     private func findOrMake(_ request: ClaimRequest, _ key: String) async throws -> VolumeInfo {
-        if let volume = try await api.volume(key) { return volume }
+        // In an outdated mirror, a claim that is in use could still look unfinished.
+        if let volume = try await api.volume(key, isFresh: true) { return volume }
         var mark = [
             Key.owner: owner.name, Key.name: request.name, Key.volume: key,
             Key.phase: Claim.Phase.creating.rawValue,

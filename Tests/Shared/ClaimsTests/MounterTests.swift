@@ -1,0 +1,112 @@
+import FoundationEssentials
+import Testing
+
+@testable import Claims
+
+@Suite struct MounterTests {
+    private static func source(_ site: Site, _ name: String) async throws -> MountSource {
+        MountSource(try await site.create(name, inPool: true).handle, servers: ["h1", "h2"])
+    }
+
+    /// Unmounts the pool that creating a claim has left mounted.
+    private static func settle(_ site: Site) async throws {
+        #expect(try await site.mounter().repair(checksAll: true))
+    }
+
+    @Test func claimsOfAPoolShareAClientAcrossRestarts() async throws {
+        try await Site.with { site in
+            let sources = [try await Self.source(site, "a"), try await Self.source(site, "b")]
+            let targets = [site.directory + "/a", site.directory + "/b"]
+            for (source, target) in zip(sources, targets) {
+                for _ in 0..<2 { try await site.mounter().publish(source, at: target, flags: []) }
+            }
+            try await Self.settle(site)
+            #expect(site.host.current.entries.map(\.root) == ["/"] + sources.map { "/" + $0.path })
+            for (source, flags) in [(sources[1], []), (sources[0], ["ro"] as Set)] {
+                #expect(
+                    await failure {
+                        try await site.mounter().publish(source, at: targets[0], flags: flags)
+                    }
+                        == .exists)
+            }
+            try await site.mounter().unpublish(targets[0])
+            #expect(site.host.current.running.count == 1)
+            try await site.mounter().unpublish(targets[1])
+            #expect(site.host.current.entries == [])
+        }
+    }
+
+    @Test func aKillAtAnyStepLeavesNoMountBehind() async throws {
+        try await Site.killingAtEveryStep { site in
+            try await Self.source(site, "a")
+        } operation: { site, source in
+            try await site.mounter().publish(source, at: site.directory + "/a", flags: [])
+            try await site.mounter().unpublish(site.directory + "/a")
+        } check: { site, _ in
+            try await site.mounter().unpublish(site.directory + "/a")
+            try await Self.settle(site)
+            #expect(site.host.current.entries == [])
+            let files = try FileManager.default.contentsOfDirectory(
+                atPath: site.directory + "/clients")
+            #expect(files == [])
+        }
+    }
+
+    @Test func aDeadMountIsReportedAndReplacedOnceTheVolumeIsBack() async throws {
+        try await Site.with { site in
+            let (source, target) = (try await Self.source(site, "a"), site.directory + "/a")
+            let mounter = try site.mounter()
+            try await mounter.publish(source, at: target, flags: ["ro"])
+            site.host.killClients()
+            #expect(await failure { _ = try await mounter.usage(at: target) } == .unavailable)
+            site.host.state.withLock { $0.isReachable = false }
+            #expect(await !mounter.repair(checksAll: false))
+            // An empty directory would be worse than the dead mount.
+            #expect(site.host.current.entries.contains { $0.point == target })
+            site.host.state.withLock { $0.isReachable = true }
+            #expect(await mounter.repair(checksAll: false))
+            #expect(try await mounter.usage(at: target).bytes.total > 0)
+            #expect(site.host.current.entries.map(\.flags) == [[], ["ro"]])
+        }
+    }
+
+    @Test func offlineBricksDoNotEndAClient() async throws {
+        try await Site.with { site in
+            let (source, target) = (try await Self.source(site, "a"), site.directory + "/a")
+            try await site.mounter().publish(source, at: target, flags: [])
+            try await Self.settle(site)
+            let before = site.host.current.entries
+            site.host.state.withLock { $0.isReachable = false }
+            try await Self.settle(site)
+            try await site.mounter().publish(source, at: target, flags: [])
+            #expect(site.host.current.entries == before)
+        }
+    }
+
+    @Test func linksAreNotMountedAndLocalFilesAreNotRemoved() async throws {
+        try await Site.with { site in
+            var source = try await Self.source(site, "a")
+            let link = site.path(.existing(volume: "pool", path: "link"))
+            try FileManager.default.createSymbolicLink(atPath: link, withDestinationPath: "claims")
+            source.path = "link"
+            let target = site.directory + "/a"
+            #expect(
+                await failure { try await site.mounter().publish(source, at: target, flags: []) }
+                    != nil)
+            try FileManager.default.createDirectory(
+                atPath: target, withIntermediateDirectories: false)
+            try site.write("x", to: target + "/file")
+            #expect(await failure { try await site.mounter().unpublish(target) } != nil)
+            #expect(site.read(target + "/file") == "x")
+        }
+    }
+
+    @Test func aClientNamesEveryServer() {
+        let source = MountSource(.existing(volume: "gv0", path: "a"), servers: ["h1", "h2", "h1"])
+        let client = MountClient(source: source, point: "/m", logFile: "/l")
+        #expect(
+            ClientCommand.arguments(client, first: "h2").suffix(4) == [
+                "--volfile-id=gv0", "--volfile-server=h2", "--volfile-server=h1", "/m",
+            ])
+    }
+}
