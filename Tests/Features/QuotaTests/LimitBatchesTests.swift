@@ -9,7 +9,8 @@ import Testing
 
 struct LimitBatchesTests {
     @Test func requestsDuringARunShareTheNextAndGetOnlyTheirProblems() async throws {
-        let (batches, runs) = (LimitBatches(), Mutex<[[String]]>([]))
+        let batches = LimitBatches()
+        let runs = Mutex<[[String]]>([])
         let (released, release) = AsyncStream.makeStream(of: Void.self)
         @Sendable func apply(_ gfid: String) async throws -> [String: String] {
             try await batches.apply([gfid: QuotaLimits(path: "/")], to: VolumeID(high: 1, low: 1)) {
@@ -25,7 +26,9 @@ struct LimitBatchesTests {
         async let third = apply("c")
         try await until { batches.waitingCount == 3 }
         release.finish()
-        #expect(try await [first, second, third] == [[:], [:], ["c": "renamed"]])
-        #expect(runs.withLock { $0 } == [["a"], ["b", "c"]] && batches.waitingCount == 0)
+        let problems = try await [first, second, third]
+        let applied = runs.withLock { $0 }
+        #expect(problems == [[:], [:], ["c": "renamed"]])
+        #expect(applied == [["a"], ["b", "c"]] && batches.waitingCount == 0)
     }
 }

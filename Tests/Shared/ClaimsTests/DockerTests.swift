@@ -152,7 +152,8 @@ private final class DockerHost: Sendable {
             try await host.mount()
             try await host.unmount()
         } check: { site, host in
-            for _ in 0..<2 { #expect(try await host.driver().catchUp(clearsOldMarks: false)) }
+            let driver = try host.driver()
+            for _ in 0..<2 { #expect(await driver.catchUp(clearsOldMarks: false)) }
             #expect(!host.isMounted)
             #expect(await DockerHost("h2", site).remove() == nil)
         }

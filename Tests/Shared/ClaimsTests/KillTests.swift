@@ -110,9 +110,10 @@ import Testing
         } operation: { site, handle in
             _ = try await site.provisioner().expand(handle, to: size)
         } check: { site, handle in
-            #expect(try await site.provisioner().expand(handle, to: size) == size.least)
-            #expect(
-                try await site.provisioner().expand(handle, to: SizeRange(least: 1)) == size.least)
+            for range in [size, SizeRange(least: 1)] {
+                let bytes = try await site.provisioner().expand(handle, to: range)
+                #expect(bytes == size.least)
+            }
             #expect(Array(site.cluster.current.limits.values) == (inPool ? [size.least] : []))
         }
     }

@@ -1,4 +1,5 @@
 import FoundationEssentials
+import Synchronization
 import Testing
 
 @testable import Claims
@@ -22,7 +23,7 @@ import Testing
             }
             try await Self.settle(site)
             #expect(site.host.current.entries.map(\.root) == ["/"] + sources.map { "/" + $0.path })
-            for (source, flags) in [(sources[1], []), (sources[0], ["ro"] as Set)] {
+            for (source, flags) in zip(sources.reversed(), [[], ["ro"]] as [Set<String>]) {
                 #expect(
                     await failure {
                         try await site.mounter().publish(source, at: targets[0], flags: flags)

@@ -1,6 +1,7 @@
 import FeatureAPI
 import FoundationEssentials
 import RESTAPI
+import Synchronization
 import Testing
 
 @testable import Claims
@@ -157,7 +158,8 @@ import Testing
     func replicasFollowTheNodes(nodes: Int, replicas: Int) async throws {
         try await Site.with { site in
             site.cluster.change { $0.nodes = nodes }
-            #expect(try await site.create("a", inPool: false, mebibytes: 1).bytes == 300 << 20)
+            let claim = try await site.create("a", inPool: false, mebibytes: 1)
+            #expect(claim.bytes == 300 << 20)
             #expect(site.cluster.current.creations.map(\.replica) == [replicas])
         }
     }

@@ -4,6 +4,7 @@ import GlusterModel
 import HTTPTypes
 import RESTAPI
 import StoreAPI
+import StoreSchema
 import StoreTesting
 import Testing
 import VolumeOptions
