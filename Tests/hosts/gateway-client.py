@@ -51,8 +51,9 @@ def write_nfs(address, export, name):
         nfs.nfs_set_autoreconnect(context, 0)
         nfs.nfs4_set_client_name(context, b"writer")
         path = b"/" + name.encode()
-        if nfs.nfs_mount(context, address.encode(), b"/" + export.encode()) == 0 and \
-                nfs.nfs_open2(context, path, os.O_WRONLY | (0 if number else os.O_CREAT), 0o644, ctypes.byref(file)) == 0:
+        # With libnfs, O_CREAT fails if the file exists.
+        if nfs.nfs_mount(context, address.encode(), b"/" + export.encode()) == 0 and any(
+                nfs.nfs_open2(context, path, os.O_WRONLY | flag, 0o644, ctypes.byref(file)) == 0 for flag in (0, os.O_CREAT)):
             while nfs.nfs_pwrite(context, file, ctypes.c_uint64(number * BLOCK), ctypes.c_uint64(BLOCK), block(number)) == BLOCK \
                     and nfs.nfs_fsync(context, file) == 0:
                 print(number, flush=True)
@@ -75,7 +76,9 @@ def verify(address, export, share, name):
     """Reads all acknowledged writes through the gateway."""
     blocks, files = ([int(line) for line in open(f"/data/{name}.{kind}")] for kind in ("nfs", "smb"))
     data = subprocess.check_output(["nfs-cat", f"nfs://{address}/{export}/{name}?version=4"])
-    assert smb(address, share, f"lcd /tmp; prompt; mget {name}-*")
+    fetch = subprocess.run(["smbclient", "-A", "/data/ann", "-t", "100", f"//{address}/{share}", "-c", f"lcd /tmp; prompt; mget {name}-*"],
+                           capture_output=True, text=True)
+    assert fetch.returncode == 0, fetch.stdout
     lost = [f"block {n}" for n in blocks if data[n * BLOCK:(n + 1) * BLOCK] != block(n)]
     lost += [f"file {n}" for n in files if open(f"/tmp/{name}-{n}", "rb").read() != block(n)]
     assert blocks and files and not lost, lost

@@ -190,7 +190,7 @@ if long partition; then
     drop() { on "$old" sh -c "iptables -A INPUT -s $NET.${1#h} -j DROP && iptables -A OUTPUT -d $NET.${1#h} -j DROP" || fail iptables; }
     first=$(other "$old")
     drop "$first"
-    is_cut_off() { ! on "$first" ss -Htn state established dst "$NET.${old#h}" '( dport > 24008 )' | grep -q .; }
+    is_cut_off() { ! on "$old" ss -Htnp state established dst "$NET.${first#h}" | grep -q ganesha; }
     wait_for 60 is_cut_off || fail "the connections do not time out"
     progress partition.{nfs,smb}
     # Then it loses the other, and only the client reaches it.

@@ -89,8 +89,10 @@ class Election:
     def read(self) -> None:
         """Each line is like `INSTANCE "name" MASTER 100` (keepalived.conf(5), notify_fifo)."""
         for line in os.read(self.fifo, 65536).decode().splitlines():
-            if line.startswith("INSTANCE "):
-                self.state = line.split()[2]
+            fields = line.split()
+            # Other lines report events that are not states, such as MASTER_RX_LOWER_PRI.
+            if len(fields) > 2 and fields[0] == "INSTANCE" and fields[2] in ("MASTER", "BACKUP", "FAULT", "STOP"):
+                self.state = fields[2]
 
     def run(self, config: Callable[[], Config]) -> None:
         while True:
@@ -128,7 +130,7 @@ class Agent:
         self.storage = Mount(name, "gluster_shared_storage", LEASE_OPTIONS, self.fence)
         self.shared = f"{self.storage.path}/gateways/{self.config.id}"
         self._wake = os.pipe2(os.O_NONBLOCK | os.O_CLOEXEC)
-        self._timers = {key: Timer() for key in ("incomplete", "outdated", "outranked")}
+        self._timers = {key: Timer() for key in ("incomplete", "outdated", "outranked", "free")}
         self._status: tuple[float, dict] = (0, {})
 
         # Shared with the lease's thread, which is the only one that waits for shared storage on every tick.
@@ -341,6 +343,8 @@ class Agent:
         lease.publish(config.revision)
         successor = lease.successor(config.nodes[0], HANDOVER_SECONDS)
         is_chosen = successor == config.node if successor else self.election.state == "MASTER"
+        # The elected node may be unable to take the lease.
+        is_chosen |= self._timers["free"].seconds(lease.is_free() and not successor) > GRACE_SECONDS
         if not (is_chosen and self.is_eligible and lease.revision <= config.revision and lease.is_free()):
             return
         if not lease.acquire():
