@@ -82,6 +82,13 @@ spec:
             sources:
               - configMap: { name: gd2 }
               - secret: { name: gd2-etcd, optional: true }
+              # The HTTPS certificate for gd2.gd2.svc, which gd2-csi verifies.
+              - secret:
+                  name: gd2-https
+                  optional: true
+                  items:
+                    - { key: tls.crt, path: https.crt }
+                    - { key: tls.key, path: https.key }
         - { name: state, hostPath: { path: /var/lib/gd2, type: DirectoryOrCreate } }
         - { name: glusterd, hostPath: { path: /var/lib/glusterd, type: DirectoryOrCreate } }
         - { name: logs, hostPath: { path: /var/log/glusterfs, type: DirectoryOrCreate } }
