@@ -1,4 +1,4 @@
-# Storage classes for the GlusterD2 CSI drivers (docs/operators/kubernetes.md).
+# Storage classes for gluster-csi-driver (docs/operators/kubernetes.md). The classes for gd2-csi are in csi/base.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
