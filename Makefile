@@ -26,6 +26,8 @@ PACKAGES += busybox-static crun docker.io podman protobuf-compiler python3-grpci
 MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base locales mmdebstrap nftables prometheus python3-pexpect \
 	python3-selenium python3-xattr python3-yaml rpm zsh
 MORE_PACKAGES += docker-compose
+# For Tests/kubernetes.
+MORE_PACKAGES += containerd containernetworking-plugins dnsmasq-base iptables
 # zfs-fuse conflicts with OpenZFS, which apt would remove.
 MORE_PACKAGES += $(if $(wildcard /sbin/zfs),,zfs-fuse)
 CONTAINER_UNITS = containerd docker docker.socket podman podman.socket podman-auto-update podman-auto-update.timer podman-restart
@@ -143,6 +145,7 @@ bench: setup
 	BARE=$(CURDIR)/.build/bare/release BIN=$(CURDIR)/.build/release Tests/bench/run
 	BIN=$(CURDIR)/.build/release Tests/bench/stalls
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/hosts/run Tests/bench/gateway.sh
+	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/$(if $(KUBERNETES),kubernetes,e2e)/run Tests/bench/claims.sh
 
 NODES ?= 1000
 SCALE ?= nodes volumes side-by-side bricks roles
