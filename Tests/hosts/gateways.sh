@@ -61,6 +61,7 @@ refused "exports gv0, projects" volume stop gv0
 if wanted clients; then
     gd2 export create gv0/private --gateway office --nfs --smb --clients "$NET.4"
     nfs_put private/file && smb private ls >/dev/null || fail "a listed client is rejected"
+    client throughput "$VIP" private file 2 >/dev/null || fail "large transfers fail"
     on h2 nfs-ls "$(url gv0)" >/dev/null || fail "h2 is no client at all"
     ! on h2 nfs-ls "$(url private)" || fail "NFS admits a client outside the list"
     cp "$DATA/ann" "$LABDIR/h2/data"
@@ -123,6 +124,13 @@ if long product; then
     refused "gateway office needs it" volume set all cluster.enable-shared-storage disable --dry-run
     refused "gateway office needs it" volume stop gluster_shared_storage
     refused "it serves exports" gateway delete office
+    gd2 gateway move office h1
+    on h3 systemctl mask -q --now --runtime gluster-gateway-smb@office
+    HOST=h3 check listen 'systemd-run -q --unit other python3 -m http.server -d /var/empty 445'
+    HOST=h3 await "the port is not open" 'ss -Hltn | grep -F 0.0.0.0:445'
+    refused "on h3, another server uses port 445" export create gv0/busy --gateway office --smb
+    HOST=h3 check restore 'systemctl stop other && systemctl unmask -q --runtime gluster-gateway-smb@office'
+    all_ready
     hash=$(on h1 sh -c 'grep ^ann: /run/gluster-gateway/office/private/smbpasswd | cut -d: -f4')
     [ ${#hash} = 32 ] || fail "ann has no hash"
     each sh -c "! { journalctl; cat /var/log/glusterfs/*.log; glustercli history -o json; glustercli events -o json; glustercli smb-user list -o json
@@ -151,6 +159,9 @@ if long versions; then
     gd2 snapshot deactivate "$snapshot"
     gd2 snapshot delete "$snapshot"
 fi
+
+# The journals do not survive the power failures below, and h4 runs no daemon.
+(hosts_up() { echo "$NODES"; }; nothing_denied) || exit 1
 
 # NAME [UNITS]: the active node loses power during writes, while the units are stopped on all nodes.
 power_failure() {
@@ -272,6 +283,7 @@ if long outdated; then
 fi
 
 if long second; then
+    all_ready; healed
     for host in $NODES h4; do on "$host" ip address add "fd00:7::${host#h}/64" dev eth0 nodad; done
     gd2 gateway create lab --address fd00:7::50/64 --nodes h1,h2,h3
     gd2 export create gv0/lab --gateway lab --nfs --smb --clients fd00:7::/64
@@ -282,6 +294,10 @@ if long second; then
         on h4 smbclient -A /data/ann //fd00:7::50/lab -c ls >/dev/null && client lookup fd00:7::50 lab && smb projects ls >/dev/null || fail "two gateways do not work"
         ! smb lab ls || fail "a share is served at another gateway's address"
     done
+    only=$(other "$host")
+    gd2 gateway set lab --nodes "$only"
+    [ "$(holders fd00:7::50)" = "$only" ] && ! on "$host" systemctl -q is-active gluster-gateway@lab || fail "a removed node keeps the gateway"
+    refused "no other node can take over" peer maintenance enter "$only"
     gd2 export delete lab
     gd2 gateway delete lab
 fi
@@ -319,6 +335,5 @@ if long delete; then
     each sh -c '[ -z "$(find /run/gluster-gateway /run/gd2/floating -mindepth 1)" ] && [ ! -e /var/lib/gd2/brickd/gateways ] &&
         ! systemctl list-units --plain --no-legend "gluster-gateway*@*" | grep . && ! ls /etc/systemd/system/*.wants | grep gateway'
     gd2 volume stop gv0
-    nothing_denied
 fi
 say "done"

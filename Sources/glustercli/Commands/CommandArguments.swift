@@ -87,7 +87,9 @@ package enum CommandArguments {
     ) -> (any ParsableCommand.Type)? {
         let all = command.configuration.subcommands
         if let called = all.first(where: { $0.isCalled(word) }) { return called }
-        let word = preferred[word] ?? word
+        if let name = preferred[word], let called = all.first(where: { $0.isCalled(name) }) {
+            return called
+        }
         var begun = all.filter { $0.configuration.commandName?.hasPrefix(word) == true }
         if begun.isEmpty {
             begun = all.filter { $0.configuration.aliases.contains { $0.hasPrefix(word) } }
