@@ -67,7 +67,8 @@ struct ServerCertificate {
                 ])
             }, issuerPrivateKey: key)
         try write(keyPath, try key.serializeAsPEM().pemString)
-        try write(path, try certificate.serializeAsPEM().pemString)
+        // With the final newline, `cat` can join the certificates of several nodes.
+        try write(path, try certificate.serializeAsPEM().pemString + "\n")
     }
 
     private func write(_ path: String, _ text: String) throws {
