@@ -19,6 +19,13 @@ package final class KeyedGate: Sendable {
         return try await body()
     }
 
+    /// Runs up to `count` operations with this key at a time.
+    func run<Value>(_ key: String, atOnce count: Int, _ body: () async throws -> Value) async throws
+        -> Value
+    {
+        try await run("\(key) \(Int.random(in: 0..<count))", body)
+    }
+
     /// Throws `busy` instead of waiting.
     package func runIfFree<Value>(_ key: String, _ body: () async throws -> Value) async throws
         -> Value

@@ -16,6 +16,11 @@ enum Limits {
     static let lockedTries = 40
     static let lockedPause = Duration.milliseconds(500)
 
+    /// Further operations on a pool wait before their timeout starts, so that a burst of claims
+    /// does not make all of them time out. Limits use fewer connections than the client has.
+    static let poolCallsAtOnce = 8
+    static let limitsAtOnce = 24
+
     /// Longer than `network.ping-timeout` (42 s), for which a client waits for a dead brick.
     static let fileTime = Duration.seconds(60)
     static let statisticsTime = Duration.seconds(10)

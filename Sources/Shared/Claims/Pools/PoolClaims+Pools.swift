@@ -74,12 +74,16 @@ extension PoolClaims {
         _ body: @escaping @Sendable (PoolArea) throws -> Value
     ) async throws -> Value {
         let interruptions = PoolTesting.interruptions
-        return try await mounter.withRoot(of: mountSource(pool)) { root in
-            try await BlockingWork.run(
-                on: "pool \(pool.name)", within: isLong ? Limits.treeTime : Limits.fileTime,
-                isCancellable: !isLong
-            ) { try body(PoolArea(area, of: pool.name, root: root, interruptions)) }
+        func run() async throws -> Value {
+            try await mounter.withRoot(of: mountSource(pool)) { root in
+                try await BlockingWork.run(
+                    on: "pool \(pool.name)", within: isLong ? Limits.treeTime : Limits.fileTime,
+                    isCancellable: !isLong
+                ) { try body(PoolArea(area, of: pool.name, root: root, interruptions)) }
+            }
         }
+        if isLong { return try await run() }
+        return try await fileQueues.run(pool.name, atOnce: Limits.poolCallsAtOnce, run)
     }
 
     func mountSource(_ pool: VolumeInfo) -> MountSource {

@@ -13,6 +13,8 @@ struct PoolClaims: Sendable {
     let servers: [String]
     let clock: ServiceClock
     let preparations = KeyedGate()
+    let fileQueues = KeyedGate()
+    let limitQueues = KeyedGate()
 
     func claim(_ id: EntryID) async throws -> Claim? {
         guard let pool = try await api.volume(id.pool) else { return nil }
@@ -72,8 +74,10 @@ struct PoolClaims: Sendable {
             }
             try await with(area, of: pool, isLong: true) { try $0.removeData(of: id) }
             if area == .claims, pool.hasQuota {
-                try await api.applyIfPresent(
-                    .removeLimit(id: pool.id, path: "/" + id.dataPath(in: area)))
+                try await limitQueues.run(pool.name, atOnce: Limits.limitsAtOnce) {
+                    try await api.applyIfPresent(
+                        .removeLimit(id: pool.id, path: "/" + id.dataPath(in: area)))
+                }
             }
         }
         try await with(area, of: pool) { try $0.release(id) }
@@ -115,8 +119,10 @@ struct PoolClaims: Sendable {
         async throws
     {
         if area == .claims {
-            try await api.apply(
-                .setLimit(id: pool.id, path: "/" + id.dataPath(in: area), bytes: bytes))
+            try await limitQueues.run(pool.name, atOnce: Limits.limitsAtOnce) {
+                try await api.apply(
+                    .setLimit(id: pool.id, path: "/" + id.dataPath(in: area), bytes: bytes))
+            }
         }
         try await with(area, of: pool) { try $0.setSize(of: id, to: bytes) }
     }

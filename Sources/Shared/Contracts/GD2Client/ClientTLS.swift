@@ -15,6 +15,9 @@ struct ClientTLS: Hashable {
     /// is released.
     private static let clients = Mutex<[ClientTLS: HTTPClient]>([:])
 
+    /// For each endpoint. gd2 combines concurrent quota changes, so plugins send many at once.
+    private static let connectionsMax = 32
+
     init(_ trust: APIClient.Trust, _ credentials: APIClient.Credentials) {
         self.trust = trust
         if case .certificate(let certificate, let key) = credentials {
@@ -27,6 +30,8 @@ struct ClientTLS: Hashable {
             if let known = clients[self] { return known }
             var configuration = HTTPClient.Configuration.singletonConfiguration
             configuration.connectionPool.retryConnectionEstablishment = false
+            configuration.connectionPool.concurrentHTTP1ConnectionsPerHostSoftLimit =
+                Self.connectionsMax
             configuration.decompression = .enabled(limit: .size(APIClient.answerBytes))
             configuration.tlsConfiguration = try tls()
             let new = HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
