@@ -39,7 +39,7 @@ struct NodeService: CSINode.SimpleServiceProtocol {
             let handle = try ClaimHandle(volumeID: request.volumeID)
             let own = try MountSource.servers(
                 ClaimParameters.list(request.volumeContext[serversKey] ?? ""))
-            // An existing volume may be in another cluster, and ours may have one with the same name.
+            // An existing volume may be in another cluster, and ours may have the same name.
             let isElsewhere = if case .existing = handle { !own.isEmpty } else { false }
             let source = MountSource(
                 handle, servers: isElsewhere ? own : servers + own, options: options)

@@ -89,7 +89,7 @@ extension VolumeDriver {
             throw ClaimError(.refused, "its removal was interrupted; remove it again")
         }
         let (target, isFirst) = (mountPoint(name), try !isMounted(name))
-        // The record comes first, so that `catchUp` finds a mount or mark that a kill leaves behind.
+        // The record comes first, so that `catchUp` finds whatever a kill leaves behind.
         try update(name) { _ in }
         do {
             if isFirst { try await mounter.unpublish(target) }
