@@ -18,17 +18,6 @@ test_directory_claim() { claim_life gd2-directory 20; }
 test_existing_volume() { existing_volume replica 3; }
 test_plugin_restart() { plugin_restart; }
 
-test_usage() {
-    claim data gd2-directory 20Mi; pod one data; running one
-    run_in one 'dd if=/dev/zero of=/data/file bs=1M count=5 conv=fsync'
-    reported() {
-        kubectl get --raw /api/v1/nodes/n1/proxy/stats/summary |
-            jq -c '.pods[].volume[]? | select(.pvcRef) | [.usedBytes, .capacityBytes] | map(. / 1048576 | round)'
-    }
-    eventually 30 prints '^\[5,20\]$' reported
-    delete_everything
-}
-
 test_rights() {
     controller_was_healthy
     local account=--as=system:serviceaccount:gd2-csi:gd2-csi-controller

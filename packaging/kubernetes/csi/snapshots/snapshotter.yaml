@@ -16,6 +16,7 @@ spec:
             - --csi-address=/csi/csi.sock
             - --leader-election
             - --timeout=120s
+            - --feature-gates=CSIVolumeGroupSnapshot=false
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
