@@ -14,7 +14,7 @@ if [ -n "${KUBERNETES:-}" ]; then
     # Binding a claim takes about five requests, and the default is 20 a second.
     CONTROLLER_MANAGER_FLAGS=${CONTROLLER_MANAGER_FLAGS---kube-api-qps=200 --kube-api-burst=300}
     kubernetes_start; connect_kubernetes; install_csi outside
-    # Each sidecar holds its lease once it works.
+    # The provisioner starts to work when it holds its lease.
     await -n gd2-csi lease csi-gd2-gluster-org --for create
     through=Kubernetes
     provision() { # KIND COUNT MEBIBYTES BATCH
@@ -30,7 +30,7 @@ if [ -n "${KUBERNETES:-}" ]; then
 else
     csi_start
     through="the CSI socket"
-    provision() { python3 Tests/bench/claims.py /run/csi.sock "$@" || fail "$(tail /run/csi.log)"; }
+    provision() { /usr/bin/python3 Tests/bench/claims.py /run/csi.sock "$@" || fail "$(tail /run/csi.log)"; }
 fi
 
 late=
