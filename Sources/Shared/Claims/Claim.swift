@@ -1,7 +1,7 @@
 /// Storage that a plugin has created: a whole volume, or a directory with a quota in a pool.
 package struct Claim: Hashable, Sendable {
     package enum Phase: String, Sendable {
-        /// The claim may be half filled, so it must not be handed out.
+        /// The claim may be incomplete, so it must not be used yet.
         case creating
         case ready
         /// A deletion was interrupted, or the volume is kept for its snapshots.
@@ -18,7 +18,7 @@ package struct Claim: Hashable, Sendable {
     package var origin: ClaimOrigin?
 }
 
-/// What a claim is filled from.
+/// The claim or snapshot that a new claim is copied from.
 package enum ClaimOrigin: Hashable, Sendable, CustomStringConvertible {
     case claim(ClaimHandle)
     case snapshot(SnapshotHandle)

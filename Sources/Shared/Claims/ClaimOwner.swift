@@ -6,7 +6,7 @@ import FoundationEssentials
 package struct ClaimOwner: Sendable {
     /// Written into each claim's mark. A plugin changes only claims that have its name.
     let name: String
-    /// Begins the name of each volume, snapshot and directory.
+    /// The prefix of each volume, snapshot and directory name.
     let prefix: String
 
     package init(name: String, prefix: String) {
@@ -26,7 +26,7 @@ package struct ClaimOwner: Sendable {
     /// the same key, so the mark holds the full name.
     func key(_ name: String) throws(ClaimError) -> String {
         guard (1...Limits.nameBytes).contains(name.utf8.count) else {
-            throw ClaimError(.invalid, "a name must have 1 to \(Limits.nameBytes) bytes")
+            throw ClaimError(.invalid, "invalid name: expected 1 to \(Limits.nameBytes) bytes")
         }
         if name.utf8.count <= Limits.literalNameBytes, (prefix + name).isPlainName {
             return prefix + name

@@ -16,7 +16,7 @@ package struct ClaimParameters: Hashable, Sendable {
     ]
     private static let keys = ["pool", "uid", "gid"] + volumeKeys
 
-    /// `otherKeys` are the keys that the caller handles, and are only named in errors.
+    /// `otherKeys` are the keys that the caller handles. They are used only in error messages.
     package init(_ typed: [String: String], otherKeys: [String] = []) throws(ClaimError) {
         let values = try Self.normalized(typed)
         for (key, value) in values.sorted(by: { $0.key < $1.key }) {
@@ -49,13 +49,13 @@ package struct ClaimParameters: Hashable, Sendable {
         text.split { $0 == "," || $0.isWhitespace }.map(String.init)
     }
 
-    /// The bricks in each set, or nil if the number of nodes decides.
+    /// The number of bricks in each set, or nil if it depends on the number of nodes.
     var bricksPerSet: Int? {
         if let disperse = volume.disperse { return disperse }
         return volume.arbiter == 1 ? 3 : volume.replica
     }
 
-    /// Without `redundancy`, gd2 chooses one of at least 1.
+    /// Without `redundancy`, gd2 chooses a redundancy of at least 1.
     var dataBricksMax: Int {
         volume.disperse.map { max(1, $0 - (volume.disperseRedundancy ?? 1)) } ?? 1
     }

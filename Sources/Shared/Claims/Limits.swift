@@ -17,7 +17,7 @@ enum Limits {
     static let lockedPause = Duration.milliseconds(500)
 
     /// Further operations on a pool wait before their timeout starts, so that a burst of claims
-    /// does not make all of them time out. Limits use fewer connections than the client has.
+    /// does not make all of them time out. Quota requests stay below the client's connection limit.
     static let poolCallsAtOnce = 8
     static let limitsAtOnce = 24
 

@@ -35,7 +35,7 @@ package struct Provisioner: Sendable {
         }
     }
 
-    /// Succeeds if the claim is certain not to exist. An existing volume is left as it is.
+    /// Succeeds once the claim definitely does not exist. An existing volume is left as it is.
     package func delete(_ handle: ClaimHandle) async throws {
         switch handle {
         case .existing: break
@@ -72,7 +72,7 @@ package struct Provisioner: Sendable {
         return claim
     }
 
-    /// Searches the whole volumes and all pools. Returns nil only if the claim is certain not to
+    /// Searches the whole volumes and all pools. Returns nil only if the claim definitely does not
     /// exist.
     package func claim(named name: String) async throws -> Claim? {
         let key = try owner.key(name)
@@ -169,6 +169,7 @@ package struct Provisioner: Sendable {
 
     private static func notAClaim(_ handle: ClaimHandle) -> ClaimError {
         ClaimError(
-            .invalid, "\(handle) is an existing volume, which is used as it is; use glustercli")
+            .invalid,
+            "\(handle) is an existing volume that the plugin does not manage; use glustercli")
     }
 }

@@ -31,14 +31,14 @@ struct Serve: AsyncParsableCommand {
 
 struct Release: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Declare that a host no longer uses a volume, so that it can be removed.",
+        abstract: "Release a host's hold on a volume, so that the volume can be removed.",
         discussion: """
             Use this only if the host is gone for good, or its container runtime has crashed.
             Example: gd2-docker release data h3
             """)
 
     @Argument(help: "The volume's name in Docker or Podman.") var volume: String
-    @Argument(help: "The host, as the error of docker volume rm names it.") var host: String
+    @Argument(help: "The host, as shown in the error from docker volume rm.") var host: String
     @Option(help: ArgumentHelp("The plugin's socket.", valueName: "path"))
     var socket = DockerConfiguration().socket
 

@@ -17,14 +17,14 @@ package struct DockerConfiguration: DaemonConfiguration {
 
     package static let meanings = RESTVolumes.meanings.merging([
         "socket": "Path of the plugin's socket, used if systemd does not provide one.",
-        "state-directory": "Directory for the volumes that this host has seen.",
-        "mount-directory": "Directory for mount points. A reboot must empty it.",
+        "state-directory": "Directory for this host's records of known volumes.",
+        "mount-directory": "Directory for mount points. It must be cleared at reboot.",
         "log-directory": "Directory for the logs of GlusterFS clients.",
         "mount-wait-seconds":
-            "Seconds (0 to 60) for which a mount waits for an unavailable volume. Docker does not "
+            "Seconds (0 to 60) that a mount waits for an unavailable volume. Docker does not "
             + "finish starting during that time.",
         "default-options":
-            "Table of options for volumes that are created without them, such as size or pool.",
+            "Table of default options for new volumes, such as size or pool.",
     ]) { $1 }
 
     package init() {}

@@ -40,8 +40,8 @@ package enum DockerDaemon {
         }
     }
 
-    /// Neither runtime starts a container again after its mount has failed. A unit does it, because
-    /// Podman's containers would otherwise run in the plugin's cgroup.
+    /// Neither runtime restarts a container after its mount has failed. A systemd unit does so,
+    /// because Podman's containers would otherwise run in the plugin's cgroup.
     @Sendable private static func resume(_ volume: String) async throws {
         guard SystemdLauncher.isAvailable else {
             throw ClaimError(.refused, "systemd is not running")

@@ -11,7 +11,7 @@ enum Limits {
     /// A removal's attribute is ignored after this time, because the removal may have been killed
     /// or the volume restored from the trash.
     static let removalSeconds: Int64 = 600
-    /// After a reboot, this host's marks stay for this time, so that its containers can return.
+    /// After a reboot, this host's marks are kept this long, so that its containers can restart.
     static let returnTime = Duration.seconds(600)
     static let systemctlTime = Duration.seconds(10)
 }

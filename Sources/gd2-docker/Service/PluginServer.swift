@@ -7,7 +7,7 @@ import NIOHTTP1
 import NIOPosix
 import ServiceLifecycle
 
-/// Serves the plugin protocol on a Unix socket, whose mode admits only root.
+/// Serves the plugin protocol on a Unix socket, which only root can access.
 struct PluginServer: Service {
     let descriptor: Int32
     let plugin: PluginProtocol

@@ -49,8 +49,8 @@ extension VolumeDriver {
         }
     }
 
-    /// Finishes what could not be done while a volume was unavailable or full. Marks from before
-    /// a reboot are cleared only if `clearsOldMarks`. Returns false if work is left.
+    /// Finishes work that was deferred while a volume was unavailable or full. Marks from before a
+    /// reboot are cleared only if `clearsOldMarks`. Returns false if work remains.
     func catchUp(clearsOldMarks: Bool) async -> Bool {
         guard let used = try? uses.names(), let all = clearsOldMarks ? try? known.names() : []
         else { return false }
@@ -73,7 +73,7 @@ extension VolumeDriver {
             do {
                 try await mounter.withDirectory(of: source(require(name))) { _ in }
                 try await resume(name)
-                log.notice("starting the containers that waited", metadata: ["volume": "\(name)"])
+                log.notice("starting waiting containers", metadata: ["volume": "\(name)"])
             } catch  where ClaimError(error).isFinal {}
             try update(name) { $0.isAwaited = false }
         } else if use?.mounts.isEmpty == false {

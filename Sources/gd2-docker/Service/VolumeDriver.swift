@@ -27,7 +27,7 @@ struct VolumeDriver: Sendable {
     func create(_ name: String, options: [String: String]) async throws {
         let spec = try VolumeSpec(options, defaults: configuration.defaultOptions)
         try await gate.run(name) {
-            // Both runtimes also keep a volume that exists, whatever its options are.
+            // Like both runtimes, keep an existing volume regardless of its options.
             guard try await find(name) == nil else { return }
             switch spec {
             case .claim(let size, let parameters):

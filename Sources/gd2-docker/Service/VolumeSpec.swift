@@ -21,7 +21,7 @@ enum VolumeSpec: Equatable {
             self = .existing(handle, servers: try MountSource.servers(servers))
             return
         }
-        // A pool and a layout exclude each other, so either one replaces the defaults for both.
+        // A pool and a layout are mutually exclusive, so either one replaces the defaults for both.
         let placement = ["pool"] + ClaimParameters.volumeKeys
         let isPlaced = placement.contains { options[$0] != nil }
         let kept = try ClaimParameters.normalized(defaults).filter {
@@ -34,7 +34,7 @@ enum VolumeSpec: Equatable {
 
     private static func size(_ text: String?) throws(ClaimError) -> SizeRange {
         guard let text else { return SizeRange(least: 0) }
-        // A number without a unit is too easily meant as GiB.
+        // A small number without a unit was probably meant as GiB, so reject it.
         guard let bytes = ByteSize.bytes(text), (0x1p20..<0x1p63).contains(bytes) else {
             throw ClaimError(
                 .invalid, "invalid size \"\(text)\": expected at least 1M, such as 500M or 10G")

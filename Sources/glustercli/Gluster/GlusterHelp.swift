@@ -49,7 +49,7 @@ enum GlusterHelp {
     static func missing(_ command: String) -> String? {
         let advice = [
             "nfs-ganesha": "run glustercli gateway create NAME --address ADDRESS/LENGTH --nodes "
-                + "NODE,... and then glustercli export create; gateway delete undoes that",
+                + "NODE,... and then glustercli export create; to disable it, use gateway delete",
             "system:: fsm": "gd2 has no peer state machine, so use glustercli events",
         ]
         return advice[command].map { "gluster \(command): not supported; \($0)" }

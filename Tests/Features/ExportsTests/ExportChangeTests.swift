@@ -52,7 +52,8 @@ import Testing
         let site = try await ExportSite.withGateway()
         #expect(await refusal(site) == "")
         #expect(await refusal(site, name: "OFFICE").contains("already exists"))
-        #expect(await refusal(site, address: "10.0.0.50/16").contains("office has 10.0.0.50"))
+        #expect(
+            await refusal(site, address: "10.0.0.50/16").contains("office already uses 10.0.0.50"))
         #expect(await refusal(site, nodes: ["h1", "h1"]).contains("listed twice"))
         #expect(await refusal(site, nodes: []).contains("1 to 8 nodes"))
         var taken = GatewaySite()

@@ -32,8 +32,8 @@ struct ExportFlags: ParsableArguments {
     @Flag(inversion: .prefixedNo, help: "Reject all changes.") var readOnly: Bool?
     @Flag(inversion: .prefixedNo, help: "NFS: treat root as an anonymous user.")
     var rootSquash: Bool?
-    @Flag(inversion: .prefixedNo, help: "SMB: admit clients without a password.") var guest: Bool?
-    @Option(help: "SMB: admit only these users, separated by commas (default: all SMB users).")
+    @Flag(inversion: .prefixedNo, help: "SMB: allow access without a password.") var guest: Bool?
+    @Option(help: "SMB: allow only these users, separated by commas (default: all SMB users).")
     var users: [String] = []
     @Flag(inversion: .prefixedNo, help: "SMB: show active snapshots as Previous Versions.")
     var previousVersions: Bool?
@@ -65,7 +65,7 @@ struct ExportCreate: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "VOLUME or VOLUME/DIRECTORY.", completion: .volumes) var source: String
-    @Option(help: "The gateway that serves it.", completion: .names(in: API.gatewayList()))
+    @Option(help: "The gateway that serves the export.", completion: .names(in: API.gatewayList()))
     var gateway: String
     @Flag(help: "Serve NFS version 4.") var nfs = false
     @Flag(help: "Serve SMB version 3.") var smb = false
@@ -121,8 +121,8 @@ struct ExportSet: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The export's name.", completion: .names(in: API.exportList())) var name: String
     @OptionGroup var flags: ExportFlags
-    @Flag(help: "SMB: admit all SMB users.") var allUsers = false
-    @Flag(help: "SMB: admit clients at any address.") var allClients = false
+    @Flag(help: "SMB: allow all SMB users.") var allUsers = false
+    @Flag(help: "SMB: allow clients from any address.") var allClients = false
 
     func run() async throws {
         try await running {

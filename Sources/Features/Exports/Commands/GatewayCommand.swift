@@ -116,7 +116,7 @@ struct GatewaySet: AsyncParsableCommand {
         commandName: "set", abstract: "Change the nodes of a gateway.",
         discussion: """
             Example: glustercli gateway set office --nodes h1,h2,h4
-            Also run it after the interface or address of a node has changed.
+            Also run this command after a node's interface or address changes.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -139,7 +139,7 @@ struct GatewayMove: AsyncParsableCommand {
         commandName: "move", abstract: "Move a gateway's address to a standby node.",
         discussion: """
             Example: glustercli gateway move office h2
-            Clients reconnect, as after a failure.
+            Clients reconnect, as they do after a failover.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

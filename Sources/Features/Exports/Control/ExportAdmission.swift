@@ -32,7 +32,7 @@ struct ExportAdmission: Admission {
             guard let gateway = try await gateways(on: peer, core).first else { break }
             throw GD2Error(
                 .notAllowed,
-                "cannot remove node \(core.peerName(peer)): it is a node of gateway "
+                "cannot remove node \(core.peerName(peer)): it belongs to gateway "
                     + "\(gateway.name); run glustercli gateway set \(gateway.name) --nodes first")
         case .maintenance(let peer): try await reviewMaintenance(of: peer, core)
         case .moreCopies, .moreSets: break

@@ -27,7 +27,8 @@ extension ExportChange {
         let sites = try await sites(
             on: gateway.peers, of: gateway, nfs: export.nfs, smb: export.smb, or: refusal)
         guard let node = sites.keys.min() else {
-            throw GD2Error(.unavailable, "\(refusal): no node of gateway \(gateway.name) responds")
+            throw GD2Error(
+                .unavailable, "\(refusal): all nodes of gateway \(gateway.name) are unreachable")
         }
         try await requireDirectory(of: export, on: node, or: refusal)
         noteSeparateLocks(of: export)
@@ -158,15 +159,15 @@ extension ExportChange {
         try require(
             !export.nfs || !export.clients.isEmpty,
             "NFS has no passwords, so it needs --clients, such as 192.168.7.0/24")
-        // Ganesha could not parse its file (config_parsing/conf_lex.l, `CIDR`).
+        // Ganesha cannot parse these prefix lengths (config_parsing/conf_lex.l, `CIDR`).
         try require(
             !export.nfs || !export.clients.contains { (100..<128).contains($0.length) },
-            "NFS-Ganesha supports no prefix length from 100 to 127; list the addresses")
+            "NFS-Ganesha does not support prefix lengths from 100 to 127; list the addresses")
         try require(export.nfs || !export.rootSquash, "--root-squash applies only to NFS")
         try require(
             export.smb || !(export.guest || export.previousVersions || !export.users.isEmpty),
             "--guest, --users and --previous-versions apply only to SMB")
-        try require(!export.guest || export.users.isEmpty, "--guest contradicts --users")
+        try require(!export.guest || export.users.isEmpty, "--guest conflicts with --users")
         let host = try old.gateway(export.gateway.key).address.host
         try require(
             export.clients.isEmpty || export.clients.contains { $0.address.isIPv4 == host.isIPv4 },
@@ -211,7 +212,7 @@ extension ExportChange {
             required: export.previousVersions ? ["features.uss": "on"] : [:])
     }
 
-    /// A client uses the snapd of its own node, which runs only beside a brick.
+    /// A client uses the snapd of its own node, which runs only on nodes with a brick.
     func requireSnapshots(of volume: Volume, on gateway: ExportGateway, or refusal: String)
         throws(GD2Error)
     {
@@ -223,7 +224,8 @@ extension ExportChange {
         }
         guard volume.hasDefaultSnapshotDirectory else {
             throw GD2Error(
-                .conflict, "\(refusal): Previous Versions need features.snapshot-directory .snaps")
+                .conflict,
+                "\(refusal): Previous Versions need features.snapshot-directory set to .snaps")
         }
     }
 

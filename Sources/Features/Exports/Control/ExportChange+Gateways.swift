@@ -16,7 +16,8 @@ extension ExportChange {
             throw GD2Error(.conflict, "gateway \(name) already exists")
         }
         if let other = old.gateways.values.first(where: { $0.address.host == address.host }) {
-            throw GD2Error(.conflict, "\(refusal): gateway \(other.name) has \(address.host)")
+            throw GD2Error(
+                .conflict, "\(refusal): gateway \(other.name) already uses \(address.host)")
         }
         let used = Set(old.gateways.values.map(\.routerID))
         guard let routerID = (1...ExportLimits.gateways).first(where: { !used.contains($0) }) else {

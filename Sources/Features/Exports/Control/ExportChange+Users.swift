@@ -39,7 +39,7 @@ extension ExportChange {
     mutating func editUser(_ name: String, _ request: SMBPasswordReq) throws {
         let name = try old.user(name).name
         new.users[name.key]?.ntHash = try Self.hash(request.password)
-        // Also for the same password, or a dry run could be used to guess it.
+        // Report a change even for the same password, or a dry run could be used to guess it.
         describe(.set, "smb-user/\(name)", "the password of SMB user \(name) would be set")
         updateUser(name, event: "changed")
     }

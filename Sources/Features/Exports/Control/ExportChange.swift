@@ -16,7 +16,7 @@ struct ExportChange {
     var createdName: ExportName?
     /// The keys of the gateways whose files change.
     var gateways: Set<String> = []
-    /// Work before the records are stored. It is harmless if the change then fails.
+    /// Work that runs before the records are stored. It is harmless if the change then fails.
     var preparations: [(RouteCall) async throws -> Void] = []
     var goal = GatewayGoal()
     var clock = ServiceClock.system
@@ -102,7 +102,7 @@ struct ExportChange {
 
 /// The state in which a change is complete.
 struct GatewayGoal {
-    /// If false, a gateway that is certainly down counts as changed.
+    /// If false, a gateway that is known to be down counts as changed.
     var needsAddress = false
     /// An export that must work.
     var export: ExportName?

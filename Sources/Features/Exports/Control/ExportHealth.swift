@@ -77,7 +77,7 @@ enum ExportHealth {
         return [
             FeatureFinding(
                 code: "FAILOVER_SLOW", isError: false, volume: volume.name,
-                why: "its timeouts would stall a gateway after the failure of a node",
+                why: "its timeouts would stall a gateway after a node fails",
                 next: "shorten them, then move each gateway so that it reconnects",
                 command: "glustercli volume set \(volume.name) " + pairs.joined(separator: " "))
         ]

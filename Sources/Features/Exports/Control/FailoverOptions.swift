@@ -29,7 +29,7 @@ enum FailoverOptions {
 }
 
 extension ExportChange {
-    /// Sets those of `defaults` that the administrator has not set, and all of `required`.
+    /// Sets each option in `defaults` that is still unset, and every option in `required`.
     mutating func tune(
         _ volume: Volume, defaults: [String: String], required: [String: String] = [:]
     ) {

@@ -26,7 +26,7 @@ struct GatewayState {
         }
     }
 
-    /// A report may be a few seconds old, so the latest takeover counts.
+    /// A report may be a few seconds old, so the latest takeover wins.
     var active: PeerID? {
         reports.filter { $0.value.state == .active }.max { $0.value.term < $1.value.term }?.key
     }

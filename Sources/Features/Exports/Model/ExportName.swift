@@ -25,7 +25,7 @@ package struct ExportName: Hashable, Sendable, Comparable, CustomStringConvertib
             throw GD2Error(
                 .invalid,
                 "invalid \(kind.rawValue) name \(String(text.prefix(80)).debugDescription): "
-                    + "expected up to \(limit) ASCII letters, digits or characters of "
+                    + "expected up to \(limit) ASCII letters, digits or any of "
                     + "\"\(marks)\", starting with a letter\(kind == .user ? "" : " or digit")")
         }
         guard Self.reserved[kind]?.contains(text.lowercased()) != true else {

@@ -130,7 +130,7 @@ package struct ExportRecords: Hashable, Sendable {
 
     package init() {}
 
-    /// Validates the records again, because their values go into files that root's programs read.
+    /// Validates the records again, because their values go into files that are read as root.
     package init(_ settings: [String: String]) throws(GD2Error) {
         func decode<Value: Decodable>(_ key: String, if isValid: (Value) -> Bool) throws(GD2Error)
             -> Value

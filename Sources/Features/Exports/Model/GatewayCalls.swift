@@ -33,7 +33,7 @@ package enum GatewayCalls {
         case writable
     }
 
-    /// Throws if the node lacks a package that the gateway needs.
+    /// Throws if a package that the gateway needs is not installed.
     package static let site = NodeQuery<Needs, GatewaySite>("gateways.site", timeout: .seconds(25))
     /// The reports of the node's gateways, by name. The argument is unused.
     package static let reports = NodeQuery<Bool, [String: GatewayReport]>("gateways.reports")
@@ -47,7 +47,7 @@ package enum GatewayCalls {
         "exports.make-directory", timeout: .seconds(25))
 }
 
-/// How a node could hold an address. The agent's `check` command prints it.
+/// Whether and where a node can hold an address. The agent's `check` command prints it.
 package struct GatewaySite: Hashable, Sendable, Codable {
     /// Nil if the node has no address in the subnet.
     package var interface: String?
@@ -64,7 +64,7 @@ package struct GatewaySite: Hashable, Sendable, Codable {
 package struct GatewayReport: Hashable, Sendable, Codable {
     package var state: GatewayNodeInfo.State
     package var problem: String?
-    /// The cause, by the export's name.
+    /// The cause of each failure, by export name.
     package var failedExports: [String: String] = [:]
     /// The configuration that is in effect, or 0 during a change.
     package var revision: Int64 = 0

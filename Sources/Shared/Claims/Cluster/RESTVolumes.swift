@@ -16,7 +16,7 @@ package final class RESTVolumes: VolumeAPI {
             "Addresses of gd2's REST API, as https://HOST:24007 or unix:/PATH. If one is "
             + "unreachable, the next is used.",
         "token-file":
-            "File with the token of a user, who needs the provisioner role. It is read for each "
+            "File with the token of a user who has the provisioner role. It is read for each "
             + "request. Root needs no token on a Unix socket.",
         "ca-file":
             "PEM file with the certificates that verify the endpoints. If empty, the system's "

@@ -3,8 +3,8 @@ package import RESTAPI
 
 /// The part of the REST API that claims need. The provisioner role allows all of it.
 package protocol VolumeAPI: Sendable {
-    /// Returns nil only if the store has no such volume. With `isFresh`, a volume that is returned
-    /// is not from an outdated mirror either.
+    /// Returns nil only if the store has no such volume. With `isFresh`, the result never comes
+    /// from an outdated mirror.
     func volume(_ name: String, isFresh: Bool) async throws -> VolumeInfo?
     /// Returns the volumes whose metadata has `key`.
     func volumes(withKey key: String) async throws -> [VolumeInfo]
@@ -17,7 +17,7 @@ package protocol VolumeAPI: Sendable {
     func apply(_ change: ClusterChange) async throws
 }
 
-/// A change to the cluster. It names its volume by ID, so that it cannot reach a later volume with
+/// A change to the cluster. It names its volume by ID, so that it cannot affect a later volume with
 /// the same name.
 package enum ClusterChange: Sendable {
     case create(VolCreateReq)

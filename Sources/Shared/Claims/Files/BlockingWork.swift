@@ -2,7 +2,7 @@ import EventLoops
 import Glibc
 import Synchronization
 
-/// Runs blocking calls on threads of their own. A call into a mount can hang and cannot be
+/// Runs each blocking call on a dedicated thread. A call into a mount can hang and cannot be
 /// interrupted, so a fixed pool would let one dead volume delay all others.
 enum BlockingWork {
     private static let threads = Mutex<(count: Int, subjects: Set<String>)>((0, []))
@@ -62,7 +62,7 @@ enum BlockingWork {
         return status == 0
     }
 
-    /// The first of several results.
+    /// Keeps the first result that is set, and ignores later ones.
     private final class Outcome<Value: Sendable>: Sendable {
         private let state = Mutex<
             (result: Result<Value, any Error>?, waiter: CheckedContinuation<Value, any Error>?)

@@ -3,8 +3,8 @@ import HostSystem
 
 /// Copies a directory tree with owners, modes, times, ACLs, user attributes, holes and hard links.
 ///
-/// A container may change the source meanwhile. `cp` resolves whole paths, so a directory that is
-/// replaced with a symbolic link would make it copy the files of other claims.
+/// A container may change the source during the copy. `cp` resolves whole paths, so a directory
+/// that is replaced with a symbolic link would make it copy the files of other claims.
 struct TreeCopy {
     private typealias Name = Directory.Name
 
@@ -42,7 +42,7 @@ struct TreeCopy {
     private mutating func copyEntry(
         _ name: Name, of source: Directory, to target: Directory, path: Name, depth: Int
     ) throws {
-        // This descriptor fixes the file's type without opening a device or a pipe.
+        // This descriptor pins the file's type without opening a device or a pipe.
         let file = openat(
             source.descriptor, name.terminated, Self.pathOnly | O_NOFOLLOW | O_CLOEXEC)
         guard try source.succeeded(file, "open", name, except: [ENOENT]) else { return }

@@ -2,12 +2,12 @@ import FoundationEssentials
 import Glibc
 import HostSystem
 
-/// The clients that a plugin has started, also in its earlier runs. Each has a record beside its
+/// The clients that a plugin has started, including in earlier runs. Each has a record beside its
 /// mount point, which is written first and removed last. Every call blocks.
 struct MountClients: Sendable {
     let host: any MountHost
     let directory: String
-    /// Begins the path of each log file.
+    /// The prefix of each log file's path.
     let logPrefix: String
 
     /// Reads only the records whose names begin with `key`.

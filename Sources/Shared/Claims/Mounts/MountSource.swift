@@ -1,6 +1,6 @@
 import GlusterModel
 
-/// What to mount. It has all that a mount needs, so mounting works without the REST API.
+/// Everything that a mount needs, so that mounting works without the REST API.
 package struct MountSource: Hashable, Sendable, Codable {
     package let volume: String
     /// The directory, relative to the volume's root.
@@ -31,7 +31,7 @@ package struct MountSource: Hashable, Sendable, Codable {
         ]
     }
 
-    /// Parses host names and addresses, as people type them.
+    /// Parses host names and addresses from user input.
     package static func servers(_ typed: [String]) throws(ClaimError) -> [String] {
         try typed.map { text throws(ClaimError) in
             guard let host = HostAddress(typed: text) else {

@@ -14,8 +14,8 @@ extension Mounter {
         } while (try? await clock.sleep(Limits.repairPeriod)) != nil
     }
 
-    /// Returns false if something is left to do. Without `checksAll`, the mount table is read only
-    /// for clients that have died or become idle.
+    /// Returns false if work remains. Without `checksAll`, the mount table is read only for clients
+    /// that have died or become idle.
     func repair(checksAll: Bool) async -> Bool {
         let idle = uses.withLock { uses in
             let lingering = uses.filter { $0.value.periodsLeft > 0 }.keys

@@ -15,7 +15,7 @@ package final class Mounter: Sendable {
         var count = 0
         /// The repair periods until an unused client is unmounted.
         var periodsLeft = 0
-        /// The running client, which saves reading the mount table.
+        /// The running client, cached to avoid reading the mount table.
         var client: MountClient?
     }
 
@@ -32,7 +32,7 @@ package final class Mounter: Sendable {
     var stampName: String { host.attributePrefix + "volume-id" }
 
     /// Creates `directory` for the clients' mount points. The path of each client's log begins with
-    /// `logPrefix`, or is in that directory.
+    /// `logPrefix`. By default, the logs are in `directory`.
     package init(host: any MountHost, directory: String, logPrefix: String? = nil, log: Logger)
         throws
     {
@@ -46,7 +46,7 @@ package final class Mounter: Sendable {
             host: host, directory: directory, logPrefix: logPrefix ?? directory + "/")
     }
 
-    /// Runs the blocking `body` with the source's directory, which is mounted meanwhile.
+    /// Runs the blocking `body` with the source's directory, which stays mounted during the call.
     package func withDirectory<Value: Sendable>(
         of source: MountSource, _ body: @escaping @Sendable (Directory) throws -> Value
     ) async throws -> Value {
@@ -102,7 +102,7 @@ package final class Mounter: Sendable {
     }
 
     /// Runs a change to the local mounts. It is not abandoned if the task is cancelled, because it
-    /// would then run beside the next change.
+    /// would then run concurrently with the next change.
     func change<Value: Sendable>(
         _ subject: String, _ body: @escaping @Sendable (MountClients) throws -> Value
     ) async throws -> Value {
@@ -141,7 +141,8 @@ package final class Mounter: Sendable {
             entry.root == "/" + source.path, entry.flags.contains("ro") == flags.contains("ro"),
             client == nil || client?.source.volumeID == source.volumeID
         else {
-            throw ClaimError(.exists, "\(target) is already mounted with other files or options")
+            throw ClaimError(
+                .exists, "\(target) is already mounted with a different source or options")
         }
         if let client { return try host.isRunning(client) }
         return (try? await usage(at: target)) != nil
@@ -163,13 +164,15 @@ package final class Mounter: Sendable {
         }
     }
 
-    /// Returns the path as the mount table has it, or nil if its parent does not exist. The last
-    /// component is not examined, because it may be a dead mount.
+    /// Returns the path as it appears in the mount table, or nil if its parent does not exist. The
+    /// last component is not examined, because it may be a dead mount.
     private static func canonical(_ path: String) throws -> String? {
         let names = path.split(separator: "/")
         guard path.hasPrefix("/"), !path.utf8.contains(0), let last = names.last, last != "..",
             last != "."
-        else { throw ClaimError(.invalid, "invalid mount point \"\(path)\": expected a full path") }
+        else {
+            throw ClaimError(.invalid, "invalid mount point \"\(path)\": expected an absolute path")
+        }
         do {
             let parent = try resolved("/" + names.dropLast().joined(separator: "/"))
             return parent == "/" ? "/\(last)" : "\(parent)/\(last)"

@@ -32,7 +32,7 @@ package struct SystemMounts: MountHost {
 
     /// A client tries its backup servers only if it cannot connect, and takes minutes to give up on
     /// a host that drops packets. A reachable server therefore goes first, and if that server
-    /// refuses the mount, the next one does.
+    /// refuses the mount, the next reachable one is tried.
     package func start(_ client: MountClient) async throws {
         let source = client.source
         var untried = source.servers

@@ -2,7 +2,8 @@ import EventLoops
 import RESTAPI
 
 extension PoolClaims {
-    /// Takes the size of what is copied. Returns the entry's size and the owner of its directory.
+    /// Takes the size of the source, if any. Returns the entry's size and the owner of its
+    /// directory.
     typealias Plan = (UInt64?) async throws -> (bytes: UInt64, parameters: ClaimParameters?)
 
     /// Returns the complete entry for `name`, and creates or finishes it first if necessary.
@@ -38,7 +39,7 @@ extension PoolClaims {
             return Entry(id: reserved.id, mark: reserved.mark, phase: .ready, bytes: bytes)
         } catch  where ClaimError(error).isFinal {
             guard let entry else { throw error }
-            // As for a whole volume, only a copy is undone.
+            // As with a whole volume, only a copy is rolled back.
             guard origin != nil, (try? await delete(entry.id, in: area)) != nil else {
                 throw ClaimError(.unavailable, "cannot finish \(name): \(error)")
             }
@@ -52,10 +53,12 @@ extension PoolClaims {
         expected.created = entry.mark.created
         guard entry.mark == expected else {
             throw ClaimError(
-                .exists, "cannot create \(mark.name): \(entry.id.key) has another use or source")
+                .exists,
+                "cannot create \(mark.name): \(entry.id.key) already exists with a different "
+                    + "owner, name or source")
         }
         guard entry.phase != .deleted else {
-            throw ClaimError(.busy, "an earlier \(mark.name) is being deleted; try again")
+            throw ClaimError(.busy, "the previous \(mark.name) is still being deleted; try again")
         }
         return entry.phase == .ready
     }

@@ -24,7 +24,7 @@ extension PoolClaims {
             if Self.isMarked(pool), pool.hasQuota { return pool }
             if !pool.hasQuota {
                 do { try await api.apply(.enableQuota(id: pool.id)) } catch {
-                    // Another host may have been faster.
+                    // Another host may have done this first.
                     guard try await usable(name, isFresh: true).hasQuota else { throw error }
                 }
             }
@@ -67,8 +67,8 @@ extension PoolClaims {
         }
     }
 
-    /// Runs `body` on a thread of its own. Work that `isLong` continues if the caller gives up, so
-    /// that a later retry finds it done.
+    /// Runs `body` on a dedicated thread. With `isLong`, the work continues if the caller is
+    /// cancelled, so that a later retry finds it done.
     func with<Value: Sendable>(
         _ area: EntryID.Area, of pool: VolumeInfo, isLong: Bool = false,
         _ body: @escaping @Sendable (PoolArea) throws -> Value

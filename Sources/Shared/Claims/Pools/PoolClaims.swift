@@ -49,7 +49,7 @@ struct PoolClaims: Sendable {
         }
         guard request.size.contains(entry.bytes), let claim = claim(entry, pool) else {
             throw ClaimError(
-                .exists, "\(request.name) already exists with \(ByteSize.text(entry.bytes))")
+                .exists, "\(request.name) already exists with size \(ByteSize.text(entry.bytes))")
         }
         return claim
     }

@@ -120,7 +120,7 @@ extension VolumeClaims {
             throw ClaimError(.unavailable, "snapshot \(name) was deleted by another request")
         }
         guard self.mark(of: info) == mark else {
-            throw ClaimError(.exists, "snapshot \(name) already exists, and has another source")
+            throw ClaimError(.exists, "snapshot \(name) already exists with a different source")
         }
         return info
     }

@@ -81,7 +81,7 @@ struct VolumeClaims: Sendable {
     func start(_ volume: VolumeInfo) async throws {
         guard volume.state != .started else { return }
         do { try await api.apply(.start(id: volume.id)) } catch {
-            // Another host may have been faster.
+            // Another host may have done this first.
             guard try await current(volume.name).state == .started else { throw error }
         }
     }
@@ -110,18 +110,21 @@ struct VolumeClaims: Sendable {
             claim.origin == request.origin, claim.phase != .deleted
         else {
             throw ClaimError(
-                .exists, "cannot create \(request.name): volume \(key) has another use or source")
+                .exists,
+                "cannot create \(request.name): volume \(key) is already used for another "
+                    + "purpose or has a different source")
         }
         if claim.phase == .ready {
             guard request.size.contains(claim.bytes) else {
                 throw ClaimError(
-                    .exists, "\(request.name) already exists with \(ByteSize.text(claim.bytes))")
+                    .exists,
+                    "\(request.name) already exists with size \(ByteSize.text(claim.bytes))")
             }
             return claim
         }
         do { try await finish(volume, request) } catch  where ClaimError(error).isFinal {
-            // The caller does not delete a claim whose creation failed for good. Only a copy is
-            // undone, because another host may be about to finish an empty claim.
+            // The caller does not delete a claim whose creation failed permanently. Only a copy is
+            // rolled back, because another host may be about to finish an empty claim.
             guard request.origin != nil, (try? await delete(key, id: volume.id)) != nil else {
                 throw ClaimError(.unavailable, "cannot finish volume \(key): \(error)")
             }

@@ -39,7 +39,7 @@ enum Provisioning {
         }
     }
 
-    /// Throws if the caller is a provisioner and the body of its change goes beyond the role.
+    /// Throws if the caller is a provisioner and the request body exceeds that role's permissions.
     static func check(_ call: APICall, of route: RouteDescription) throws {
         guard call.caller.grant.role == .provisioner else { return }
         switch try call.decodedBody(for: route) {

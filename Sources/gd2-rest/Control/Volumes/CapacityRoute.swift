@@ -2,8 +2,8 @@ import FeatureControl
 import GD2Error
 import RESTAPI
 
-/// `GET /v1/capacity`. It is not a route of the devices feature, because a feature sees only the
-/// caller's volumes, and all volumes take space.
+/// `GET /v1/capacity`. This route is not in the devices feature, because a feature sees only the
+/// caller's volumes, and capacity depends on all volumes.
 struct CapacityRoute: Sendable {
     let core: FeatureCore
 

@@ -37,7 +37,7 @@ struct WatchSchedule: Sendable {
         return isDue
     }
 
-    /// Records the result of a check. Nil means that another node checks the cluster.
+    /// Records the result of a check. Nil means that another node is checking the cluster.
     mutating func end(with found: DoctorInfo?) {
         // Rounded to MiB, because bricks may share a file system with logs.
         let used = (found?.volumes ?? []).map { $0.size.map { $0.used >> 20 } }
