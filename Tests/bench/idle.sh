@@ -15,7 +15,9 @@ for pid in sys.argv[2:]: print(sys.argv[1], open(f"/proc/{pid}/comm").read().str
     done
 }
 written() { cli_on 1 cluster members -o json | jq -e '[.members[]."raft-index"] | max'; }
-seconds=${IDLE_SECONDS:-120} before=$(written) || fail "no Raft index"
+# Health checks slow down to one in five minutes, once three of them have had the same result.
+sleep "${SETTLE_SECONDS:-240}"
+seconds=${IDLE_SECONDS:-300} before=$(written) || fail "no Raft index"
 { used | sed 's/$/ -1/'; sleep "$seconds"; used | sed 's/$/ 1/'; } | awk -v s="$seconds" '
     { ns[$1 " " $2] += $4 * $3; ns[$1 " total"] += $4 * $3 }
     END { for (name in ns) printf "%-14s %5.2f %%\n", name, ns[name] / s / 1e7 }' | sort
