@@ -12,7 +12,7 @@ struct LimitBatchesTests {
         let batches = LimitBatches()
         let runs = Mutex<[[String]]>([])
         let (released, release) = AsyncStream.makeStream(of: Void.self)
-        @Sendable func apply(_ gfid: String) async throws -> [String: String] {
+        let apply: @Sendable (String) async throws -> [String: String] = { gfid in
             try await batches.apply([gfid: QuotaLimits(path: "/")], to: VolumeID(high: 1, low: 1)) {
                 limits in
                 runs.withLock { $0.append(limits.keys.sorted()) }

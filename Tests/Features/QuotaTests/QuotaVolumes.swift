@@ -45,6 +45,9 @@ final class QuotaVolumes: QuietCore, QuietNode {
 
     var current: State { state.withLock { $0 } }
 
+    /// Both fakes have a default, so the choice must be explicit.
+    func settings(_ feature: String) async throws(GD2Error) -> [String: String] { [:] }
+
     func limits(_ gfid: String) throws -> QuotaLimits? {
         try current.records[gfid].map {
             try JSONDecoder().decode(QuotaLimits.self, from: Data($0))

@@ -49,6 +49,9 @@ final class HealVolumes: QuietCore, QuietNode {
         self.run = run
     }
 
+    /// Both fakes have a default, so the choice must be explicit.
+    func settings(_ feature: String) async throws(GD2Error) -> [String: String] { [:] }
+
     func volume(_ name: String) async throws(GD2Error) -> Volume { volume }
     func volumes() async throws(GD2Error) -> [Volume] { [volume] }
     func bricks(
