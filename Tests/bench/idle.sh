@@ -4,6 +4,8 @@
 nodes_start 4
 nodes_join 2 3
 line=$(cli_on 4 peer pair) && must ${line#glustercli }
+# A brick on the machine's disk would grow and shrink with the activity of other programs.
+for i in 2 3 4; do on $i mount -t tmpfs bricks /run/bricks || fail "cannot mount the bricks"; done
 must volume create gv0 replica 3 h{2,3,4}:/run/bricks/b force
 must volume start gv0
 wait_for 60 "a healthy cluster" cli_on 1 doctor || fail "$(cli_on 1 doctor)"
