@@ -15,7 +15,7 @@ import Testing
             ["ClientProgram.swift", "BrickAnnouncer.swift", "SharedProcess.swift", "/Processes/"]
         ),
         // These show the output to the user without parsing it.
-        (["errors: .combined"], ["BundleDirectory.swift", "Recovery.swift"]),
+        (["errors: .combined"], ["BundleDirectory.swift", "Recovery.swift", "SystemMounts.swift"]),
         (
             [
                 "bin/lv", "bin/vg", "bin/pv", "bin/btrfs", "bin/xfs_", "bin/mkfs.xfs", "gd2_btrfs_",

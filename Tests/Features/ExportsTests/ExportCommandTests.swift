@@ -6,15 +6,17 @@ import Testing
 
 @Suite struct ExportCommandTests {
     @Test(arguments: [("gv0", "/"), ("gv0/", "/"), ("/gv0/a b/c", "/a b/c")])
-    func theSourceIsAVolumeAndADirectory(source: String, path: String) throws {
+    func theSourceIsAVolumeAndADirectory(source: String, path: String) async throws {
         let arguments = [source, "--gateway", "g", "--nfs", "--clients", "a, b", "--clients", "c"]
-        let request = try ExportCreate.parse(arguments).request
+        let request = try await ExportCreate.asyncParse(arguments).request
         #expect(request.volume == "gv0" && request.path == path)
         #expect(request.options?.clients == ["a", "b", "c"] && request.options?.readOnly == nil)
     }
 
     @Test(arguments: ["--clients", "--users"])
-    func anEmptyListDoesNotOpenAnExport(option: String) {
-        #expect(throws: (any Error).self) { try ExportSet.parse(["x", option, ""]) }
+    func anEmptyListDoesNotOpenAnExport(option: String) async {
+        await #expect(throws: (any Error).self) {
+            try await ExportSet.asyncParse(["x", option, ""])
+        }
     }
 }

@@ -62,7 +62,7 @@ import Testing
         var random = SplitMix(seed: seed)
         let pieces = ["\"", "\\", "\u{301}", "%U", ";", "}", "#", " ", "[x]", "n", "é", "'"]
         let path =
-            "/hostile" + (0..<30).map { _ in pieces.randomElement(using: &random) ?? "" }.joined()
+            "/hostile-" + (0..<30).map { _ in pieces.randomElement(using: &random) ?? "" }.joined()
         let site = try await ExportSite.withGateway()
         var request = ExportSite.share(path, name: "x") { $0.clients = ["10.0.0.9"] }
         request.nfs = true

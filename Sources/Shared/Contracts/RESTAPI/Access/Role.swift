@@ -1,6 +1,6 @@
 /// A user's role. A `viewer` can read, an `operator` can also manage existing volumes but not
-/// choose their bricks or delete them, and an `admin` can do everything. A `provisioner` can create,
-/// grow, snapshot and delete volumes by size, within its volume patterns.
+/// choose their bricks or delete them, and an `admin` can do everything. A `provisioner` can
+/// create, grow, snapshot and delete volumes by size, within its volume patterns.
 public enum Role: String, Hashable, Sendable, Codable, CaseIterable {
     case viewer
     case `operator`
