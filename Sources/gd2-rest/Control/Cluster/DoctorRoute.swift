@@ -177,9 +177,9 @@ struct DoctorRoute: Sendable {
     private func jobs(_ summary: ClusterSummary) -> [HealthFacts.Job] {
         let presenter = JobPresenter(
             store: local.store, mirror: local.mirror, cluster: cluster.cluster)
+        let all = features.core.transactions.jobs.reader.records(summary.view)
         // Skip jobs that follow a task, because a task can legitimately take days.
-        return JobReader().records(summary.view).filter { !$0.state.hasEnded && $0.task == nil }.map
-        { job in
+        return all.filter { !$0.state.hasEnded && $0.task == nil }.map { job in
             HealthFacts.Job(
                 id: job.id.description, what: "\(job.operation) of \(job.object)",
                 seconds: summary.now - job.startedMs / 1_000,

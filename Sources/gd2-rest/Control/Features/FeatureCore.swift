@@ -22,6 +22,8 @@ struct FeatureCore: VolumeCore {
     var grant = Grant.everything
     /// True for changes, because their checks must not skip a volume with unreadable records.
     var needsAllVolumes = false
+    /// The result of ``volumes()``, if several checks share one list.
+    var listedVolumes: [Volume]?
 
     init(
         _ features: [ControlPart], _ transactions: VolumeTransactions, tables: InstalledOptionTable,
@@ -50,14 +52,13 @@ struct FeatureCore: VolumeCore {
     }
 
     func volumes() async throws(GD2Error) -> [Volume] {
-        try await Self.failing {
+        if let listedVolumes { return listedVolumes }
+        return try await Self.failing {
             let state = try cluster.current()
             if needsAllVolumes { try state.requireAllVolumes(to: "make this change") }
             return state.volumes.values.filter {
                 $0.head.snapshot == nil && grant.covers("\($0.name)")
-            }.sorted {
-                $0.name < $1.name
-            }
+            }.sortedByName()
         }
     }
 

@@ -26,6 +26,7 @@ struct FeatureFindings: Sendable {
     func all() async -> Found {
         var core = core
         core.callTimeout = max(core.nodes.local.patient.waits.read, Limits.healthWait)
+        core.listedVolumes = try? await core.volumes()
         let readCore = core
         async let ofBricks = Self.examineBricks(readCore)
         var found = await withTaskGroup(of: [FeatureFinding].self) { group in

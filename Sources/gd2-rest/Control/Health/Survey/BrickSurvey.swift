@@ -39,7 +39,7 @@ struct BrickSurvey: Sendable {
         }
         // A node may have failed during the call.
         let away = await skipped.merging(outages(of: failed)) { $1 }
-        return volumes.sorted { $0.name < $1.name }.map { volume in
+        return volumes.sortedByName().map { volume in
             let bricks = volume.head.state == .started ? volume.topology.allBricks : []
             return SurveyedVolume(
                 volume: volume,
