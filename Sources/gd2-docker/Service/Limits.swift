@@ -3,7 +3,7 @@ enum Limits {
     static let recordBytes = 1 << 20
     /// Docker allows longer names, but they would not fit in a unit's name.
     static let nameBytes = 200
-    /// How long a lookup waits for gd2 before it uses the saved record. Podman gives up on a call
+    /// How long a lookup waits for gd2 before it uses the saved record. Podman abandons a call
     /// after 5 s by default.
     static let lookupTime = Duration.seconds(2)
     static let listTime = Duration.seconds(20)

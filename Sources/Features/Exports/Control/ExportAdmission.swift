@@ -82,7 +82,7 @@ struct ExportAdmission: Admission {
         }
     }
 
-    /// The node itself gives up its addresses before it stops its bricks.
+    /// The node itself releases its addresses before it stops its bricks.
     private func reviewMaintenance(of peer: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
         let gateways = try await gateways(on: peer, core)
         guard !gateways.isEmpty else { return }

@@ -30,7 +30,7 @@ package struct SystemMounts: MountHost {
 
     package init(outlivesPlugin: Bool) { self.outlivesPlugin = outlivesPlugin }
 
-    /// A client tries its backup servers only if it cannot connect, and takes minutes to give up on
+    /// A client tries its backup servers only if it cannot connect, and takes minutes to abandon
     /// a host that drops packets. A reachable server therefore goes first, and if that server
     /// refuses the mount, the next reachable one is tried.
     package func start(_ client: MountClient) async throws {
