@@ -29,7 +29,7 @@ public struct BrickConfiguration: DaemonConfiguration {
         "brickd-socket": "The socket that gd2-rest and gd2-pmap connect to.",
         "local-socket": "gd2-pmap's root-only socket, from which bricks fetch their volfiles.",
         "rest-tasks-socket":
-            "The socket for listing and running gd2-rest's background tasks (its tasks-socket).",
+            "gd2-rest's tasks-socket, used to list and run its background tasks.",
         "run-directory": "Directory for the sockets and PID files of bricks and self-heal daemons.",
         "log-directory": "Directory for GlusterFS logs. Brick logs are in its bricks subdirectory.",
         "gluster-directory":
@@ -45,9 +45,9 @@ public struct BrickConfiguration: DaemonConfiguration {
             + "receives one argument per port, such as 24007/tcp=10.0.1.0/24,10.0.2.0/24. Leave "
             + "empty to disable.",
         "port-range":
-            "Port range for bricks, as LOW-HIGH between 1 and 65535. GlusterFS's firewalld "
-            + "service opens only the default range. Running bricks keep their ports until they "
-            + "restart.",
+            "Port range for bricks, in the form LOW-HIGH (1 to 65535). "
+            + "GlusterFS's firewalld service opens only the default range. "
+            + "Running bricks keep their ports until they restart.",
         "starts-at-once":
             "Maximum number of processes that can be starting at the same time, from 1 to 1000. "
             + "Further processes are queued.",
@@ -102,7 +102,8 @@ public struct BrickConfiguration: DaemonConfiguration {
                 "process-manager \"\(processManager)\" must be auto, systemd or detached")
         }
         if !portRange.isEmpty, parsedRange == nil {
-            problems.append("port-range \"\(portRange)\" must be LOW-HIGH, between 1 and 65535")
+            problems.append(
+                "port-range \"\(portRange)\" must be LOW-HIGH, with ports from 1 to 65535")
         }
         if !(1...1_000).contains(startsAtOnce) {
             problems.append("starts-at-once must be between 1 and 1000, got \(startsAtOnce)")

@@ -8,7 +8,7 @@ import GlusterModel
 struct GD2CSI: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gd2-csi",
-        abstract: "Provide GlusterFS volumes to Kubernetes and other users of CSI.",
+        abstract: "Provide GlusterFS volumes to Kubernetes and other CSI orchestrators.",
         discussion: DaemonOptions.discussion(
             of: "gd2-csi", example: "gd2-csi --set services=node --set socket=/csi/csi.sock"),
         version: suiteVersion)

@@ -18,11 +18,12 @@ package struct CSIConfiguration: DaemonConfiguration {
         "socket": "Path of the CSI socket, with or without unix://.",
         "services": "The CSI services to run: controller, node or both.",
         "driver-name":
-            "Name of the CSI driver. It is recorded in each claim, so it must not change later.",
+            "Name of the CSI driver. Do not change it after the driver has provisioned volumes, "
+            + "because each one records this name.",
         "node-id": "Name of this node in the orchestrator. If empty, the host name is used.",
         "state-directory":
-            "Directory for the mount points and logs of GlusterFS clients. The node service's "
-            + "container must share it with the host.",
+            "Directory for the mount points and logs of GlusterFS clients. "
+            + "It must be shared between the host and the node service's container.",
     ]) { $1 }
 
     package init() {}

@@ -34,8 +34,9 @@ package enum CSIDaemon {
             guard getpid() != 1 else {
                 throw ClaimError(
                     .refused,
-                    "cannot run the node service in its own PID namespace: its mounts would end "
-                        + "with the container; set hostPID: true")
+                    "cannot run the node service in its own PID namespace: "
+                        + "mounts would be disconnected when the container exits; set hostPID: true"
+                )
             }
             let id = configuration.nodeId
             calls.append(

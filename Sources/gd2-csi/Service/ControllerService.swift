@@ -132,7 +132,8 @@ struct ControllerService: CSIController.SimpleServiceProtocol {
             if let key = request.parameters.keys.first(where: {
                 !$0.hasPrefix("csi.storage.k8s.io/")
             }) {
-                throw ClaimError(.invalid, "unknown parameter \"\(key)\": snapshots have none")
+                throw ClaimError(
+                    .invalid, "unknown parameter \"\(key)\": snapshots take no parameters")
             }
             let source = try ClaimHandle(volumeID: request.sourceVolumeID)
             return CSISnapshotResponse(try await provisioner.createSnapshot(name, of: source))

@@ -17,12 +17,12 @@ package struct DockerConfiguration: DaemonConfiguration {
 
     package static let meanings = RESTVolumes.meanings.merging([
         "socket": "Path of the plugin's socket, used if systemd does not provide one.",
-        "state-directory": "Directory for this host's records of known volumes.",
-        "mount-directory": "Directory for mount points. It must be cleared at reboot.",
+        "state-directory": "Directory in which the plugin keeps track of this host's volumes.",
+        "mount-directory": "Directory for mount points. Its contents must not survive a reboot.",
         "log-directory": "Directory for the logs of GlusterFS clients.",
         "mount-wait-seconds":
-            "Seconds (0 to 60) that a mount waits for an unavailable volume. Docker does not "
-            + "finish starting during that time.",
+            "Seconds (0 to 60) that a mount waits for an unavailable volume. "
+            + "At boot, this wait delays Docker's startup.",
         "default-options":
             "Table of default options for new volumes, such as size or pool.",
     ]) { $1 }

@@ -50,7 +50,8 @@ struct PluginProtocol: Sendable {
         guard let request = try? JSONDecoder().decode(Request.self, from: Data(body)),
             let name = request.name, VolumeDriver.isValid(name)
         else {
-            let expected = "up to \(Limits.nameBytes) letters, digits and the characters _.-"
+            let expected =
+                "up to \(Limits.nameBytes) letters, digits, underscores, dots and hyphens"
             return Self.failure(400, "invalid request: expected a volume name of \(expected)")
         }
         let verb = path == Self.releasePath ? "Release" : path.trimmingPrefix("/VolumeDriver.")

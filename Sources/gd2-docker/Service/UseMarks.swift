@@ -28,7 +28,8 @@ struct UseMarks: Sendable {
             (nowSeconds - Limits.removalSeconds...nowSeconds + Limits.removalSeconds).contains(
                 began)
         {
-            throw ClaimError(.refused, "it is being removed, or was removed less than 10 min ago")
+            throw ClaimError(
+                .refused, "the volume is being removed, or was removed less than 10 min ago")
         }
         return isMarked
     }
@@ -52,7 +53,8 @@ struct UseMarks: Sendable {
             try? cancelRemoval(directory)
             guard Self.isUnwritable(error) else { throw error }
             throw ClaimError(
-                .refused, "it is full or read-only, so the hosts that use it are unknown")
+                .refused,
+                "the volume is full or read-only, so gd2 cannot check whether other hosts use it")
         }
     }
 

@@ -78,7 +78,8 @@ struct VolumeDriver: Sendable {
             guard try !isMounted(name) else {
                 throw ClaimError(
                     .refused,
-                    "it is in use on this host; if no container uses it, run gd2-docker release")
+                    "the volume is in use on this host; "
+                        + "if no container is using it, run gd2-docker release")
             }
             try await mounter.unpublish(mountPoint(name))
             if try known.get(name)?.isExisting != true,
@@ -160,7 +161,8 @@ struct VolumeDriver: Sendable {
         do { return shared + (try await provisioner.ready(handle).servers) } catch {
             guard shared.isEmpty else { return shared }
             throw ClaimError(
-                ClaimError(error).kind, "\(error); to skip this lookup, add -o servers=HOST,HOST")
+                ClaimError(error).kind,
+                "\(error); to specify the volfile servers yourself, add -o servers=HOST,HOST")
         }
     }
 

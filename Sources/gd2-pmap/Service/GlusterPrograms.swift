@@ -19,7 +19,10 @@ struct GlusterPrograms: Sendable {
     private func refuses(_ peer: RPCPeer) -> Bool {
         let origin = volfiles.origin(of: peer)
         guard origin.isMissingTLS, let network = origin.network else { return false }
-        refused.note(peer, "network \(network) requires TLS; see glustercli certificate create")
+        refused.note(
+            peer,
+            "network \(network) requires TLS; "
+                + "create a client certificate with glustercli certificate create")
         return true
     }
 

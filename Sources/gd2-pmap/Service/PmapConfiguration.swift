@@ -46,8 +46,8 @@ public struct PmapConfiguration: DaemonConfiguration {
             "Whether to reject GlusterFS clients that connect over TCP without management "
             + "encryption (true or false).",
         "remote-queries":
-            "Queries that the original gluster command may run with --remote-host, without "
-            + "authentication: off (none), volume-info (only volume info for a named volume), "
+            "Which unauthenticated queries to allow from gluster --remote-host: "
+            + "off (none), volume-info (only volume info for a named volume), "
             + "or all (also volume names, access lists, status and peers).",
         "callers":
             "Table of additional Unix users that may call gd2-pmap. Each entry maps a user to a "

@@ -31,8 +31,8 @@ extension MembershipPlan {
         let left = Roster.arithmetic(roster.voters.count - 1, roster.healthy - 1)
         return
             "cannot remove \(name): \(roster.names(dead)) \(dead.count == 1 ? "is" : "are") "
-            + "unreachable (\(roster.arithmetic)), so the removal would leave \(left); bring "
-            + "back or remove \(roster.names(dead)) first, or use --force to remove \(name) "
-            + "as soon as it is safe"
+            + "unreachable (\(roster.arithmetic)), so the removal would leave \(left); "
+            + "bring back or remove \(roster.names(dead)) first, "
+            + "or use --force to remove \(name) as soon as quorum allows"
     }
 }

@@ -178,14 +178,15 @@ public struct MembershipPlan {
         if !isComplete, left.isMultiple(of: 2), left == roster.kept.count {
             return wait(
                 "removing \(roster.name(member)) would leave only \(left) voters, and \(absent); "
-                    + "it remains a voter until another node can vote or the unreachable nodes "
-                    + "have been down for \(Roster.text(settings.replaceAfter))"
+                    + "\(roster.name(member)) remains a voter until another node can take over "
+                    + "or the unreachable nodes have been down for "
+                    + Roster.text(settings.replaceAfter)
             )
         }
         guard member.isLeader else { return remove(member, why) }
         guard let successor = roster.kept.first, let peer = successor.peer else {
             return wait(
-                "\(roster.name(member)) is the leader, and no remaining voter can take over")
+                "\(roster.name(member)) is the etcd leader, and no other voter can take over")
         }
         return .moveLeader(to: successor.id, peer)
     }

@@ -72,7 +72,7 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
         case .noBricks:
             "a volume needs at least one brick in each set; specify bricks as HOST:/PATH"
         case .badNumber(let number):
-            "count \(number) is out of range; expected 0 to \(Placement.numberMax)"
+            "invalid count \(number): expected a number from 0 to \(Placement.numberMax)"
         case .unknownType(let type):
             "unknown subvolume type \"\(type)\"; expected distribute, replicate or disperse"
         case .mixed: "all subvolumes of a volume must have the same type and number of bricks"
@@ -99,12 +99,13 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
                 + "are not nested"
         case .sameHost(_, let subvolume):
             "set \(subvolume + 1) has several bricks on the same node, so one node failure would "
-                + "take them all offline; use different nodes, or add force"
+                + "take them all offline; use different nodes, or override with force"
         case .badThinArbiter:
-            "a thin arbiter requires replica 2 without an arbiter (replica 2 thin-arbiter 1)"
+            "a thin arbiter requires replica 2 and cannot be combined with a regular arbiter; "
+                + "use replica 2 thin-arbiter 1"
         case .thinArbiterWithBricks:
             "the thin arbiter is on the same node as a brick of the volume, so one node failure "
-                + "would take both offline; use another node, or add force"
+                + "would take both offline; use another node, or override with force"
         }
     }
 }

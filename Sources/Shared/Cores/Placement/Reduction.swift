@@ -78,7 +78,7 @@ public enum ReductionError: Error, Equatable, CustomStringConvertible {
             "set \(set + 1) would lose \(lost) \(lost == 1 ? "brick" : "bricks"), but the new "
                 + "replica count requires removing \(needed) from each set"
         case .arbiterStays:
-            "an arbiter holds no file data and cannot remain at a lower replica count; "
+            "cannot keep the arbiters when reducing the replica count: they hold no file data; "
                 + "add each set's arbiter to the list of bricks to remove"
         }
     }

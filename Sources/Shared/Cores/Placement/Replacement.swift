@@ -90,11 +90,10 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .distribute:
-            "each brick of a distribute volume holds the only copy of its files, "
-                + "so replacing a brick would lose them; "
-                + "replace-brick needs a replicate or disperse volume; "
-                + "use add-brick and then remove-brick, or use move-brick after moving the whole "
-                + "brick to its new location"
+            "replace-brick needs a replicate or disperse volume, "
+                + "because each brick of a distribute volume holds the only copy of its files; "
+                + "use add-brick and then remove-brick, "
+                + "or move the brick's directory yourself and then run move-brick"
         case .noBrick(let path): "\(path) is not a brick of this volume"
         case .samePlace(let path):
             "the old and the new brick are both \(path); specify a different directory for the "
@@ -106,14 +105,14 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
                 + "\(new.dashed) (slashes become dashes); choose a different path"
         case .sameHost(let set):
             "set \(set + 1) would have several bricks on the same node, so one node failure would "
-                + "take them all offline; use another node, or add force"
+                + "take them all offline; use another node, or override with force"
         case .noData(let online, let needed, let isDisperse):
             isDisperse
-                ? "rebuilding the data needs \(needed) other bricks of the set, but only "
-                    + "\(online) \(online == 1 ? "is" : "are") online; bring more bricks online "
-                    + "first (glustercli volume status)"
+                ? "rebuilding the brick requires \(needed) other bricks in its set, "
+                    + "but only \(online) \(online == 1 ? "is" : "are") online; "
+                    + "bring more bricks online first (see glustercli volume status)"
                 : "no other data brick in the set is online to heal from; bring one online first "
-                    + "(glustercli volume status)"
+                    + "(see glustercli volume status)"
         }
     }
 }

@@ -59,8 +59,9 @@ public enum SchemaPlan {
                 + "again shortly"
         }
         return
-            "\(reason), but older programs on \(old.joined(separator: ", ")) keep the store at "
-            + "schema \(present); upgrade gd2 on those nodes, or remove any node that is "
-            + "permanently gone (see glustercli cluster version)"
+            "\(reason), but the store must stay at schema \(present) "
+            + "while an older gd2 version runs on \(old.joined(separator: ", ")); "
+            + "upgrade gd2 on those nodes, or remove any that are permanently lost "
+            + "(see glustercli cluster version)"
     }
 }

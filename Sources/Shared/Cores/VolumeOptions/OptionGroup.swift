@@ -27,7 +27,7 @@ public struct OptionGroup: Hashable, Sendable {
     public static let builtIn = [
         OptionGroup(
             name: "db-workload",
-            description: "databases: disables client-side caching and write reordering",
+            description: "disables client-side caching and write reordering, for databases",
             options: [
                 "performance.open-behind": "on",
                 "performance.write-behind": "off",

@@ -5,7 +5,8 @@ extension OptionSpecials {
             "Clients that may connect to the bricks. Root on the cluster's nodes is always "
             + "allowed.",
         "auth.reject": "Clients that may not connect to the bricks. Overrides auth.allow.",
-        "auth.networks": "Comma-separated networks whose clients may mount the volume.",
+        "auth.networks":
+            "Comma-separated names of the networks from which clients may mount the volume.",
         "client.ssl": "Whether clients connect to the bricks with TLS. Must match server.ssl.",
         "server.ssl": "Whether bricks use TLS for client connections. Must match client.ssl.",
         "performance.write-behind":
@@ -45,6 +46,7 @@ extension OptionSpecials {
         "cluster.server-quorum-action":
             "If set to stop-bricks, a node that loses server quorum stops the bricks of volumes "
             + "whose cluster.server-quorum-type is server.",
-        "cluster.op-version": "Options that require a higher op-version than this are rejected.",
+        "cluster.op-version":
+            "The cluster's operating version. Options that need a higher one cannot be set.",
     ]
 }

@@ -32,11 +32,11 @@ public enum OptionError: Error, Equatable, CustomStringConvertible {
         case .readOnly(let key):
             "option \(key) is read-only; it shows the highest op-version that all nodes support"
         case .unsupported(let key, let feature):
-            "option \(key) is for \(feature), which gd2 does not support"
+            "option \(key) configures \(feature), which gd2 does not support"
         case .notInRelease(let key, let major):
             "option \(key) does not exist in GlusterFS \(major), which this node runs"
         case .harmful(let key, let harm):
-            "option \(key) must stay off: with GlusterFS 10.3, \(harm)"
+            "cannot turn on option \(key): in GlusterFS 10.3, \(harm)"
         case .notHere(let key, let value, let volume, let reason):
             "cannot set \(key) to \"\(Self.shown(value))\" on volume \(volume): \(reason)"
         case .twice(let key): "option \(key) is specified more than once"
@@ -46,8 +46,9 @@ public enum OptionError: Error, Equatable, CustomStringConvertible {
             "the value of option \(key) is too long (\(bytes) bytes; the limit is "
                 + "\(OptionTable.valueBytesMax))"
         case .tooMuch(let bytes):
-            "the options would total \(bytes) bytes, over the limit of "
-                + "\(OptionTable.allBytesMax); reset options that you no longer need "
+            "the options would take up \(bytes) bytes in total, "
+                + "but the limit is \(OptionTable.allBytesMax); "
+                + "reset options that you no longer need "
                 + "(see glustercli volume get VOLUME modified)"
         }
     }

@@ -17,7 +17,9 @@ extension BrickDirectory {
 
     func checkHolds(_ ids: [BrickID], of volume: VolumeID, _ flags: BrickFlags) throws(GD2Error) {
         if let problem = problem(volume, suggestsReset: false) {
-            throw refusal(.invalid, "\(problem) (move the brick there first, or use replace-brick)")
+            throw refusal(
+                .invalid,
+                "\(problem) (move the brick's data to this path first, or use replace-brick)")
         }
         let found = noted
         guard found != nil || flags.force else {
@@ -25,7 +27,7 @@ extension BrickDirectory {
                 .conflict,
                 "\(text) has no brick ID (it has never run under this version of gd2), so gd2 "
                     + "cannot verify that it is the correct brick; "
-                    + "if you are sure that it is, run the command again with force"
+                    + "if you are sure that the path is correct, run the command again with force"
             )
         }
         guard found == nil || ids.contains(where: { $0.bytes == found }) else {

@@ -61,8 +61,8 @@ extension BrickDirectory {
             if !hasUserHandles { return false }
             throw refusal(
                 .conflict,
-                "\(text) has no files but still has its old .glusterfs directory; remove that "
-                    + "directory, then run the command again"
+                "\(text) is empty except for a leftover .glusterfs directory; "
+                    + "remove .glusterfs, then run the command again"
             )
         }
         return true

@@ -160,8 +160,8 @@ struct BrickDirectory: Sendable {
         guard isThere || flags.createBrickDirectory else {
             throw refusal(
                 .invalid,
-                "\(text) does not exist; check that its disk is mounted, then use "
-                    + "--create-brick-dir"
+                "\(text) does not exist; check that its disk is mounted, "
+                    + "then use --create-brick-dir to create the directory"
             )
         }
         guard flags.allowRootDirectory || !isOnRoot(isThere ? text : parent) else {
@@ -312,7 +312,9 @@ struct BrickDirectory: Sendable {
             return "\(text) is not accessible (\(errorText())); \(advice)"
         }
         guard let found = Self.read(Self.volumeID, text) else {
-            let recovery = "if its volume was deleted and restored, see docs/operators/recovery.md"
+            let recovery =
+                "if a store restore brought back this volume after it was deleted, "
+                + "see docs/operators/recovery.md"
             return "\(text) has no volume ID; \(advice)"
                 + (suggestsReset && hasInternals == true ? "; \(recovery)" : "")
         }

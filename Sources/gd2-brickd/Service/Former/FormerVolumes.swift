@@ -262,7 +262,7 @@ actor FormerVolumes {
         do { try DurableFile.replace(file, with: Array(JSONEncoder().encode(record))) } catch {
             throw GD2Error(
                 .unavailable,
-                "cannot save the list of former bricks for volume \(record.name): \(error)")
+                "cannot save this node's record of the bricks of volume \(record.name): \(error)")
         }
     }
 }

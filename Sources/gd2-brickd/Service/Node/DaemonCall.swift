@@ -33,7 +33,7 @@ struct DaemonCall: Sendable {
                 if answer.values.texts.values.contains("Brick is not connected") {
                     throw GD2Error(
                         .conflict,
-                        "the process is not connected to all bricks; try again when they are online"
+                        "the daemon is not connected to every brick; try again when all are online"
                     )
                 }
                 throw GD2Error(

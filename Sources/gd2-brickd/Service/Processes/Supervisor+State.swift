@@ -98,7 +98,7 @@ extension Supervisor {
         var report = slot.report
         if needsRestart(slot) { report.needsRestart = true }
         if isMissingServerQuorum(slot.desired) {
-            report.message = "its node has lost server quorum (cluster.server-quorum-action)"
+            report.message = "the node has lost server quorum (see cluster.server-quorum-action)"
         }
         if case .brick(_, let volume) = slot.desired.program, outdated.contains(volume.id),
             cluster.volumes[volume.id]?.head.state == .started, slot.machine.isDown
@@ -106,7 +106,7 @@ extension Supervisor {
             report.phase = .failed
             report.message =
                 (namesakes.contains(volume.id)
-                    ? "a newer volume has this name"
+                    ? "a newer volume has the same name"
                     : "the store has an outdated brick list for this volume")
                 + "; run glustercli volume attach \(volume.name)"
         }

@@ -59,9 +59,9 @@ struct EarlierRuns: Sendable {
             report.state = .failed
             report.numbers["failures"] = last?.numbers["failures"]
             report.message =
-                "\(failures) consecutive runs have failed and gd2 is retrying; "
-                + "check that all bricks are online and that no files are in split-brain, "
-                + "and see \(log)"
+                "the rebalance has failed \(failures) times in a row and is being retried; "
+                + "check that all bricks are online and that no files are in split-brain; "
+                + "for details, see \(log)"
         }
         return report
     }

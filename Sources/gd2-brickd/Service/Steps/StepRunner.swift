@@ -202,7 +202,8 @@ actor StepRunner {
         throw GD2Error(
             .conflict,
             "brick \(conflict.path) is in use by an unfinished job "
-                + "(\(conflict.transaction.operation.rawValue) on volume \(volume)); try again",
+                + "(\(conflict.transaction.operation.rawValue) on volume \(volume)); "
+                + "try again when the job has finished",
             fields: ["brick": conflict.path.description])
     }
 }

@@ -33,7 +33,8 @@ extension SizeRange {
     init(_ range: CSICapacityRange) throws(ClaimError) {
         let (least, most) = (range.requiredBytes, range.limitBytes)
         guard least >= 0, most >= 0, most == 0 || least <= most else {
-            throw ClaimError(.invalid, "invalid capacity range from \(least) to \(most) bytes")
+            throw ClaimError(
+                .invalid, "invalid capacity range (required_bytes \(least), limit_bytes \(most))")
         }
         self.init(least: UInt64(least), most: most == 0 ? nil : UInt64(most))
     }
@@ -125,7 +126,7 @@ extension CSIListRequest {
     ) {
         guard maxEntries >= 0 else { throw ClaimError(.invalid, "max_entries is negative") }
         guard startingToken.isEmpty || startingToken.hasPrefix(Self.tokenPrefix) else {
-            throw ClaimError(.busy, "invalid starting token; list again from the start")
+            throw ClaimError(.busy, "invalid starting token; restart from the first page")
         }
         let last = String(startingToken.dropFirst(Self.tokenPrefix.count))
         let rest = items.filter { id($0) > last }

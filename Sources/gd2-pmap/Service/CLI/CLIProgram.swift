@@ -40,8 +40,8 @@ final class CLIProgram: Sendable {
     private func reply(to request: CLIRequest?, from peer: RPCPeer) async -> [UInt8] {
         guard let request else {
             return CLIReply.failure(
-                "gd2 accepts only read-only queries from the original gluster command; run this "
-                    + "command on a node with glustercli, or with the gluster command from gd2")
+                "gd2 accepts only read-only queries from the original gluster command; "
+                    + "on a node, use glustercli or gd2's own gluster command instead")
         }
         let access: RemoteQueries = peer.isTrusted ? .all : setting
         guard access.allows(request) else {

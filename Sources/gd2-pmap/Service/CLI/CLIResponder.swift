@@ -49,7 +49,9 @@ actor CLIResponder {
             return request.failure(CLIFailure.unavailable.message)
         }
         if origin.isMissingTLS, let network = origin.network {
-            let reason = "network \(network) requires TLS; see glustercli certificate create"
+            let reason =
+                "network \(network) requires TLS; "
+                + "create a client certificate with glustercli certificate create"
             refused.note(peer, reason)
             return request.failure(reason)
         }

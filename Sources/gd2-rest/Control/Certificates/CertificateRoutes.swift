@@ -67,8 +67,8 @@ struct CertificateRoutes: Sendable {
         guard isGood, fields.count == 1, (1...64).contains(name.utf8.count) else {
             throw GD2Error(
                 .invalid,
-                "invalid name \"\(request.name)\": use 1 to 64 letters, digits and .-_@, such as "
-                    + "the client's host name")
+                "invalid name \"\(request.name)\": use 1 to 64 letters, digits, dots, hyphens, "
+                    + "underscores or @ signs (for example, the client's host name)")
         }
         return name
     }

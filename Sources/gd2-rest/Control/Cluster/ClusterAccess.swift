@@ -42,7 +42,8 @@ final class ClusterAccess: Sendable {
         }
         guard state.selfPeer != nil else {
             throw GD2Error(
-                .unavailable, "this node is not registered yet; see systemctl status gd2-store")
+                .unavailable,
+                "this node is not registered in the store yet; see systemctl status gd2-store")
         }
         return state
     }

@@ -17,7 +17,7 @@ struct RestorePreview {
     }
 
     func notes(_ state: ClusterState, _ view: MirrorView) -> [String] {
-        let unknown = "run glustercli doctor after the restore to list all stopped volumes"
+        let unknown = "after the restore, run glustercli doctor to check for stopped volumes"
         guard let identity = view.identity else {
             return ["this node has no copy of the store to compare with the snapshot; \(unknown)"]
         }

@@ -88,7 +88,7 @@ struct CopyAdmission: Admission {
                 "volume \(volume.name) has \(info.entriesText) "
                     + (info.pendingEntries == 1 ? "entry" : "entries")
                     + " waiting to heal from \(info.name); wait for the heal to finish "
-                    + "(glustercli volume heal \(volume.name) info summary)")
+                    + "(see glustercli volume heal \(volume.name) info summary)")
         }
         if removal.sets.contains(where: { volume.raisedQuorum(of: $0) != nil }) {
             throw GD2Error(

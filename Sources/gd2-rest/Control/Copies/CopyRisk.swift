@@ -26,7 +26,7 @@ struct CopyRisk {
         case .safe: return nil
         case .unknown(let bricks):
             cause =
-                "it may have the only current copy of some files, and "
+                "the brick may have the only current copy of some files, and "
                 + bricks.map { describe(.init($0, .unknown)) }.joined(separator: ", ")
             remedy = "bring the node or disk back online"
             isAccepted =
@@ -34,7 +34,7 @@ struct CopyRisk {
                 || removal.acceptedLoss == .unexamined && bricks.allSatisfy(leaving.contains)
         case .unsafe([]):
             cause =
-                "it had the only copy of its files, and "
+                "the brick had the only copy of its files, and "
                 + leaving.map { describe(.init($0, .unknown)) }.joined(separator: ", ")
             remedy = "mount the disk that contains the brick's files"
             isAccepted = removal.acceptedLoss == .anything

@@ -77,7 +77,8 @@ struct HealAnalyzer {
         }
         guard !lost.isEmpty else { return nil }
         let what = lost.contains(.data) ? "contents" : "owner, mode or attributes"
-        return "its \(what) changed on each replica while the other replicas were unreachable"
+        return "the file's \(what) changed on each replica "
+            + "while the other replicas were unreachable"
     }
 
     /// Returns the data brick with the most recently written copy of an entry of `brick`, or nil if

@@ -53,7 +53,7 @@ enum Healing: String, CaseIterable {
                 await HealRoutes.info(of: volume, core).allSatisfy(\.isConnected)
             else {
                 return try core.requireAll(
-                    answers, or: "cannot start healing volume \(volume.name) on all nodes")
+                    answers, or: "cannot start healing volume \(volume.name) on some nodes")
             }
             try await clock.sleep(retryDelay)
         }

@@ -41,10 +41,10 @@ extension Diagnosis {
             code: .peerUnreachable, severity: .error, object: .node(name),
             why: outage.summary(of: name) + cause,
             next:
-                "check the node, its gd2-store service, its network and TCP port 24008; "
-                + "if the node is "
-                + "permanently lost, use glustercli peer replace \(name) NEW-NODE; to see "
-                + "all nodes, run",
+                "check that the node and its gd2-store service are running "
+                + "and that TCP port 24008 is reachable; "
+                + "if the node is permanently lost, use glustercli peer replace \(name) NEW-NODE; "
+                + "to see all nodes, run",
             command: "glustercli peer status")
     }
 
@@ -107,7 +107,8 @@ extension Diagnosis {
             why:
                 "the clock on \(name) is \(text) s \(skew < 0 ? "behind" : "ahead of") "
                 + "\(localNode)",
-            next: "synchronize both clocks with chrony or systemd-timesyncd; on each node, run",
+            next: "synchronize both clocks with chrony or systemd-timesyncd; "
+                + "to check the clock on each node, run",
             command: "timedatectl status")
     }
 
@@ -126,8 +127,8 @@ extension Diagnosis {
             code: .diskNearlyFull, severity: isError ? .error : .warning, object: .node(name),
             why: "the file system that holds /var/lib/gd2 has only \(free >> 20) MiB free; "
                 + (isError
-                    ? "gd2 cannot save any more state, and etcd on this node will exit"
-                    : "gd2 cannot save its state if the file system fills up"),
+                    ? "gd2 can no longer save its state, and etcd on this node will exit"
+                    : "if it fills up, gd2 will be unable to save its state"),
             next: "free up space or grow the file system; to see disk usage on \(name), run",
             command: "du -xhd1 /var")
     }
@@ -155,7 +156,7 @@ extension Diagnosis {
             why: "the node's certificate for \(certificate.use) "
                 + (isOver ? "has expired" : "expires in \(days.counted("day"))")
                 + "; it should have been renewed 30 days before expiry",
-            next: "find out why the renewal failed; on \(name), run",
+            next: "to find out why the renewal failed, check the log on \(name)",
             command: "journalctl -u gd2-store -p warning")
     }
 
@@ -171,7 +172,7 @@ extension Diagnosis {
             why:
                 "the CA for \(authority.use) \(Self.expiry(inSeconds: authority.expires - now)), "
                 + "along with all certificates that it issued",
-            next: "to replace both CAs without downtime, run",
+            next: "to replace the cluster's CAs without downtime, run",
             command: "glustercli cluster ca rotate")
     }
 
@@ -239,8 +240,8 @@ extension Diagnosis {
             code: .clockUnkept, severity: .warning, object: .node(name),
             why: "the clock is not synchronized, so it will drift from the other nodes",
             next:
-                "install chrony or systemd-timesyncd, or check that the node can reach a time "
-                + "server; on \(name), run",
+                "install chrony or systemd-timesyncd, or check that a time server is reachable; "
+                + "to check the clock on \(name), run",
             command: "timedatectl status")
     }
 
@@ -252,8 +253,8 @@ extension Diagnosis {
             why: "\(node.blockedPorts[0].from) cannot reach \(named.joined(separator: ", "))"
                 + (rest > 0 ? " and \(rest) more" : "") + ": a firewall is dropping the traffic",
             next:
-                "open the ports to other nodes and clients; to list the ports and the hosts "
-                + "that need access, run",
+                "allow other nodes and clients to reach these ports; "
+                + "to list the ports and the hosts that need access, run",
             command: "glustercli firewall \(node.name)")
     }
 
@@ -265,7 +266,7 @@ extension Diagnosis {
                 "the node has no address in "
                 + "\(node.missingNetworks.count == 1 ? "network" : "networks") \(names); "
                 + "clients in that network are directed to the node's first address, "
-                + "which may be unreachable for them",
+                + "which they may be unable to reach",
             next:
                 "assign the node an address in that network, or correct the network's subnets; to "
                 + "see the subnets, run",
@@ -282,9 +283,9 @@ extension Diagnosis {
                 "the node has missed changes to these volumes and must not serve them to clients "
                 + "until it catches up: \(text)",
             next:
-                "the node catches up automatically once it can reach the other nodes, "
-                + "so check its network before you start it; "
-                + "remove the node if it is permanently lost; for details, run",
+                "before you start the node, make sure that it can reach the other nodes; "
+                + "it will then catch up automatically; "
+                + "if the node is permanently lost, remove it; for details, run",
             command: "glustercli peer show \(node.name)")
     }
 }

@@ -30,7 +30,7 @@ extension Diagnosis {
             why:
                 "gd2-store is not responding, so the state of the store and the other nodes is "
                 + "unknown",
-            next: "check whether gd2-store has stopped or is hung; on \(node), run",
+            next: "on \(node), check whether gd2-store has stopped or is hung",
             command: "systemctl status gd2-store")
     }
 
@@ -39,13 +39,15 @@ extension Diagnosis {
         let more = keys.count - Limits.keysNamed
         return Finding(
             code: .recordUnreadable, severity: .error, object: .cluster,
-            why: "cannot read store records that are damaged or were written by a newer version: "
+            why: "cannot read these store records, "
+                + "which are damaged or were written by a newer gd2 version: "
                 + named + (more > 0 ? " and \(more) more" : "")
                 + "; the affected objects are hidden and cannot be changed, but their bricks keep "
                 + "running",
             next:
-                "upgrade this node if other nodes are newer; otherwise restore the latest store "
-                + "snapshot (docs/operators/recovery.md); to list snapshots, run",
+                "upgrade this node if other nodes run a newer version; "
+                + "otherwise restore the latest store snapshot (see docs/operators/recovery.md); "
+                + "to list snapshots, run",
             command: "glustercli cluster snapshot list")
     }
 
@@ -78,9 +80,9 @@ extension Diagnosis {
         let next =
             quorum.voters == 1
             ? "check gd2-etcd on the only voter (journalctl -u gd2-etcd); to find the voter, run"
-            : "start the unreachable voters; only if they are permanently lost, use glustercli "
-                + "cluster recover to continue with this node alone "
-                + "(docs/operators/recovery.md); to list the voters, run"
+            : "bring the unreachable voters back online; if they are permanently lost, "
+                + "use glustercli cluster recover as a last resort to continue with this node "
+                + "alone (see docs/operators/recovery.md); to list the voters, run"
         return Finding(
             code: .noQuorum, severity: .error, object: .cluster,
             why:
@@ -110,7 +112,7 @@ extension Diagnosis {
             why: "\(status(of: quorum)); \(meaning)",
             next: (quorum.unreachable.isEmpty
                 ? "start the unreachable voter"
-                : "start the unreachable node, or check its etcd (systemctl status gd2-etcd)")
+                : "start the unreachable node, or run systemctl status gd2-etcd on it")
                 + (hasSpare ? "; if it stays down, another node will replace it as a voter" : "")
                 + "; to list the voters, run",
             command: "glustercli cluster members", node: quorum.unreachable.first)
@@ -139,8 +141,8 @@ extension Diagnosis {
         return Finding(
             code: .storeNearlyFull, severity: isError ? .error : .warning, object: .node(node),
             why:
-                "etcd is using \(bytes) bytes of its \(quota)-byte quota, and becomes read-only "
-                + "when it is full",
+                "etcd is using \(bytes) bytes of its \(quota)-byte quota; "
+                + "the store becomes read-only when the quota is reached",
             next:
                 "raise etcd-quota-bytes in /etc/gd2/gd2-store.toml on each node that runs etcd; "
                 + "then, on one node at a time, run",
@@ -165,7 +167,8 @@ extension Diagnosis {
     private func snapshotDamaged(_ names: [String], _ node: String) -> Finding {
         Finding(
             code: .snapshotDamaged, severity: .warning, object: .node(node),
-            why: "damaged store snapshots cannot be restored: \(names.joined(separator: ", "))",
+            why: "these store snapshots are damaged and cannot be restored: "
+                + names.joined(separator: ", "),
             next:
                 "check the disk, delete the damaged files and take a new snapshot; to list the "
                 + "files, run",
@@ -180,7 +183,8 @@ extension Diagnosis {
             why: hours.map { "the newest store snapshot is \($0) h old" }
                 ?? "no reachable node has a store snapshot",
             next:
-                "check the gd2-store log for failed snapshots; to take one now, on a voter, run",
+                "check the gd2-store log for snapshot failures; "
+                + "to take a snapshot now, run this command on a voter",
             command: "glustercli cluster snapshot save")
     }
 
@@ -192,8 +196,8 @@ extension Diagnosis {
                 "the cluster has two nodes and only one voter; if the voter fails, the "
                 + "configuration cannot be changed",
             next:
-                "add a third node, or a witness without bricks (docs/operators/nodes.md); to "
-                + "create a join token, run",
+                "add a third node, which can be a witness without bricks "
+                + "(see docs/operators/nodes.md); to create a join token, run",
             command: "glustercli peer token create")
     }
 }

@@ -56,8 +56,9 @@ extension Diagnosis {
                 + "\(away.count) of its \(bricks.count) bricks \(away.count == 1 ? "is" : "are") "
                 + "offline or unreachable from this node (\(names))",
             next:
-                "bring the nodes or bricks back online; writes need \(needed) of \(bricks.count) "
-                + "bricks; to check them, run",
+                "bring the nodes or bricks back online "
+                + "(writes require \(needed) of the \(bricks.count) bricks); "
+                + "to check their status, run",
             command: "glustercli volume status \(volume.name)")
     }
 
@@ -79,7 +80,7 @@ extension Diagnosis {
             why:
                 "clients cannot mount the volume: its bricks use IPv4, but \(node) has only IPv6 "
                 + "addresses",
-            next: "stop the volume, switch it to IPv6 and start it again; to switch it, run",
+            next: "stop the volume, switch it to IPv6 with this command, then start it again",
             command: "glustercli volume set \(name) transport.address-family inet6")
     }
 
@@ -142,7 +143,7 @@ extension Diagnosis {
         }
         guard hasCopies else {
             return (
-                "the brick has no replica; mount its disk on \(brick.node), then run",
+                "the brick has no replica to heal from; mount its disk on \(brick.node), then run",
                 start
             )
         }

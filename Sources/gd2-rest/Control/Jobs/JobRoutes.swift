@@ -109,7 +109,7 @@ struct JobRoutes: Sendable {
             return try await presenter.stored(id) ?? job
         }
         throw GD2Error(
-            .unavailable, "cannot cancel job \(id): it was updated during each attempt; try again")
+            .unavailable, "cannot cancel job \(id): its state kept changing; try again")
     }
 
     private func planCancel(_ id: JobID) async throws -> DryRunInfo {
@@ -137,8 +137,9 @@ struct JobRoutes: Sendable {
                 error: JobRecord.Failure(
                     code: ErrorCode.conflict.rawValue,
                     message:
-                        "the wait was cancelled by \(by); \(object) is marked as \(verb), and its "
-                        + "nodes will still apply the change",
+                        "the job was cancelled by \(by) while waiting for the nodes; "
+                        + "\(object) is marked as \(verb), "
+                        + "and the nodes will still apply the change",
                     fields: ["job": job.id.description]),
                 atMs: Date.nowMs)
         }

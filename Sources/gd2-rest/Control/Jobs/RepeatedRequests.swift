@@ -157,8 +157,9 @@ struct RepeatedRequests: Sendable {
 
     private static func unknownOutcome() throws -> StoredAnswer {
         let message =
-            "the original request with this \(idempotencyHeader) continued in the background; "
-            + "check its result with glustercli job list, or use a new key to repeat the request"
+            "the outcome of the original request with this \(idempotencyHeader) is unknown, "
+            + "because it continued in the background; "
+            + "check the result with glustercli job list, or use a new key to repeat the request"
         return try StoredAnswer(
             status: 409, json: ErrorResponse(errors: [ErrorResponse.Entry(message: message)]))
     }

@@ -13,7 +13,7 @@ extension NetworkMap {
                 .conflict,
                 "volume \(volume.name) uses IPv6 or a thin arbiter, "
                     + "so its client.ssl and server.ssl options must be on "
-                    + "when the back network requires TLS"
+                    + "when network \"back\" (traffic between nodes) requires TLS"
             )
         }
     }

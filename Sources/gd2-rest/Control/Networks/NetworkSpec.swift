@@ -82,15 +82,15 @@ struct NetworkSpec {
         guard !isBack || network.tls != .optional else {
             throw GD2Error(
                 .invalid,
-                "TLS cannot be optional on the back network, because all nodes must use the same "
-                    + "setting; use off or required"
+                "TLS cannot be optional on network \"back\", "
+                    + "because all nodes must use the same setting; use off or required"
             )
         }
         guard !isBack || network.hostName == nil else {
             throw GD2Error(
                 .invalid,
-                "the back network cannot have a host name: it uses IP addresses so that heals do "
-                    + "not depend on DNS"
+                "cannot set a host name on network \"back\": "
+                    + "nodes connect to each other by IP address so that heals do not depend on DNS"
             )
         }
         let others = map.networks.filter { $0.name != network.name }
@@ -160,8 +160,8 @@ struct NetworkSpec {
         {
             throw GD2Error(
                 .conflict,
-                "cannot delete the back network: the nodes need it while network \(other.name) "
-                    + "requires TLS"
+                "cannot delete network \"back\": traffic between nodes needs a separate network "
+                    + "as long as network \(other.name) requires TLS"
             )
         }
         return map.networks.filter { $0 != network }

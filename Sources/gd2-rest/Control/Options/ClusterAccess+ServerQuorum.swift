@@ -43,7 +43,7 @@ extension ClusterAccess {
         throw GD2Error(
             .conflict,
             "cannot \(action): server quorum is not met; bring back the nodes that are down "
-                + "(glustercli peer status), or lower cluster.server-quorum-ratio",
+                + "(see glustercli peer status), or lower cluster.server-quorum-ratio",
             because: .quorum)
     }
 }

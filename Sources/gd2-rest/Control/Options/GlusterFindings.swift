@@ -26,7 +26,9 @@ struct GlusterFindings: Sendable {
             return FindingInfo(
                 code: "GLUSTER_UNSUPPORTED", severity: "warning", kind: "node", name: node.name,
                 why: "GlusterFS \(opVersion / 10_000) is not supported; gd2 treats it as version "
-                    + "\(assumed.major)", next: "install GlusterFS \(supported), or upgrade gd2",
+                    + "\(assumed.major)",
+                next: "install GlusterFS \(supported), or upgrade gd2; "
+                    + "to see the op-version of each node, run",
                 command: "glustercli cluster op-version")
         }
     }
@@ -44,7 +46,8 @@ struct GlusterFindings: Sendable {
                 code: "GLUSTER_UNSUPPORTED", severity: "error", kind: "node",
                 name: nodes.name(of: peer),
                 why: "GlusterFS \(version) has a bug that can delete files during a rebalance",
-                next: "upgrade to GlusterFS 11.1 or later", command: "glustercli cluster op-version"
+                next: "upgrade to GlusterFS 11.1 or later; to see the op-version of each node, run",
+                command: "glustercli cluster op-version"
             )
         }
     }
@@ -58,7 +61,8 @@ struct GlusterFindings: Sendable {
                 code: "XLATORS_UNREADABLE", severity: "warning", kind: "node", name: node,
                 why: "cannot read the options of xlator \(first)\(others), so option values are "
                     + "checked against gd2's built-in limits instead",
-                next: "check the GlusterFS packages", command: "gd2-rest xlator-tables")
+                next: "check that the GlusterFS packages are installed correctly; "
+                    + "to test reading the xlators, run", command: "gd2-rest xlator-tables")
         ]
     }
 }

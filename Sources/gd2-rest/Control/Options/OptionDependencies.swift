@@ -46,8 +46,8 @@ struct OptionDependencies {
         throw GD2Error(
             .conflict,
             "cannot turn off \(Self.shard) on volume \(volume.name): every sharded file would be "
-                + "truncated to its first block; if there are no such files, run glustercli "
-                + "volume reset \(volume.name) \(Self.shard) --force"
+                + "truncated to its first block; if the volume has no sharded files, "
+                + "run glustercli volume reset \(volume.name) \(Self.shard) --force"
         )
     }
 

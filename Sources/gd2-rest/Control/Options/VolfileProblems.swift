@@ -40,11 +40,13 @@ struct VolfileProblems: Sendable {
 
     private static func finding(_ problem: VolfileProblem, others: Int) -> FindingInfo {
         let restart =
-            "stop and start the volume, or take each node into and out of maintenance in turn"
+            "stop and start the volume, or enter and exit maintenance on one node at a time"
         let next =
             switch problem.kind {
-            case .rejected: "fix the cause or undo the last option change; otherwise \(restart)"
-            case .needsRestart: restart
+            case .rejected:
+                "fix the cause or undo the last option change; if that does not help, \(restart); "
+                    + "to list the modified options, run"
+            case .needsRestart: "\(restart); to list the modified options, run"
             case .unconfirmed: "check gd2-pmap and the affected process on \(problem.node)"
             }
         let command =

@@ -137,7 +137,7 @@ struct PeerRoutes: Sendable {
         guard (1...Limits.tokenUsesMax).contains(uses) else {
             throw GD2Error(
                 .invalid,
-                "the number of token uses must be between 1 and \(Limits.tokenUsesMax), got \(uses)"
+                "the token's use limit must be between 1 and \(Limits.tokenUsesMax), got \(uses)"
             )
         }
         return (try validity(body.validSeconds), uses)

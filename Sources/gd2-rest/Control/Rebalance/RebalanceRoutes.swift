@@ -167,7 +167,7 @@ enum RebalanceRoutes {
         where GlusterRelease.losesFilesInMigration(version) {
             throw GD2Error(
                 .conflict,
-                "cannot migrate files of volume \(volume.name): \(core.peerName(peer)) has "
+                "cannot migrate files of volume \(volume.name): \(core.peerName(peer)) runs "
                     + "GlusterFS \(version), which can lose files during a migration; "
                     + "upgrade to 11.1 or later first")
         }

@@ -208,7 +208,8 @@ enum ShrinkRoutes {
         return DryRunInfo(changes: [
             PendingChange(
                 .stop, "volume/\(volume.name)",
-                "volume \(volume.name) would keep all its bricks and use them again; "
+                "the brick removal would be stopped, "
+                    + "and volume \(volume.name) would use all its bricks again; "
                     + "files that were already migrated would not be moved back"
             )
         ])

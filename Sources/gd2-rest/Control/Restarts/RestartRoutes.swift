@@ -47,9 +47,9 @@ struct RestartRoutes: Sendable {
         guard RestartRule.interruptsClients(of: volume) else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) needs no manual restart: its bricks restart automatically, "
-                    + "one at a time, when all are online and healed; see glustercli cluster "
-                    + "restarts"
+                "volume \(volume.name) does not need a manual restart: "
+                    + "its bricks restart automatically, one at a time, "
+                    + "once they are all online and healed; see glustercli cluster restarts"
             )
         }
         return volume
@@ -72,8 +72,8 @@ struct RestartRoutes: Sendable {
                 next: isManual
                     ? "restart the bricks at a time when clients can tolerate a few seconds of "
                         + "errors"
-                    : "wait; the bricks restart automatically, one at a time, when all are online "
-                        + "and healed",
+                    : "the bricks will restart automatically, one at a time, "
+                        + "once they are all online and healed; to check progress, run",
                 command: isManual
                     ? "glustercli volume restart-bricks \(volume.name)"
                     : "glustercli cluster restarts")

@@ -51,7 +51,7 @@ extension RoleChoice.Reason {
     fileprivate var text: String {
         switch self {
         case .kept: "already holds the role"
-        case .spread: "spreads the load"
+        case .spread: "chosen to balance the load"
         case .onlyChoice: "the only eligible node that has a suitable brick online"
         case .onlyExcluded: "chosen despite being excluded, because no other node is eligible"
         case .noCandidate: "no brick is online"

@@ -21,7 +21,7 @@ extension RouteDescription {
         throw GD2Error(
             .conflict,
             "cannot change the configuration while glusterd still manages \(first)\(others); "
-                + "finish migrating all nodes to gd2 first; see glustercli import status"
+                + "finish migrating all nodes to gd2 first (see glustercli import status)"
         )
     }
 }

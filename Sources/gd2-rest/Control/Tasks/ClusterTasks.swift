@@ -77,7 +77,7 @@ struct ClusterTasks: Sendable {
             let found: NodeTasks
             do { found = try response.get() } catch {
                 // A timeout names gd2-store, which only relays the call.
-                let timeout = "gd2-brickd did not respond in time; run glustercli doctor"
+                let timeout = "the request to gd2-brickd timed out; run glustercli doctor"
                 found = NodeTasks([], problem: error.code == .timedOut ? timeout : error.message)
             }
             for var task in found.tasks {

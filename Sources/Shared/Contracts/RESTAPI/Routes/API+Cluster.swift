@@ -24,7 +24,7 @@ extension API {
         "List the node roles (work that one node does for a volume) and which node holds each.")
     public static let clusterRolesExclude = APIRoute<Void, RoleExclusionReq, Void>(
         "ClusterRolesExclude", .post, "/v1/cluster/roles",
-        "Prevent a node from being assigned node roles, or allow it again.", status: [204])
+        "Exclude a node from node role assignment, or include it again.", status: [204])
     public static let opVersion = APIRoute<Void, Void, OpVersionInfo>(
         "OpVersion", .get, "/v1/cluster/op-version",
         "Get the current and the highest possible op-version.")

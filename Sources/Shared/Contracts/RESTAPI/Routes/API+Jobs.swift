@@ -1,7 +1,7 @@
 extension API {
     public static let requestSucceeded = APIRoute<Void, Void, Void>(
         "RequestSucceeded", .get, "/v1/requests",
-        "Check whether the request with an idempotency key has succeeded.",
+        "Check whether the request with the given idempotency key has succeeded.",
         query: [.text("key", "The `Idempotency-Key` of the request. Required.")], status: [204],
         access: RouteAccess(.viewer))
     public static let jobList = APIRoute<Void, Void, [JobInfo]>(

@@ -15,7 +15,9 @@ extension API {
         "Permissions", .get, "/v1/permissions",
         "List all operations, and whether a user may call each one.",
         query: [
-            .text("user", "The user to check (default: the caller). For cluster-wide admins only."),
+            .text(
+                "user",
+                "The user to check (default: the caller). Requires a cluster-wide admin role."),
             .text("volume", "Check the user's permissions on the named volume."),
         ], access: RouteAccess(.viewer))
     public static let auditList = APIRoute<Void, Void, [AuditInfo]>(

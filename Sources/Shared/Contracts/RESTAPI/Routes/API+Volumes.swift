@@ -9,16 +9,17 @@ extension API {
         "Get the status of a volume's bricks.")
     public static let volumeClients = APIRoute<String, Void, [ClientInfo]>(
         "VolumeClients", .get, "/v1/volumes/{volume}/clients",
-        "List the processes that fetched a volume's volfile from this node and remain connected.")
+        "List the connected clients that fetched the volume's volfile from this node.")
     public static let volumeStatus = APIRoute<String, Void, VolumeStatus>(
         "VolumeStatus", .get, "/v1/volumes/{volume}/status", "Get the status and size of a volume.")
     public static let volumeCreate = APIRoute<Void, VolCreateReq, VolumeInfo>(
         "VolumeCreate", .post, "/v1/volumes", "Create a volume.", status: [201],
         access: RouteAccess(.admin), traits: [.job])
     public static let volumeCapacity = APIRoute<Void, Void, CapacityInfo>(
-        "VolumeCapacity", .get, "/v1/capacity", "Estimate the space for new volumes by size.",
+        "VolumeCapacity", .get, "/v1/capacity",
+        "Estimate the space available for volumes that are created by size.",
         query: [
-            .text("volume", "Name of the new volume, which selects the capacity limits."),
+            .text("volume", "Name of the new volume. Determines which capacity limits apply."),
             .number("bricks", "Number of bricks in each set. Defaults to 1."),
             .number("data-bricks", "Number of data bricks in a disperse set. Defaults to 1."),
             .text("provisioner", "Count only devices of this type."),

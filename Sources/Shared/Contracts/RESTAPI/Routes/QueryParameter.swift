@@ -23,7 +23,8 @@ public struct QueryParameter: Hashable, Sendable {
 
 /// Parameters that several lists share.
 extension QueryParameter {
-    static let pageLimit = number("limit", "Maximum number of items. Absent or 0 means all.")
+    static let pageLimit = number(
+        "limit", "Maximum number of items to return. If omitted or 0, all items are returned.")
     static let pageStart = text("continue", "Cursor from the previous page's `Link` header.")
     static let metadataKey = text("key", "List only items whose metadata has this key.")
     static let metadataValue = text(

@@ -70,8 +70,8 @@ enum HealHealth {
             why: "\(files.count.counted("entry is", "entries are")) in split brain and will not "
                 + "heal automatically: \(files.prefix(Limits.filesNamed).joined(separator: ", "))"
                 + (more > 0 ? " and \(more) more" : ""),
-            next: "choose which copy to keep (docs/operators/split-brain.md); to keep the most "
-                + "recently written copy and overwrite the others, run",
+            next: "choose which copy to keep (see docs/operators/split-brain.md); "
+                + "to keep the most recently written copy and overwrite the others, run",
             command: "glustercli volume heal \(volume.name) split-brain \(policy) \(first)")
     }
 
@@ -128,7 +128,8 @@ enum HealHealth {
             let heal = "glustercli volume heal \(volume.name)"
             return FeatureFinding(
                 code: "HEAL_STALLED", isError: true, volume: volume.name,
-                why: "\(waiting), and none has healed for \((idle / 60 * 60).durationText)",
+                why: "\(waiting), and healing has made no progress for "
+                    + "\((idle / 60 * 60).durationText)",
                 next: "look for errors in /var/log/glusterfs/glustershd-\(volume.name).log on "
                     + "\(node); to restart the self-heal daemons, run",
                 command: "\(heal) disable && \(heal) enable")

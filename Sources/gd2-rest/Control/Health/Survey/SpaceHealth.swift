@@ -141,7 +141,8 @@ enum SpaceHealth {
             why: "the volume's root directory has mode "
                 + String(repeating: "0", count: max(3 - octal.count, 0))
                 + "\(octal), so only root can access files",
-            next: "change the mode through a mount; to set it to 755, run as root on any node",
+            next: "mount the volume and change the mode; "
+                + "to set it to 755, run this command as root on any node",
             command: "d=$(mktemp -d) && mount -t glusterfs localhost:/\(name) $d && "
                 + "chmod 755 $d && umount $d && rmdir $d")
     }
@@ -151,9 +152,9 @@ enum SpaceHealth {
         guard let first = bricks.first else { return nil }
         return FeatureFinding(
             code: "BRICK_UNCHECKED", isError: false, volume: surveyed.volume.name,
-            why: "cannot read the usage or the pending heals of \(first.name)"
+            why: "cannot read the disk usage or the pending heal count of \(first.name)"
                 + (bricks.count > 1 ? " and \((bricks.count - 1).counted("other brick"))" : ""),
-            next: "the disk is overloaded or failing; check the kernel log on \(first.node) with",
+            next: "the disk may be overloaded or failing; check the kernel log on \(first.node)",
             command: "journalctl -k -p warning")
     }
 }
