@@ -20,7 +20,7 @@ struct GD2Rest: AsyncParsableCommand {
 
     struct Serve: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Serve the REST API on rest.sock (the default).",
+            abstract: "Serve the REST API on rest.sock. This is the default command.",
             discussion: "Example: gd2-rest serve --check-config")
 
         @OptionGroup var options: DaemonOptions

@@ -16,7 +16,7 @@ struct GD2Store: AsyncParsableCommand {
 
     struct Serve: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Run the store daemon on store.sock (the default).",
+            abstract: "Run the store daemon on store.sock. This is the default command.",
             discussion: "Example: gd2-store serve --check-config")
 
         @OptionGroup var options: DaemonOptions
@@ -31,7 +31,7 @@ struct GD2Store: AsyncParsableCommand {
     struct RunEtcd: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "run-etcd",
-            abstract: "Wait until this node is a voter or learner, then run etcd.",
+            abstract: "Wait until this node is made an etcd member, then run etcd.",
             discussion: "Example: gd2-store run-etcd --state-directory /srv/gd2")
 
         @Option(help: "gd2-store's state directory.")

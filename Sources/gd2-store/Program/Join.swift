@@ -18,7 +18,8 @@ extension GD2Store {
         @Flag(help: "Show what would change without changing anything, and exit with status 3.")
         var dryRun = false
 
-        @Argument(help: "Join token from glustercli peer token create, run on a cluster node.")
+        @Argument(
+            help: "The join token. To get one, run glustercli peer token create on a cluster node.")
         var token: String
 
         @Option(help: "Path of gd2-store's socket.")

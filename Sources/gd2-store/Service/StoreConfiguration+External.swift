@@ -5,12 +5,13 @@ extension StoreConfiguration {
             + "etcd that gd2 manages. To move an existing store, read "
             + "docs/operators/external-etcd.md first.",
         "etcd-ca":
-            "PEM file with the CAs that sign the certificates of etcd-endpoints. If empty, the "
-            + "system CAs are used. This file, etcd-certificate and etcd-key are read at "
-            + "startup.",
+            "PEM file with the CA certificates used to verify the external etcd. "
+            + "If empty, the system CAs are used. Changes to this file and to the "
+            + "etcd-certificate and etcd-key files take effect after a restart.",
         "etcd-certificate":
-            "PEM file with the client certificate for etcd-endpoints. If etcd has authentication "
-            + "enabled, the common name is the etcd user. If empty, no certificate is sent.",
+            "PEM file with the client certificate for the external etcd. "
+            + "If etcd has authentication enabled, the certificate's common name is used "
+            + "as the etcd user name. If empty, no certificate is sent.",
         "etcd-key": "PEM file with the private key for etcd-certificate.",
         "etcd-insecure":
             "Allow unencrypted http:// URLs for remote hosts in etcd-endpoints. Anyone on the "
@@ -57,9 +58,9 @@ extension StoreConfiguration {
             }
             if !url.isEncrypted, !url.isLoopback, !etcdInsecure {
                 problems.append(
-                    "etcd-endpoints URL \"\(text)\" is remote and unencrypted; use https://, or "
-                        + "set etcd-insecure = true, which lets anyone on the network read and "
-                        + "modify the store"
+                    "etcd-endpoints URL \"\(text)\" uses unencrypted HTTP to a remote host; "
+                        + "use https://, or set etcd-insecure = true, "
+                        + "which lets anyone on the network read and modify the store"
                 )
             }
         }

@@ -52,33 +52,33 @@ public struct StoreConfiguration: DaemonConfiguration {
             + "needs the same port, so turn this off if you start glustereventsd without systemd. "
             + "If systemd starts glustereventsd, gd2-store releases the port automatically.",
         "open-join":
-            "Allow joins without a pairing code or token, as glusterd and GlusterD2 do. While "
-            + "this node has no peers, any node can add it to a cluster. This node can also add "
-            + "other nodes that have open-join set, without a code. Anyone who can reach this "
-            + "node's node-listen port (24008 by default) can join its cluster.",
+            "Allow nodes to join without a pairing code or token, as glusterd and GlusterD2 do. "
+            + "While this node has no peers, any node can add it to a cluster. "
+            + "This node also needs no code to add other nodes that have open-join set. "
+            + "Anyone who can reach this node's node-listen port (24008 by default) "
+            + "can join its cluster.",
         "probe-token-file":
             "Path of the file with the probe token, a shared secret of at least 32 random "
             + "characters. A node with the same secret can add this node without a pairing code, "
             + "as long as this node has no volumes or peers. Use owner root:gd2-store and mode "
             + "640. The file is optional, and changes to it take effect without a restart.",
         "voters-max":
-            "Maximum number of voters: 3, 5 or 7. A cluster of fewer than five nodes has at "
-            + "most three. Only the store leader's value is used, so set the same value on every "
-            + "node.",
+            "Maximum number of voters: 3, 5 or 7. "
+            + "A cluster with fewer than five nodes has at most three voters. "
+            + "Only the store leader's value is used, so set the same value on every node.",
         "replace-voter-after-seconds":
-            "Seconds that a voter may be unreachable before another node becomes a voter in its "
-            + "place. At least 10.",
+            "Seconds to wait before replacing an unreachable voter with another node. At least 10.",
         "exchange-after-removal-seconds":
-            "Seconds (0 to 86400) to wait before rotating the CAs after removing a node that "
-            + "held their keys. The wait restarts at each membership change, so that several "
-            + "removals cause only one rotation. Only the store leader's value is used, so set "
-            + "the same value on every node.",
+            "Seconds (0 to 86400) between removing a node that held the CA keys and rotating the "
+            + "CAs. Each membership change restarts the timer, "
+            + "so several removals cause only one rotation. "
+            + "Only the store leader's value is used, so set the same value on every node.",
         "snapshot-hours":
             "Hours between store snapshots, or 0 to disable them. Each voter and learner keeps "
             + "them in the snapshots subdirectory of its state directory.",
         "witness":
-            "Run this node as a witness, which votes but has no bricks. A witness needs only "
-            + "gd2-store and gd2-etcd.",
+            "Run this node as a witness, which counts toward the store's quorum but has no bricks. "
+            + "A witness needs only gd2-store and gd2-etcd.",
         "brickd-socket": "Path of gd2-brickd's socket, used to relay requests from other nodes.",
         "sender-socket": "Path of gd2-sender's socket, used to post to webhooks and send traces.",
         "etcdctl-binary":

@@ -23,10 +23,10 @@ struct HistoryCommand: AsyncParsableCommand {
     var result: String?
     @Option(
         help: ArgumentHelp(
-            "Show only changes made in the given period (such as the last 30m, 12h or 7d), "
-                + "or since the given date (such as 2026-01-31)."))
+            "Show only changes newer than a duration (such as 30m, 12h or 7d) "
+                + "or a date (such as 2026-01-31)."))
     var since: String?
-    @Option(help: "The number of most recent changes to show, or 0 for all.") var limit = 100
+    @Option(help: "Number of recent changes to show, or 0 for all.") var limit = 100
 
     func run() async throws {
         try await running {

@@ -48,9 +48,10 @@ enum GlusterHelp {
     /// Returns the error for a glusterd command that gd2 does not implement.
     static func missing(_ command: String) -> String? {
         let advice = [
-            "nfs-ganesha": "run glustercli gateway create NAME --address ADDRESS/LENGTH --nodes "
-                + "NODE,... and then glustercli export create; to disable it, use gateway delete",
-            "system:: fsm": "gd2 has no peer state machine, so use glustercli events",
+            "nfs-ganesha": "to serve NFS, run glustercli gateway create NAME "
+                + "--address ADDRESS/LENGTH --nodes NODE,... and then glustercli export create; "
+                + "to stop serving NFS, run glustercli gateway delete",
+            "system:: fsm": "gd2 has no peer state machine; use glustercli events instead",
         ]
         return advice[command].map { "gluster \(command): not supported; \($0)" }
     }

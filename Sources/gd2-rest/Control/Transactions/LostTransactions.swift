@@ -27,8 +27,8 @@ extension TransactionRunner {
         } catch {
             throw GD2Error(
                 .unavailable,
-                "another node has taken over this change (\(failure.message)); wait for the "
-                    + "result with glustercli job wait \(job)",
+                "another node has taken over this change (\(failure.message)); "
+                    + "wait for the result with glustercli job wait \(job)",
                 fields: ["job": job.description])
         }
         if let failure = JobPresenter.record(job, view)?.error { throw GD2Error(failure) }

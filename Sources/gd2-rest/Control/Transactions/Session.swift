@@ -86,9 +86,8 @@ final class Session: Service {
         } while (try? await clock.sleep(Limits.sessionPoll)) != nil
         throw GD2Error(
             .unavailable,
-            "the store is read-only: this node's session with the store has expired, "
-                + "and the node is reconnecting; try again shortly, or see "
-                + "glustercli cluster status"
+            "the store is read-only: this node is reconnecting because its session expired; "
+                + "try again shortly, or see glustercli cluster status"
         )
     }
 

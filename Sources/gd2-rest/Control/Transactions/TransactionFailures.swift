@@ -22,8 +22,8 @@ extension TransactionRunner {
         case .coordinatorLost:
             return GD2Error(
                 .unavailable,
-                "\(operation) was rolled back because the gd2-rest process that ran it stopped; "
-                    + "try again",
+                "\(operation) was rolled back because gd2-rest stopped before the change was "
+                    + "complete; try again",
                 fields: ["job": record.job.description])
         case .failed(let code, let message, let number):
             var fields: [String: String] = [:]

@@ -220,7 +220,8 @@ extension TransactionRunner {
     }
 
     static let lockLost = GD2Error(
-        .conflict, "the change was interrupted because its lock expired or was taken over")
+        .conflict,
+        "the change was interrupted because its lock expired or was taken by another change")
 
     func retrying(
         _ write: @Sendable () async throws -> TxnResult

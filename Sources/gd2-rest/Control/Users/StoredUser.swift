@@ -51,8 +51,8 @@ struct StoredUser: Hashable, Sendable, Codable {
         guard request.role != .provisioner || request.volumes != nil else {
             throw GD2Error(
                 .invalid,
-                "a provisioner must be limited to some volumes; add a pattern, such as "
-                    + "--volume 'k8s-*'")
+                "a user with the provisioner role must be restricted to specific volumes; "
+                    + "add a volume name or pattern, such as --volume 'k8s-*'")
         }
         self.name = name
         grant = Grant(role: request.role, volumes: request.volumes)

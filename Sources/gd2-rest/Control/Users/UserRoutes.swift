@@ -35,7 +35,7 @@ struct UserRoutes: Sendable {
             },
             .change(API.userDelete, .around) { _, call in
                 try await update(call, isDryRun: true) { _ in nil }
-                return Self.plan(.delete, call, "would be deleted, along with the user's tokens")
+                return Self.plan(.delete, call, "would be deleted, along with all of their tokens")
             } answer: { _, call in
                 try await update(call, isDryRun: false) { _ in nil }
             },

@@ -115,7 +115,7 @@ struct VolumePresenter {
             if let peer = state.peers[brick.peer], peer.isUnderGlusterd {
                 status.online = nil
                 status.message =
-                    "glusterd manages \(peer.name); run gluster volume status on that node"
+                    "\(peer.name) is managed by glusterd; run gluster volume status on that node"
             }
             if volume.head.resetting?.contains(brick.index) == true {
                 status.message =

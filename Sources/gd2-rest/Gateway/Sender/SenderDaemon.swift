@@ -30,7 +30,7 @@ public struct SenderConfiguration: DaemonConfiguration {
 
     public static let meanings = [
         "sender-socket":
-            "Socket on which gd2-sender receives webhook posts and traces from gd2-store."
+            "Socket on which gd2-sender receives webhook events and traces from gd2-store."
     ]
 
     public init() {}

@@ -84,9 +84,8 @@ struct AuthorityChanges: Sendable {
         guard !node.state.isExternal else {
             throw GD2Error(
                 .conflict,
-                "cannot rotate the CAs: the cluster uses an external etcd, which manages its own "
-                    + "CA, and rotating the node CA (TCP 24008) is not yet supported in this "
-                    + "setup"
+                "cannot rotate the CAs: the cluster uses an external etcd, which has its own CA, "
+                    + "and gd2 cannot yet rotate only the node CA (used on TCP port 24008)"
             )
         }
         try await FeatureGates(store: store, build: node.schema.build).require(.caRotation)
@@ -103,15 +102,17 @@ struct AuthorityChanges: Sendable {
         let peers = node.peers.peers.count
         let away = controller.queriedPeers.filter { !$0.isReachable }.map(\.name).sorted()
         var text =
-            "the node CA (TCP 24008) and the etcd member CA \(isDryRun ? "would be" : "will be") "
-            + "rotated on \(peers.counted("node")) in three phases"
+            "the node CA (used on TCP port 24008) and the etcd member CA "
+            + "\(isDryRun ? "would be" : "will be") rotated on \(peers.counted("node")) "
+            + "in three phases"
         let tokens = node.peers.tokens.count
         if tokens > 0 {
             text +=
                 "; the second phase invalidates \(tokens.counted("join token"))"
         }
         if !away.isEmpty {
-            text += "; the rotation waits for \(away.joined(separator: ", ")) to become reachable"
+            text +=
+                "; the rotation cannot finish until gd2 can reach \(away.joined(separator: ", "))"
         }
         if isDryRun { return text }
         let spec = StoredRotationRequest(requestedAt: Int64(Date().timeIntervalSince1970))

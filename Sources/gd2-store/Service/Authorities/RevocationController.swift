@@ -141,7 +141,7 @@ final class RevocationController: Sendable {
         if isRunning {
             return isEnough
                 ? "a CA rotation is in progress"
-                : "the removed node also has the CA keys that this rotation is installing, "
+                : "the removed node also has the keys for the CA rotation that is in progress, "
                     + "so another rotation will follow automatically"
         }
         if node.peers.rotationRequest != nil {
@@ -161,7 +161,7 @@ final class RevocationController: Sendable {
             return "the CAs will be rotated automatically in \(max(1, left.components.seconds)) s"
         case .exchange, .olderPrograms, nil:
             return
-                "the CAs will be rotated automatically; the store's leader schedules the rotation "
+                "the store leader will schedule a CA rotation automatically "
                 + "(see glustercli cluster members)"
         }
     }

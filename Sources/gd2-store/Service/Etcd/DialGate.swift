@@ -40,7 +40,7 @@ final class DialGate: ClientInterceptor {
         guard state.withLock({ $0.isOpen }) else {
             throw RPCError(
                 code: .unavailable,
-                message: "etcd does not run on this node, which is not a voter or learner")
+                message: "etcd does not run on this node because the node is not an etcd member")
         }
         return try await next(request, context)
     }

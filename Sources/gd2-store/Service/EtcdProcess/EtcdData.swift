@@ -11,11 +11,12 @@ public enum EtcdData {
 
     /// The log message that explains why etcd is not started, and how to recover.
     public static func loss(of directory: String) -> String {
-        "cannot start etcd: its data is missing from \(directory), so it would start with "
-            + "an empty store. If the other nodes still have quorum, they re-add this node "
-            + "automatically. If another node has the data but no quorum, run glustercli cluster "
-            + "recover on that node. Otherwise, restore the directory (check that its disk is "
-            + "mounted), or restore a store snapshot (glustercli cluster snapshot list, "
-            + "glustercli cluster snapshot restore NAME)"
+        "cannot start etcd: its data is missing from \(directory), so the store would be empty. "
+            + "If the other nodes still have quorum, they will re-add this node automatically. "
+            + "If quorum is lost but another node has the data, "
+            + "run glustercli cluster recover on that node. "
+            + "Otherwise, restore the directory (check that its disk is mounted), "
+            + "or restore a store snapshot "
+            + "(glustercli cluster snapshot list, glustercli cluster snapshot restore NAME)"
     }
 }

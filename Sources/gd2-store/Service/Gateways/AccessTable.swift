@@ -87,9 +87,11 @@ struct AccessTable: Sendable {
         let key = String(decoding: range.start, as: UTF8.self)
         let who = programs.sorted().joined(separator: ", ")
         guard key.hasPrefix(prefix) else {
-            return "\(who) may not \(verb) \(key): this cluster's keys are under \(prefix)"
+            return
+                "\(who) is not allowed to \(verb) \(key): this cluster's keys are under \(prefix)"
         }
-        return "\(who) may not \(verb) \(key)\(range.end.isEmpty ? "" : " and subsequent keys")"
+        return "\(who) is not allowed to \(verb) \(key)"
+            + "\(range.end.isEmpty ? "" : " and subsequent keys")"
     }
 
     private static func prefix(_ prefix: String, contains range: KeyRange) -> Bool {

@@ -243,8 +243,8 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         guard await node.role.record?.member != nil else {
             throw GD2Error(
                 .conflict,
-                "this node does not run etcd, so it has no copy of the store "
-                    + "to save; run the command on a voter (glustercli cluster members)"
+                "cannot save a snapshot: this node does not run etcd; "
+                    + "run the command on a voter (see glustercli cluster members)"
             )
         }
     }

@@ -145,8 +145,9 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
         case .lostIdentity(let directory, let trace):
             "\(directory)/identity.json is missing, but \(trace) shows that this node had "
                 + "an identity; restore the file from a backup, because with a new identity this "
-                + "node would no longer own its bricks. To start over as a new node, stop "
-                + "gd2-store and gd2-etcd, delete everything in \(directory) and start them again"
+                + "node would no longer own its bricks. To start over as a new node, "
+                + "stop gd2-store and gd2-etcd, delete everything in \(directory), "
+                + "then start both services again"
         case .invalidMemberURL(let peer, let url):
             "\(peer) has an invalid etcd peer URL \(url.debugDescription); correct the "
                 + "address or etcd-peer-address setting in gd2-store.toml on that node"
@@ -154,8 +155,8 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
             "cannot issue a certificate: this node does not have the cluster's CA keys; see "
                 + "glustercli cluster ca show"
         case .otherTrust:
-            "cannot restart etcd for the CA rotation: this node does not trust the same CAs "
-                + "as the store leader yet; see glustercli cluster ca show"
+            "cannot restart etcd for the CA rotation: this node does not yet trust the same CAs "
+                + "as the store leader; see glustercli cluster ca show"
         case .holderChanged(let peer):
             "cannot record which CA keys node \(peer) holds: another request updated the node at "
                 + "the same time, or the node was removed; gd2 will retry"

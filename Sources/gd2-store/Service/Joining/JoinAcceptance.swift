@@ -55,8 +55,8 @@ struct JoinAcceptance: Sendable {
         }
         throw GD2Error(
             .conflict,
-            "node \(peer) is already in this cluster, or other nodes are joining at the "
-                + "same time; try again if glustercli peer list does not show the node"
+            "cannot add node \(peer): it is already in this cluster, or other nodes are joining "
+                + "at the same time; check glustercli peer list, and try again if it is not listed"
         )
     }
 
@@ -124,7 +124,7 @@ struct JoinAcceptance: Sendable {
         throw GD2Error(
             .invalid,
             "cannot add \(record.name): invalid \(invalid); correct gd2-store.toml on that node "
-                + "(an address is an IP address or a host name, without a port or prefix length)")
+                + "(addresses must be IP addresses or host names, without a port or prefix length)")
     }
 
     private func terms(
@@ -256,8 +256,9 @@ struct JoinAcceptance: Sendable {
         guard Int(request.schema) >= present else {
             throw GD2Error(
                 .conflict,
-                "gd2 \(request.version) on \(request.name) cannot read this cluster's store "
-                    + "(schema \(present)); install \(node.schema.version) or newer on that node"
+                "gd2 \(request.version) on \(request.name) is too old for this cluster's store "
+                    + "(schema \(present)); "
+                    + "install gd2 \(node.schema.version) or newer on that node"
             )
         }
         return found

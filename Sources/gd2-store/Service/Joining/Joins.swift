@@ -154,9 +154,9 @@ struct Joins: Sendable {
         if volumes > 0 {
             throw GD2Error(
                 .conflict,
-                "this node has \(volumes.counted("volume")) (glustercli volume list); a node with "
-                    + "volumes cannot join another cluster, so delete its volumes first, or keep "
-                    + "them and add the other nodes to this node's cluster instead",
+                "this node has \(volumes.counted("volume")), so it cannot join another cluster; "
+                    + "delete its volumes first (see glustercli volume list), "
+                    + "or add the other nodes to this node's cluster instead",
                 because: .inUse)
         }
     }

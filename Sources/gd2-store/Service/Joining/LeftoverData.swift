@@ -26,7 +26,7 @@ enum LeftoverData {
         let hasGlusterdVolumes = copies.contains { $0.digest != nil }
         let hasFormerBricks = try !JSONDecoder().decode([Former].self, from: former).isEmpty
         guard hasGlusterdVolumes || hasFormerBricks else { return }
-        let data = hasGlusterdVolumes ? "glusterd's volumes" : "bricks of former volumes"
+        let data = hasGlusterdVolumes ? "glusterd volumes" : "bricks of former volumes"
         throw GD2Error(
             .conflict,
             "this node has \(data), so it cannot be added with a probe token; use a pairing code "

@@ -110,10 +110,11 @@ extension PeerChanges {
         guard node.configuration.openJoin else {
             throw GD2Error(
                 .notAllowed,
-                "cannot add \(text) without a pairing code or probe token; run `glustercli peer "
-                    + "pair` on that node to get a code, or put the same secret (`openssl rand "
-                    + "-hex 32`) in \(node.probeToken.path) on both nodes (root:gd2-store, "
-                    + "mode 640)"
+                "cannot add \(text) without a pairing code or probe token. "
+                    + "To get a code, run glustercli peer pair on that node. "
+                    + "To use a probe token, generate a secret with openssl rand -hex 32 "
+                    + "and save it in \(node.probeToken.path) on both nodes "
+                    + "(owner root:gd2-store, mode 640)"
             )
         }
         return (address, nil)
@@ -146,9 +147,9 @@ extension PeerChanges {
     ) async throws -> JoinSecret? {
         let mismatch = GD2Error(
             .notAllowed,
-            "cannot add \(address.host): it does not have this node's probe token; copy "
-                + "\(node.probeToken.path) to that node (root:gd2-store, mode 640), and check "
-                + "journalctl -u gd2-store there",
+            "cannot add \(address.host): it does not have this node's probe token; "
+                + "copy \(node.probeToken.path) to that node (owner root:gd2-store, mode 640). "
+                + "If the error persists, see journalctl -u gd2-store on that node",
             because: .token)
         let seen = SeenAuthorities()
         let response: Gd2_Node_V1_JoinRequest
@@ -224,9 +225,9 @@ extension PeerChanges {
         guard isConnectionFailure, known.peerRefusal == nil else { return known }
         return GD2Error(
             .unavailable,
-            "could not connect to host. Make sure host address is valid, gd2-store is running "
-                + "on \(address), TCP port \(address.port) is open, and the pairing code is "
-                + "current (\(error.message))",
+            "cannot connect to \(address) (\(error.message)); check that the address is correct, "
+                + "gd2-store is running on that node, TCP port \(address.port) is open, "
+                + "and the pairing code has not expired",
             because: .unreachable)
     }
 }

@@ -9,7 +9,7 @@ final class Leadership: Sendable {
     }
 
     private static let elsewhere =
-        "this node is not the store leader; the leader manages membership"
+        "this node is not the store leader; only the leader adds and removes voters"
     private let state = Mutex(State())
 
     var leads: Bool { state.withLock { $0.leads } }

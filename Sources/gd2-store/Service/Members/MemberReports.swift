@@ -71,7 +71,7 @@ struct MemberReports: Sendable {
             why = "no reachable node is the leader (see glustercli peer status)"
         }
         missing.append(
-            "plan: \(why); the \"Voters wanted\" count is based on the settings "
+            "plan: \(why); the target voter count is based on the settings "
                 + "of \(peers.name(of: peers.own))"
         )
         return missing

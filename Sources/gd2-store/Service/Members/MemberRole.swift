@@ -95,7 +95,7 @@ actor MemberRole {
         let place =
             configuration.isExternal
             ? "at \(configuration.etcdEndpoints.joined(separator: ", "))"
-            : "that other nodes connect to"
+            : "(reached through other nodes)"
         try RoleFile(
             absence: "etcd does not run on this node: the store is the external etcd \(place)"
         )

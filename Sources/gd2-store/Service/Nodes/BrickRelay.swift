@@ -53,7 +53,8 @@ struct BrickRelay: Sendable {
         _ method: String, _ message: [UInt8], timeout: Duration
     ) async throws -> [UInt8] {
         guard Self.methods.contains(method) else {
-            throw GD2Error(.notAllowed, "other nodes may not call gd2-brickd method \(method)")
+            throw GD2Error(
+                .notAllowed, "other nodes are not allowed to call gd2-brickd method \(method)")
         }
         let descriptor = MethodDescriptor(
             fullyQualifiedService: "gd2.brick.v1.BrickDaemon", method: method)

@@ -105,8 +105,8 @@ final class NodeCallers: Sendable {
 
     private static let joinsOnly = RPCError(
         code: .permissionDenied,
-        message: "the caller has not authenticated as a cluster node, so it may send only join "
-            + "requests")
+        message: "the caller is not authenticated as a cluster node; "
+            + "only join requests are allowed")
 
     /// Checks whether the caller may call the method at all. The method does any further checks.
     func refusal(of caller: NodeCaller, calling method: MethodDescriptor) -> RPCError? {
@@ -218,8 +218,8 @@ struct NodeCallerInterceptor: ServerInterceptor {
                     throw RPCError(
                         // The call may already have taken effect.
                         code: .deadlineExceeded,
-                        message: "the request was interrupted by a CA rotation, and may "
-                            + "already have taken effect; check before you try again")
+                        message: "the request was interrupted by a CA rotation; "
+                            + "check whether it took effect before you try again")
                 }
                 return result
             }

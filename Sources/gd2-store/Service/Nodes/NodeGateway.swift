@@ -209,8 +209,8 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
         guard node.peers.isMember(peer) || !node.peers.isCurrent else {
             throw GD2Error(
                 .notAllowed,
-                "node \(peer) is not a voter or learner, so it may not change the "
-                    + "membership of other nodes")
+                "node \(peer) is not an etcd member, "
+                    + "so it is not allowed to change the membership of other nodes")
         }
     }
 

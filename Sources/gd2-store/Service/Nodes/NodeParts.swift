@@ -67,7 +67,8 @@ final class NodeParts: Sendable {
             ? configuration.etcdEndpoints : peers.members.external?.endpoints ?? []
         throw GD2Error(
             .conflict,
-            "cannot \(what): the store is the external etcd at \(places.joined(separator: ", ")); "
-                + "ask its administrator (docs/operators/external-etcd.md)")
+            "cannot \(what): the cluster uses an external etcd "
+                + "(\(places.joined(separator: ", "))); "
+                + "contact the etcd administrator, or see docs/operators/external-etcd.md")
     }
 }

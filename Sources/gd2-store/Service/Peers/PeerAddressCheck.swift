@@ -31,7 +31,7 @@ struct PeerAddressCheck: Sendable {
         throw GD2Error(
             .conflict,
             "\(peer.name) would become unreachable (\(causes.sorted().joined(separator: "; "))); "
-                + "include at least one address at which the node responds")
+                + "specify at least one working address for the node")
     }
 
     /// Returns why `peer` is unreachable at `place`, or nil if it responds.

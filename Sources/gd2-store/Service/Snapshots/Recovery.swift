@@ -61,10 +61,10 @@ struct Recovery: Sendable {
                 + "peer remove --force"
         }
         return
-            "cannot restore a snapshot while the store has quorum: all nodes would lose the "
-            + "changes made since the snapshot. To restore anyway, run systemctl stop "
-            + "gd2-etcd on the voters (glustercli cluster members), restore on this node, "
-            + "then run systemctl start gd2-etcd on the voters"
+            "cannot restore a snapshot while the store has quorum: "
+            + "all nodes would lose the changes made since the snapshot. To restore anyway, "
+            + "run systemctl stop gd2-etcd on the voters (see glustercli cluster members), "
+            + "restore the snapshot on this node, then run systemctl start gd2-etcd on the voters"
     }
 
     private func source(_ snapshot: String?) async throws -> (path: String, what: String) {
@@ -84,9 +84,10 @@ struct Recovery: Sendable {
         guard let record = await node.role.record, record.member != nil else {
             throw GD2Error(
                 .notFound,
-                "cannot recover the store: this node is not a member of the store, so it has no "
-                    + "copy of the database; run the command on a voter (see glustercli cluster "
-                    + "members), or restore a store snapshot"
+                "cannot recover the store: "
+                    + "this node does not run etcd, so it has no copy of the data; "
+                    + "run the command on a voter (see glustercli cluster members), "
+                    + "or restore a store snapshot"
             )
         }
         let database = "\(state)/\(record.dataDirectory)/member/snap/db"

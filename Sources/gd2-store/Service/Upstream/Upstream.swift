@@ -206,9 +206,9 @@ final class Upstream: Service, StoreRoute {
                 // The call may already have taken effect.
                 throw RPCError(
                     code: .deadlineExceeded,
-                    message: "the request was interrupted when gd2-store switched to another "
-                        + "connection to the store; if you requested a change, it may still "
-                        + "have taken effect")
+                    message:
+                        "the request was interrupted because gd2-store switched store connections; "
+                        + "if you requested a change, check whether it took effect")
             }
             return value
         }

@@ -2,9 +2,7 @@ package import ArgumentParser
 
 /// The flags of every command that changes something.
 package struct ChangeOptions: ParsableArguments {
-    @Flag(
-        help:
-            "Show what would change without changing it. Exits with status 3 if there are changes.")
+    @Flag(help: "Only show what would change. Exit with status 3 if anything would change.")
     package var dryRun = false
 
     package init() {}

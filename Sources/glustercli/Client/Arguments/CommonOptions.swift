@@ -46,7 +46,8 @@ package struct CommonOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "A unique string that makes retries safe: the change is made only once per key.",
+            "A unique string that makes retries safe: "
+                + "repeating a command with the same key does not repeat the change.",
             valueName: "key"))
     var idempotencyKey: String?
 
@@ -56,8 +57,9 @@ package struct CommonOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "File with the secret for signing requests (TCP only). Defaults to GD2_AUTH_SECRET, "
-                + "then \(TokenSigner.standardFile).", valueName: "file"))
+            "File with the secret for signing requests (TCP only). "
+                + "Defaults to the secret in GD2_AUTH_SECRET or, if that is not set, "
+                + "\(TokenSigner.standardFile).", valueName: "file"))
     var secretFile: String?
 
     @Option(help: ArgumentHelp("PEM file with the CA to trust (HTTPS only).", valueName: "file"))

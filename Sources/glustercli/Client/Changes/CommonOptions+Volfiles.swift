@@ -23,8 +23,8 @@ extension CommonOptions {
         guard let rejected else { return }
         throw GD2Error(
             .conflict,
-            "the change to volume \(name) is saved, but \(rejected.message); fix the cause and "
-                + "run glustercli doctor to verify the fix, or undo the change")
+            "the change to volume \(name) was saved, but \(rejected.message); "
+                + "undo the change, or fix the problem and verify with glustercli doctor")
     }
 }
 

@@ -18,14 +18,14 @@ struct CertificateCreate: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @Option(
         name: [.long, .customLong("folder")],
-        help: "The directory to write to. Defaults to the client's name.")
+        help: "The output directory. Defaults to a directory named after the client.")
     var directory: String?
     @Argument(help: "The client's name, as used in the volume option auth.ssl-allow.")
     var name: String
 
     func run() async throws {
         try await running {
-            try common.refuseKey(because: "it returns a secret that gd2 does not save for retries")
+            try common.refuseKey(because: "its output contains a secret that gd2 cannot show again")
             let request = API.certificateCreate(body: CertificateReq(name: name))
             guard let made = try await common.apply(request, change)?.value else { return }
             let place = directory ?? made.name

@@ -27,8 +27,7 @@ struct ClusterOpVersion: AsyncParsableCommand {
                     ]
                 }
                 return
-                    "op-version \(text(info.current)); the highest possible is "
-                    + "\(text(info.possible))\n"
+                    "current op-version: \(text(info.current)); maximum: \(text(info.possible))\n"
                     + Table(headers: ["KIND", "HOST", "VOLUME", "SUPPORTS"], rows: rows).text
             }
         }

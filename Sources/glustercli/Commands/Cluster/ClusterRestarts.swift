@@ -5,7 +5,7 @@ import RESTAPI
 struct ClusterRestarts: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restarts",
-        abstract: "List bricks that must restart to apply a change to brick multiplexing.",
+        abstract: "List bricks that need a restart after a brick multiplexing change.",
         discussion: """
             Example:
               glustercli cluster restarts

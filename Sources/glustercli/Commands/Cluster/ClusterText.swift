@@ -79,7 +79,7 @@ enum ClusterText {
             return node.programs.map { program in
                 let note =
                     program.refused
-                    ? "locked out: the store uses schema \(schema.version)"
+                    ? "cannot use the store, which has schema \(schema.version)"
                     : program.newest < schema.newest
                         ? "must be upgraded to support schema \(schema.newest)" : "-"
                 return [
@@ -115,7 +115,7 @@ enum ClusterText {
         let missing = (found.missing ?? []).map { "Missing: \($0)\n" }.joined()
         let none = missing.isEmpty ? "nothing to do" : "unknown"
         let plan = found.plan.isEmpty ? none : found.plan
-        return table + "Voters wanted: \(found.votersWanted)\nPlan: \(plan)\n" + missing
+        return table + "Target voter count: \(found.votersWanted)\nPlan: \(plan)\n" + missing
     }
 
     static func snapshots(_ snapshots: [SnapshotInfo]) -> String {

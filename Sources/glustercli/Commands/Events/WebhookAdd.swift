@@ -7,11 +7,11 @@ import RESTAPI
 struct WebhookProof: ParsableArguments {
     @Option(
         name: [.customShort("t"), .long],
-        help: "HTTP bearer token to send with each event. Use - to read standard input.")
+        help: "HTTP bearer token to send with each event. Use - to read it from standard input.")
     var bearerToken: String?
     @Option(
         name: .shortAndLong,
-        help: "Event signing secret: text or whsec_BASE64. Use - to read standard input.")
+        help: "Event signing secret: text or whsec_BASE64. Use - to read it from standard input.")
     var secret: String?
 
     func validate() throws {

@@ -2,7 +2,7 @@ import ArgumentParser
 
 struct NetworkCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "network", abstract: "Manage separate networks for nodes and clients.",
+        commandName: "network", abstract: "Manage the networks used for node and client traffic.",
         discussion: """
             Example:
               glustercli network create back --subnet 10.0.1.0/24     # between nodes

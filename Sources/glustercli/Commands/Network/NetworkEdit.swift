@@ -4,7 +4,8 @@ import RESTAPI
 
 struct NetworkEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit", abstract: "Change a network's subnets, clients, TLS or host names.",
+        commandName: "edit",
+        abstract: "Change a network's subnets, client subnets, TLS mode or host name pattern.",
         discussion: """
             Example:
               glustercli network edit back --subnet 10.0.1.0/24 --subnet 10.0.2.0/24

@@ -6,7 +6,8 @@ import RESTAPI
 
 struct PeerReplace: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "replace", abstract: "Replace a node and all its bricks with another node.",
+        commandName: "replace",
+        abstract: "Replace a node with another node, and rebuild its bricks there.",
         discussion: """
             Example:
               glustercli peer replace h3 h4                 # h4 is already in the cluster
@@ -42,8 +43,8 @@ struct PeerReplace: AsyncParsableCommand {
             if let brick = bricks.first(where: { sized.contains($0.volumeName) }) {
                 throw GD2Error(
                     .conflict,
-                    "cannot replace node \(old): it has gd2-managed bricks of volume "
-                        + "\(brick.volumeName); "
+                    "cannot replace node \(old): it has bricks of volume \(brick.volumeName) "
+                        + "on devices that gd2 manages; "
                         + "move them first with glustercli device evacuate \(old)")
             }
             // Check every brick before the first change.

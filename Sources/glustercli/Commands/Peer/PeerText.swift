@@ -38,17 +38,18 @@ enum PeerText {
     private static func resting(_ peer: PeerInfo) -> [String] {
         guard peer.maintenance == true else { return [] }
         return [
-            "in maintenance with its bricks stopped; to start them, run glustercli peer "
-                + "maintenance exit \(peer.name)"
+            "in maintenance; to start its bricks again, "
+                + "run glustercli peer maintenance exit \(peer.name)"
         ]
     }
 
     /// Describes the volumes that were changed while the node was unreachable.
     private static func fences(_ peer: PeerInfo) -> [String] {
         (peer.fences ?? []).map { fence in
-            "fenced because \(fence.by) changed volume \(fence.volume) at \(fence.since) while "
-                + "this node was unreachable (job \(fence.job)); before you start the node, make "
-                + "sure that it can reach the other nodes"
+            "fenced because \(fence.by) changed volume \(fence.volume) at \(fence.since) "
+                + "while this node was unreachable (job \(fence.job)), "
+                + "so the node must not serve the volume until it has received the change; "
+                + "before you start the node, make sure that it can reach the other nodes"
         }
     }
 

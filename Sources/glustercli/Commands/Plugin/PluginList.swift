@@ -4,7 +4,7 @@ import RESTAPI
 
 struct PluginList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List the plugins of this node and their health.",
+        commandName: "list", abstract: "List this node's plugins and their health.",
         discussion: "Example: glustercli plugin list")
     @OptionGroup var common: CommonOptions
 

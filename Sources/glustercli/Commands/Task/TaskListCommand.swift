@@ -5,7 +5,7 @@ import RESTAPI
 struct TaskListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List background tasks with their last run, duration and error.",
+        abstract: "List background tasks with their last run time, duration and any error.",
         discussion: """
             Example:
               glustercli task list

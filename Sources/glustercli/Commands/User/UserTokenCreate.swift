@@ -19,7 +19,7 @@ struct UserTokenCreate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try common.refuseKey(because: "it returns a secret that gd2 does not save for retries")
+            try common.refuseKey(because: "its output contains a secret that gd2 cannot show again")
             let body = UserTokenReq(validSeconds: try valid.map(TimeText.seconds), note: note)
             let request = try API.userTokenCreate(name, body: body)
             if change.dryRun { return try await common.plan(request) }

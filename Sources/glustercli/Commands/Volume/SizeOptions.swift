@@ -6,13 +6,13 @@ import RESTAPI
 /// The `volume create` flags that control automatic brick provisioning.
 struct SizeOptions: ParsableArguments {
     @Option(
-        help: "Create bricks on the cluster's devices for a volume of this size, such as 100G.",
+        help: "Volume size, such as 100G. gd2 creates the bricks on the cluster's devices.",
         transform: { try SizeArgument($0) })
     var size: SizeArgument?
     @Option(
         help: ArgumentHelp(
             "With --size, the number of replica or disperse sets to distribute files over. "
-                + "Defaults to the smallest number for which the bricks fit on the devices."))
+                + "Defaults to the fewest sets whose bricks fit on the devices."))
     var distribute: Int?
     @Option(help: "With --size, the maximum size of a brick.", transform: { try SizeArgument($0) })
     var maxBrickSize: SizeArgument?
@@ -30,8 +30,8 @@ struct SizeOptions: ParsableArguments {
     var excludeZones: String?
     @Option(
         help: ArgumentHelp(
-            "With --size, use only devices that support snapshots, "
-                + "and reserve the volume's size multiplied by this factor, such as 1.5.",
+            "With --size, reserve space for snapshots: 1.5 reserves 1.5 times the volume's size "
+                + "in total. Only devices that support snapshots are used.",
             valueName: "factor"))
     var snapshotReserveFactor: Double?
     @Option(

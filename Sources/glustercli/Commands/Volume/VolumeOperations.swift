@@ -19,8 +19,8 @@ package enum VolumeOperations {
         ChangeOperation(try API.volumeDelete(name)) { common in
             let fate =
                 try await common.hasManagedBricks(name)
-                ? "Its bricks go to the trash and are later deleted with all their files."
-                : "Files on its bricks are kept."
+                ? "Its bricks will be moved to the trash, and later deleted with all their files."
+                : "The files on its bricks will be kept."
             try common.confirm("Delete volume \(name)? \(fate)")
         }
     }

@@ -125,21 +125,21 @@ extension GlusterVerb {
             let bricks = try await cluster.get(API.volumeBricksStatus(name))
             let details = try await cluster.get(API.brickDetails(name, "clients"))
             if let blocker = stopBlocker(details, running: bricks.count { $0.online != false }) {
-                return Refusal("\(failure.message); the volume stays started, because \(blocker)")
+                return Refusal("\(failure.message); the volume was left running because \(blocker)")
             }
             var client = try cluster.common.client
             client.ifMatch = tag
             try await client.send(VolumeOperations.stop(name, force: false).request)
         } catch let error as GD2Error where error.code == .preconditionFailed {
             return Refusal(
-                "\(failure.message); the volume was not stopped again, because another request "
-                    + "has changed it")
+                "\(failure.message); "
+                    + "the volume was not stopped because another request has since changed it")
         } catch {
             return Refusal("\(failure.message); cannot stop the volume to undo the start: \(error)")
         }
         return Refusal(
-            "\(failure.message); the volume was stopped again; use force to start it without that "
-                + "brick")
+            "\(failure.message); the volume has been stopped; "
+                + "use force to start it without the failed brick")
     }
 
     private static func done(

@@ -32,7 +32,7 @@ struct GeoCreation {
         if secondary == nil { secondary = try await site.volume() }
         guard let secondary else {
             // The secondary already accepts the key, so a failed login is not an error.
-            writeError("warning: no key was pushed. \(site.loginFailure)")
+            writeError("warning: the SSH key was not copied to the secondary. \(site.loginFailure)")
             return
         }
         try await site.authorize(keys.first?.text ?? "", of: volume, for: secondary)
@@ -47,15 +47,15 @@ struct GeoCreation {
         } catch let error as GD2Error where error.fields["reason"] == GeorepCreateReq.missingKey {
             guard let secondary = try await lookUp() else {
                 throw Refusal(
-                    "\(site.loginFailure) Set it up, or authorize the key that glustercli "
-                        + "geo-replication key \(volume) prints.")
+                    "\(site.loginFailure) Set up passwordless SSH, or authorize this volume's key "
+                        + "on the secondary (see glustercli geo-replication key \(volume)).")
             }
             try await common.change(
                 API.georepCreate(volume, secondary.id, body: body(hosts: secondary.hosts)))
             if !request.pushesKey {
                 writeError(
-                    "warning: \(site.address.host) does not accept this volume's key yet; see "
-                        + "glustercli geo-replication key \(volume)")
+                    "warning: this volume's SSH key is not yet authorized on \(site.address.host); "
+                        + "to print the key, run glustercli geo-replication key \(volume)")
             }
             return secondary
         }

@@ -63,8 +63,8 @@ struct SecondarySite {
         let outcome = try await ssh(Self.authorizing, [line, file, address.volume])
         guard outcome.end != .status(0) else { return }
         throw Refusal(
-            "cannot push the key to \(address.host) (\(Self.lastLine(Self.text(outcome)))); "
-                + "the session exists, so repeat the command with force")
+            "cannot copy the SSH key to \(address.host) (\(Self.lastLine(Self.text(outcome)))); "
+                + "the session already exists, so add force when you try again")
     }
 
     /// Starts with glusterd's phrase, which scripts match.

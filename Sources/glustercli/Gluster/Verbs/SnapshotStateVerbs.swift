@@ -39,8 +39,8 @@ extension GlusterVerb {
             try SnapshotSyntax.check(spec, against: config)
             if spec.changesLimit {
                 try given.confirmOnTerminal(
-                    "Change the limit? Once it is reached, new snapshots fail, or auto-delete "
-                        + "removes the oldest.")
+                    "Change the snapshot limit? Once the limit is reached, you cannot create more "
+                        + "snapshots unless auto-delete is enabled, which deletes the oldest ones.")
             }
             try await given.common.change(API.snapshotConfigSet(body: spec))
             return spec.reply

@@ -36,7 +36,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "system:: copy", usage: "file <filename>",
-            summary: "copy a file to all nodes (for GlusterFS's tools)", least: 2, most: 2
+            summary: "copy a file to all nodes (used by GlusterFS tools)", least: 2, most: 2
         ) { arguments, cluster in
             guard arguments[0] == "file" else {
                 throw Refusal("unrecognized word: \(arguments[0]) (position 2)")
@@ -46,7 +46,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "system:: execute", usage: "<command> <args>",
-            summary: "run a helper program on all nodes (for GlusterFS's tools)", least: 1
+            summary: "run a helper program on all nodes (used by GlusterFS tools)", least: 1
         ) { arguments, cluster in try await execute(arguments, cluster) },
         GlusterVerb(
             name: "system:: mount", usage: "<label> <args...>",
@@ -60,8 +60,8 @@ extension GlusterVerb {
                 outside.st_dev != inside.st_dev
             else {
                 throw Refusal(
-                    "volume \(volume) is not mounted for \(arguments[0]) on this node; see "
-                        + "glustercli geo-replication accept --help"
+                    "volume \(volume) is not mounted for user \(arguments[0]) on this node; "
+                        + "see glustercli geo-replication accept --help"
                 )
             }
             return Reply(text: "\(directory)/\(volume)\n", xml: [])

@@ -49,14 +49,15 @@ struct CreateSyntax {
     private static func confirmation(about parsed: CreateArguments, _ tokens: [String]) -> String? {
         if parsed.layout == .replicate(copies: 2, arbiter: false) {
             guard parsed.thinArbiter == nil, !parsed.force else { return nil }
-            return "Replica 2 volumes are prone to split-brain; an arbiter or replica 3 prevents "
-                + "it. Create the volume anyway?"
+            return "Replica 2 volumes are prone to split-brain. "
+                + "Use an arbiter or replica 3 to avoid this. Create the volume anyway?"
         }
         guard case .disperse(let bricks, let redundancy) = parsed.layout else { return nil }
         let data = bricks - redundancy
         if data.nonzeroBitCount != 1 {
-            return "With redundancy \(redundancy), each set has \(data) data bricks. Writes are "
-                + "faster with a power of two. Create the volume anyway?"
+            return "With redundancy \(redundancy), each set has \(data) data bricks. "
+                + "Writes are faster when the number of data bricks is a power of two. "
+                + "Create the volume anyway?"
         }
         guard redundancy > 1, !tokens.contains("redundancy") else { return nil }
         return "Create the volume with redundancy \(redundancy)?"

@@ -82,9 +82,9 @@ extension ClusterState {
         else { return }
         throw GD2Error(
             .conflict,
-            "\(refusal): the cluster configuration was restored from a store snapshot "
-                + "that has an outdated brick list for this volume; "
-                + "run glustercli volume attach \(volume.name) first")
+            "\(refusal): the cluster configuration was restored from a store snapshot, "
+                + "and its brick list for this volume is outdated; "
+                + "to update the list, run glustercli volume attach \(volume.name)")
     }
 
     /// `name` is the volume as the request named it.

@@ -148,7 +148,7 @@ struct VolumeCreation: Sendable {
         case .peer:
             throw GD2Error(
                 .invalid,
-                "the thin arbiter cannot be a cluster node when you create a volume by size; "
+                "the thin arbiter cannot be on a cluster node when you specify a volume size; "
                     + "choose a host outside the cluster")
         case .elsewhere(let host, let path):
             guard plan.topology.layout == .replicate(copies: 2, arbiter: false) else {

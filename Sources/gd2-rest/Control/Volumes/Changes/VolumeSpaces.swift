@@ -13,7 +13,9 @@ struct VolumeSpaces: Sendable {
         guard hasDevices else {
             throw GD2Error(
                 .invalid,
-                "this build of gd2 cannot create bricks by size; specify the bricks instead")
+                "this build of gd2 cannot create bricks automatically; "
+                    + "specify the bricks instead of a size"
+            )
         }
         return try await DevicePlanner.plan(spec, core)
     }

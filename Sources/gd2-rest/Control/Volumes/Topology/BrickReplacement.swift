@@ -55,9 +55,9 @@ struct BrickReplacement: Sendable {
         guard volume.head.state == .started else {
             throw GD2Error(
                 .conflict,
-                "cannot replace a brick of volume \(volume.name): the volume must be started for "
-                    + "the new brick to heal; start it first (glustercli volume start "
-                    + "\(volume.name))"
+                "cannot replace a brick of volume \(volume.name): "
+                    + "the new brick cannot heal unless the volume is started; "
+                    + "run glustercli volume start \(volume.name), then try again"
             )
         }
         let refusal = "cannot replace brick \(old.path) of volume \(volume.name)"
@@ -80,7 +80,8 @@ struct BrickReplacement: Sendable {
             // replica.
             if isArbiter, let away = replacement.others.first(where: { !states.isOnline($0) }) {
                 throw GD2Error(
-                    .conflict, "\(refusal): \(state.place(of: away)) is offline; start it first")
+                    .conflict,
+                    "\(refusal): \(state.place(of: away)) is offline; start that brick first")
             }
         }
         // Either replica of a set could be the only one left before the new thin arbiter is in use.

@@ -68,8 +68,8 @@ struct BrickReset: Sendable {
             guard peer == brick.peer, (try? BrickPath(validating: new.path)) == brick.path else {
                 throw GD2Error(
                     .invalid,
-                    "\(refusal): a reset cannot change the location to \(new.peerid):\(new.path); "
-                        + "use glustercli volume replace-brick"
+                    "\(refusal): reset-brick cannot move a brick to \(new.peerid):\(new.path); "
+                        + "use glustercli volume replace-brick instead"
                 )
             }
         }
@@ -128,8 +128,8 @@ struct BrickReset: Sendable {
         guard let needed = WriteQuorum(of: volume)?.bricks else {
             throw GD2Error(
                 .conflict,
-                "\(refusal) \(reset.place): it has the only copy of its files, which would "
-                    + "become unavailable; use force to stop it anyway"
+                "\(refusal) \(reset.place): it has no replicas, so its files would be unavailable; "
+                    + "use force to stop the brick anyway"
             )
         }
         guard left.count >= needed else {

@@ -104,9 +104,8 @@ extension TopologyChanges {
                 .map(\.name).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
-                "cannot fence \(names): unreachable from this node, "
-                    + "but still connected to the rest of the cluster; "
-                    + "check this node's network"
+                "cannot fence \(names): a node can be fenced only if the whole cluster has lost "
+                    + "contact with it, not just this node; check this node's network"
             )
         }
     }

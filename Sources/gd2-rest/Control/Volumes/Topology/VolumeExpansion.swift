@@ -80,8 +80,8 @@ struct VolumeExpansion: Sendable {
         guard request.distribute ?? 0 == 0 else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): the distribute count can be used only together with a size; "
-                    + "specify a size, or omit distribute and list the new bricks"
+                "\(refusal): a distribute count requires a size; "
+                    + "specify a size, or omit the count and list the new bricks"
             )
         }
         let layout = try layout(wanted: request, volume, or: refusal)

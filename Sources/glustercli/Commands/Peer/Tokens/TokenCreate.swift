@@ -19,7 +19,7 @@ struct TokenCreate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try common.refuseKey(because: "it returns a secret that gd2 does not save for retries")
+            try common.refuseKey(because: "its output contains a secret that gd2 cannot show again")
             let request = API.joinTokenCreate(
                 body: TokenCreateReq(validSeconds: try TimeText.seconds(valid), uses: uses))
             if change.dryRun { return try await common.plan(request) }
@@ -36,8 +36,9 @@ struct TokenCreate: AsyncParsableCommand {
             guard common.output == .table else { return }
             let nodes = made.info.usesLeft == 1 ? "one node" : "\(made.info.usesLeft) nodes"
             writeError(
-                "run this as root on the new node before \(TimeText.utc(made.info.expires)); "
-                    + "\(nodes) can join with this token")
+                "run the command above as root on the new node "
+                    + "before \(TimeText.utc(made.info.expires)); \(nodes) can join with this token"
+            )
         }
     }
 }

@@ -55,8 +55,8 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
             let volume = try await done.volume(common.client)
             try common.report(
                 volume,
-                "updated: replaced brick \(old.host):\(old.path) with \(new.host):\(new.path), "
-                    + "which is now healing")
+                "updated: replaced brick \(old.host):\(old.path) with \(new.host):\(new.path); "
+                    + "the new brick is healing")
         }
     }
 

@@ -28,7 +28,8 @@ struct VolumeResetBrick: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("The brick.", valueName: "HOST:/PATH")) var brick: String
     @Argument(
         help: ArgumentHelp(
-            "start, stop or commit. gluster's form, BRICK BRICK commit, also works.",
+            "The action: start, stop or commit. "
+                + "The gluster syntax (BRICK BRICK commit) is also accepted.",
             valueName: "action"))
     var arguments: [String]
 

@@ -5,7 +5,7 @@ import RESTAPI
 struct VolumeRestartBricks: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restart-bricks",
-        abstract: "Restart a volume's bricks to apply a change to brick multiplexing.",
+        abstract: "Restart a volume's bricks to apply a brick multiplexing change.",
         discussion: """
             Example:
               glustercli volume restart-bricks gv0 --yes

@@ -55,8 +55,8 @@ package struct OptionChange {
         guard !arguments.isEmpty, arguments.count.isMultiple(of: 2) else {
             throw GD2Error(
                 .invalid,
-                "options must be pairs of KEY VALUE, as in glustercli volume set \(name) "
-                    + "performance.cache-size 64MB")
+                "each option needs a name and a value, "
+                    + "as in glustercli volume set \(name) performance.cache-size 64MB")
         }
         var options: [String: String] = [:]
         for index in stride(from: arguments.startIndex, to: arguments.endIndex, by: 2) {

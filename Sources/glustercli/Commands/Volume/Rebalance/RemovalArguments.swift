@@ -96,7 +96,8 @@ package struct RemovalArguments {
     /// Returns nil if DHT skips files that clients are writing, which is the default.
     static func migrationPrompt(_ name: String, options: [String: String]) -> String? {
         guard options["cluster.force-migration"] == "on" else { return nil }
-        return "Volume \(name) has cluster.force-migration on, which can corrupt files that are "
-            + "written to during migration. Start anyway?"
+        return
+            "cluster.force-migration is enabled on volume \(name), so files that clients write to "
+            + "during migration may be corrupted. Start anyway?"
     }
 }
