@@ -28,7 +28,9 @@ package struct ClaimParameters: Hashable, Sendable {
         }
         if pool != nil, let key = Self.volumeKeys.first(where: { values[$0] != nil }) {
             throw ClaimError(
-                .invalid, "\(key) cannot be used with pool: a directory has its pool's layout")
+                .invalid,
+                "parameters \(key) and pool cannot be combined: "
+                    + "a claim in a pool uses the pool volume's layout")
         }
     }
 

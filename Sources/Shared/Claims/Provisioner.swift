@@ -170,6 +170,6 @@ package struct Provisioner: Sendable {
     private static func notAClaim(_ handle: ClaimHandle) -> ClaimError {
         ClaimError(
             .invalid,
-            "\(handle) is an existing volume that the plugin does not manage; use glustercli")
+            "volume \(handle) was not created by the plugin; manage it with glustercli instead")
     }
 }

@@ -68,8 +68,8 @@ enum BitrotHealth {
             command: "glustercli volume bitrot \(volume.name) repair")
         if volume.topology.layout == .distribute {
             finding.next =
-                "the volume has no other copies; delete the files through a mount and restore "
-                + "them from a backup or a snapshot"
+                "the volume has no redundancy, so delete the corrupted files through a mount and "
+                + "restore them from a backup or a snapshot; to list the files, run"
             finding.command = "glustercli volume bitrot \(volume.name) scrub status"
         }
         return finding

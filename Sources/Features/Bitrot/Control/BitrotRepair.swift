@@ -36,7 +36,9 @@ struct BitrotRepair {
         if changes.isEmpty, info.next == nil, let first = notes.first {
             throw GD2Error(.conflict, first)
         }
-        if info.next != nil { notes.append("more corrupted files remain and were not checked") }
+        if info.next != nil {
+            notes.append("the volume has more corrupted files, which this dry run did not check")
+        }
         return DryRunInfo(changes: changes, notes: notes)
     }
 

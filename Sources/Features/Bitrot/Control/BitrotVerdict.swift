@@ -38,7 +38,8 @@ enum BitrotVerdict: Equatable {
     ) -> String? {
         // A heal could use this copy as its source, and the result would get a valid signature.
         if let (brick, _) = others.first(where: { $0.1.content == .mismatched }) {
-            return "the copy on \(name(brick)) is corrupted too; run a scrub first"
+            return "the copy on \(name(brick)) is also corrupted but is not marked as bad yet; "
+                + "run a scrub first"
         }
         let needed = Int(topology.layout.sizeFactor)
         guard others.count(where: { !$0.0.isArbiter }) >= needed else {
@@ -52,12 +53,12 @@ enum BitrotVerdict: Equatable {
             let newest = versions.max { $0.lexicographicallyPrecedes($1) }
             let current = others.count { !differs($0.1) && $0.1.version == newest }
             if current >= needed, !corrupted.contains(where: { differs($0.1) }) { return nil }
-            return "the other bricks have \(current.counted("current fragment")), and \(needed) "
-                + "are needed; wait for the heal"
+            return "the other bricks have \(current.counted("current fragment")), "
+                + "but \(needed) are needed; wait for the heal to finish"
         }
         let accused = Set(all.flatMap(\.1.accused))
         let stale =
             all.first { differs($0.1) } ?? others.first { accused.contains($0.0.index) }
-        return stale.map { "the copy on \(name($0.0)) is not up to date; wait for the heal" }
+        return stale.map { "the copy on \(name($0.0)) is out of date; wait for the heal to finish" }
     }
 }

@@ -8,7 +8,8 @@ extension API {
     public static let deviceInfo = APIRoute<(String, String), Void, [DeviceInfo]>(
         "DeviceInfo", .get, "/v1/devices/{peer}/**", "Get a device, as a list with one element.")
     public static let diskList = APIRoute<String, Void, [String]>(
-        "DiskList", .get, "/v1/disks/{peer}", "List a node's whole disks in a `/dev` subdirectory.",
+        "DiskList", .get, "/v1/disks/{peer}",
+        "List the disks (not partitions) in a `/dev` subdirectory of a node.",
         query: [.text("folder", "A directory below `/dev`, such as `/dev/disk/by-id`. Required.")])
     public static let deviceAdd = APIRoute<String, DeviceAddReq, DeviceInfo>(
         "DeviceAdd", .post, "/v1/devices/{peer}", "Add a device to a node.", status: [201])

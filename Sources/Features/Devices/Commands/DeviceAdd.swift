@@ -22,7 +22,7 @@ struct DeviceAdd: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @OptionGroup var named: DeviceArguments
     @OptionGroup var settings: DeviceSettings
-    @Option(help: "How to create bricks: lvm, btrfs, zfs, xfs or loop (default: auto-detected).")
+    @Option(help: "The brick provisioner: lvm, btrfs, zfs, xfs or loop (default: auto-detected).")
     var provisioner: String?
     @Option(
         help: ArgumentHelp(

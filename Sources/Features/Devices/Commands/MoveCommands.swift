@@ -227,7 +227,7 @@ struct DeviceMoves: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Flag(help: "Start no new brick moves. Devices that were being evacuated stay disabled.")
+    @Flag(help: "Cancel pending moves. Devices that were being evacuated stay disabled.")
     var stop = false
 
     func run() async throws {

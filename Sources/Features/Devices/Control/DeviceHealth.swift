@@ -90,14 +90,15 @@ struct DeviceHealth {
         let moves = evacuation(as: .failed)
         if let move = moves.first(where: { $0.to == nil }) {
             return (
-                "\(mount); cannot rebuild the brick of volume \(move.volume.name) on another "
-                    + "device: \(move.blocker ?? "")", showCommand
+                "the brick of volume \(move.volume.name) cannot be rebuilt on another device "
+                    + "(\(move.blocker ?? "")); \(mount), then check the device", showCommand
             )
         }
         if let move = moves.first(where: { !isRestOfSetOnline($0.brick, of: $0.volume) }) {
             return (
-                "\(mount); it may have the only current copy of some files, because other bricks "
-                    + "of volume \(move.volume.name) are offline", showCommand
+                "other bricks of volume \(move.volume.name) are offline, "
+                    + "so this disk may have the only current copy of some files; "
+                    + "\(mount), then check the device", showCommand
             )
         }
         return (
@@ -126,7 +127,10 @@ struct DeviceHealth {
             return max(allocated, to.usage?.percent ?? 0) < Self.highPercent
         }
         guard hasRoom else {
-            return ("delete snapshots or files, or add a larger device", showCommand)
+            return (
+                "check the device's usage, then delete snapshots or files, or add a larger device",
+                showCommand
+            )
         }
         return (
             "delete snapshots or files, or move the bricks to devices with more space",

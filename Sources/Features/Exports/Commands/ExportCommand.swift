@@ -20,14 +20,15 @@ struct ExportCommand: AsyncParsableCommand {
     ) async throws {
         guard let info = try await common.apply(request, change)?.value else { return }
         try render(info, as: common.output, names: [info.name]) {
-            "export \(info.name) \(verb); clients use \(info.places.joined(separator: " or "))\n"
+            "export \(info.name) \(verb); "
+                + "clients can connect to \(info.places.joined(separator: " or "))\n"
         }
         for note in info.notes ?? [] { writeError("note: \(note)") }
     }
 }
 
 struct ExportFlags: ParsableArguments {
-    @Option(help: "Addresses or subnets of the clients, separated by commas. Required for NFS.")
+    @Option(help: "Allowed client addresses or subnets, separated by commas. Required for NFS.")
     var clients: [String] = []
     @Flag(inversion: .prefixedNo, help: "Reject all changes.") var readOnly: Bool?
     @Flag(inversion: .prefixedNo, help: "NFS: treat root as an anonymous user.")
@@ -35,7 +36,9 @@ struct ExportFlags: ParsableArguments {
     @Flag(inversion: .prefixedNo, help: "SMB: allow access without a password.") var guest: Bool?
     @Option(help: "SMB: allow only these users, separated by commas (default: all SMB users).")
     var users: [String] = []
-    @Flag(inversion: .prefixedNo, help: "SMB: show active snapshots as Previous Versions.")
+    @Flag(
+        inversion: .prefixedNo,
+        help: "SMB: show activated snapshots under Previous Versions in Windows.")
     var previousVersions: Bool?
 
     var options: ExportOptions {

@@ -49,7 +49,9 @@ struct GatewayCreate: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The gateway's name.") var name: String
-    @Option(help: "An unused address in a subnet of the nodes, with its prefix length.")
+    @Option(
+        help: "The floating IP address, as ADDRESS/PREFIX. Must be unused and in the nodes' subnet."
+    )
     var address: String
     @Option(help: "The nodes that may hold the address, separated by commas.", completion: .peers)
     var nodes: String
@@ -122,7 +124,9 @@ struct GatewaySet: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The gateway's name.", completion: .names(in: API.gatewayList()))
     var name: String
-    @Option(help: "All nodes in order of preference, separated by commas.", completion: .peers)
+    @Option(
+        help: "The complete new list of nodes, in order of preference, separated by commas.",
+        completion: .peers)
     var nodes: String
 
     func run() async throws {

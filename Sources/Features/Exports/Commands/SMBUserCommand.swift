@@ -56,8 +56,8 @@ struct SMBUserCreate: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The login name.") var name: String
-    @Option(help: "The owner of the user's files (default: a new ID above 200000).") var uid: Int?
-    @Option(help: "The user's group (default: 200000).") var gid: Int?
+    @Option(help: "The numeric Unix user ID (default: a new ID above 200000).") var uid: Int?
+    @Option(help: "The numeric Unix group ID (default: 200000).") var gid: Int?
 
     func run() async throws {
         try await running {

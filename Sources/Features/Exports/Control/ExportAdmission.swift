@@ -32,8 +32,9 @@ struct ExportAdmission: Admission {
             guard let gateway = try await gateways(on: peer, core).first else { break }
             throw GD2Error(
                 .notAllowed,
-                "cannot remove node \(core.peerName(peer)): it belongs to gateway "
-                    + "\(gateway.name); run glustercli gateway set \(gateway.name) --nodes first")
+                "cannot remove node \(core.peerName(peer)): it belongs to gateway \(gateway.name); "
+                    + "remove the node from the gateway first "
+                    + "(glustercli gateway set \(gateway.name) --nodes NODES)")
         case .maintenance(let peer): try await reviewMaintenance(of: peer, core)
         case .moreCopies, .moreSets: break
         }
@@ -47,14 +48,17 @@ struct ExportAdmission: Admission {
         let refusal = "cannot \(verb) volume \(volume.name)"
         if volume.isSharedStorage, let gateway = records.sortedGateways.first {
             throw GD2Error(
-                .conflict, "\(refusal): gateway \(gateway.name) needs it; delete the gateways first"
+                .conflict,
+                "\(refusal): gateway \(gateway.name) stores its state on this volume; "
+                    + "delete all gateways first"
             )
         }
         let exports = records.exports.values.filter { $0.volume == volume.name }
         guard exports.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "\(refusal): it has \(exports.listed); run glustercli export delete first"
+                "\(refusal): it is used by \(exports.listed); "
+                    + "delete the volume's exports first (glustercli export delete NAME)"
             )
         }
     }
@@ -77,8 +81,9 @@ struct ExportAdmission: Admission {
         guard exports.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "cannot hide the snapshots of volume \(old.name): they are the Previous Versions "
-                    + "of \(exports.listed); run glustercli export set with --no-previous-versions")
+                "cannot hide the snapshots of volume \(old.name): "
+                    + "they are needed for SMB Previous Versions on \(exports.listed); "
+                    + "run glustercli export set NAME --no-previous-versions first")
         }
     }
 

@@ -34,7 +34,8 @@ extension ExportChange {
         noteSeparateLocks(of: export)
         if volume.topology.layout == .distribute {
             plan.notes.append(
-                "volume \(volume.name) has no redundancy, so a failed node takes its files offline")
+                "volume \(volume.name) has no redundancy; "
+                    + "if a node fails, the files on that node become unavailable")
         }
         try tune(volume, for: export, on: gateway, or: refusal)
         describe(
@@ -58,7 +59,7 @@ extension ExportChange {
             try tune(volume, for: export, on: old.gateway(export.gateway.key), or: refusal)
         }
         describe(.set, "export/\(export.name)", "export \(export.name) would be changed")
-        if export.smb { plan.notes.append("the SMB clients of \(export.name) must reconnect") }
+        if export.smb { plan.notes.append("SMB clients of export \(export.name) must reconnect") }
         update(export, event: "changed")
     }
 
@@ -127,7 +128,8 @@ extension ExportChange {
                     || (other.smb && export.nfs))
         }
         if !others.isEmpty {
-            plan.notes.append("file locks are not shared with \(others.listed)")
+            plan.notes.append(
+                "file locks on this export are not visible to clients of \(others.listed)")
         } else if export.nfs, export.smb {
             plan.notes.append("file locks are not shared between NFS and SMB clients")
         }
@@ -142,7 +144,8 @@ extension ExportChange {
         if let clients = options.clients {
             try require(
                 clients.count <= ExportLimits.clients,
-                "expected at most \(ExportLimits.clients) clients; use subnets")
+                "--clients accepts at most \(ExportLimits.clients) entries; "
+                    + "use subnets instead of individual addresses")
             do { export.clients = try clients.map(Subnet.init) } catch {
                 throw GD2Error(.invalid, "\(error)")
             }
@@ -158,11 +161,12 @@ extension ExportChange {
         export.previousVersions = options.previousVersions ?? export.previousVersions
         try require(
             !export.nfs || !export.clients.isEmpty,
-            "NFS has no passwords, so it needs --clients, such as 192.168.7.0/24")
+            "an NFS export requires a list of allowed clients, such as --clients 192.168.7.0/24")
         // Ganesha cannot parse these prefix lengths (config_parsing/conf_lex.l, `CIDR`).
         try require(
             !export.nfs || !export.clients.contains { (100..<128).contains($0.length) },
-            "NFS-Ganesha does not support prefix lengths from 100 to 127; list the addresses")
+            "NFS-Ganesha does not support prefix lengths from 100 to 127; "
+                + "list the client addresses individually")
         try require(export.nfs || !export.rootSquash, "--root-squash applies only to NFS")
         try require(
             export.smb || !(export.guest || export.previousVersions || !export.users.isEmpty),
@@ -171,7 +175,7 @@ extension ExportChange {
         let host = try old.gateway(export.gateway.key).address.host
         try require(
             export.clients.isEmpty || export.clients.contains { $0.address.isIPv4 == host.isIPv4 },
-            "no client is in the address family of \(host)")
+            "no client address uses the same IP version as the gateway address \(host)")
     }
 
     private mutating func requireDirectory(of export: Export, on node: PeerID, or refusal: String)
@@ -185,7 +189,8 @@ extension ExportChange {
         case .success(.rootOnly):
             guard !export.readOnly, export.smb || export.rootSquash else { break }
             plan.notes.append(
-                "only root can write to \(export.source); change its owner or mode on a mount "
+                "only root can write to \(export.source); "
+                    + "mount the volume and change the directory's owner or mode "
                     + "(SMB users are in group \(SMBUser.sharedID))")
         case .success(.missing):
             describe(
@@ -219,13 +224,14 @@ extension ExportChange {
         if let peer = gateway.members.map(\.peer).first(where: { volume.bricks(of: $0).isEmpty }) {
             throw GD2Error(
                 .conflict,
-                "\(refusal): Previous Versions need a brick of volume \(volume.name) on "
+                "\(refusal): --previous-versions requires a brick of volume \(volume.name) "
+                    + "on every gateway node, but \(core.peerName(peer)) has none"
                     + core.peerName(peer))
         }
         guard volume.hasDefaultSnapshotDirectory else {
             throw GD2Error(
                 .conflict,
-                "\(refusal): Previous Versions need features.snapshot-directory set to .snaps")
+                "\(refusal): --previous-versions requires features.snapshot-directory to be .snaps")
         }
     }
 

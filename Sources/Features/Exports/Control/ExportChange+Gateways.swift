@@ -61,7 +61,8 @@ extension ExportChange {
         let peer = try await core.peer(request.node)
         let refusal = "cannot move gateway \(gateway.name) to \(peer.name)"
         guard let index = gateway.members.firstIndex(where: { $0.peer == peer.id }) else {
-            throw GD2Error(.invalid, "\(refusal): its nodes are \(nodeNames(of: gateway))")
+            throw GD2Error(
+                .invalid, "\(refusal): the gateway can run only on \(nodeNames(of: gateway))")
         }
         for state in await GatewayState.all([gateway], core) {
             if state.active == peer.id { return }
@@ -84,8 +85,8 @@ extension ExportChange {
         guard exports.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "cannot delete gateway \(gateway.name): it serves \(exports.listed); run "
-                    + "glustercli export delete first")
+                "cannot delete gateway \(gateway.name): it serves \(exports.listed); "
+                    + "delete its exports first (glustercli export delete NAME)")
         }
         describe(.delete, "gateway/\(gateway.name)", "gateway \(gateway.name) would be deleted")
         new.gateways[gateway.name.key] = nil
@@ -170,8 +171,8 @@ extension ExportChange {
     private mutating func requireSharedStorage(or refusal: String) async throws {
         let unsafe = GD2Error(
             .conflict,
-            "\(refusal): shared storage needs bricks on three nodes and a majority quorum, so that "
-                + "a partition cannot leave two nodes active")
+            "\(refusal): the shared storage volume needs bricks on three nodes and a majority "
+                + "quorum, so that two nodes cannot both become active during a network partition")
         let existing = try await core.sharedStorage()
         if let volume = existing {
             guard FailoverOptions.hasMajorityQuorum(volume) else { throw unsafe }
@@ -222,8 +223,8 @@ extension GatewaySite {
         for (isNeeded, port, units) in ports where isNeeded && busyPorts.contains(port) {
             throw GD2Error(
                 .conflict,
-                "another server uses port \(port) on all addresses; stop it with systemctl "
-                    + "disable --now \(units)")
+                "another service is listening on port \(port) on all addresses; "
+                    + "stop and disable \(units) (systemctl disable --now)")
         }
     }
 }

@@ -24,7 +24,9 @@ extension ExportChange {
         }
         let (uid, gid) = (request.uid ?? new.counters.lastUID, request.gid ?? SMBUser.sharedID)
         guard Self.ids.contains(uid), Self.ids.contains(gid) else {
-            throw GD2Error(.invalid, "\(refusal): expected IDs from 1 to \(Self.ids.upperBound)")
+            throw GD2Error(
+                .invalid,
+                "\(refusal): the user ID and group ID must be between 1 and \(Self.ids.upperBound)")
         }
         guard !used.contains(uid) else {
             throw GD2Error(.conflict, "\(refusal): another SMB user has the user ID \(uid)")
@@ -51,8 +53,9 @@ extension ExportChange {
         guard exports.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "cannot delete SMB user \(name): the user is listed in \(exports.listed); run "
-                    + "glustercli export set with --users first")
+                "cannot delete SMB user \(name): the user is listed in \(exports.listed); "
+                    + "remove the user from each export first "
+                    + "(glustercli export set NAME --users USERS)")
         }
         new.users[name.key] = nil
         describe(.delete, "smb-user/\(name)", "SMB user \(name) would be deleted")

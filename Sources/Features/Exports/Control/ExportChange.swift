@@ -78,8 +78,8 @@ struct ExportChange {
             let known = try await core.allPeers()
             return try core.requireAll(
                 results.filter { known.contains($0.key) },
-                or: "the gateway is deleted, but these nodes may hold its address until their "
-                    + "gd2-brickd reaches the store")
+                or: "the gateway was deleted, but these nodes may keep its IP address "
+                    + "until gd2-brickd reconnects to the store")
         }
         let start = clock.now()
         while true {
@@ -93,8 +93,8 @@ struct ExportChange {
             else {
                 throw GD2Error(
                     .timedOut,
-                    "the change is saved, but gateway \(pending.gateway.name) has not applied it "
-                        + "yet (\(pending.summary(core)))")
+                    "the change was saved, but gateway \(pending.gateway.name) "
+                        + "has not applied it yet (\(pending.summary(core)))")
             }
         }
     }

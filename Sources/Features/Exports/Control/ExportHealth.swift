@@ -16,7 +16,8 @@ enum ExportHealth {
             return [
                 FeatureFinding(
                     code: "EXPORT_FAILED", isError: true, volume: storage.name, why: error.message,
-                    next: "the gateways keep their configuration; repair or delete the record",
+                    next: "the gateways are still using their last configuration; "
+                        + "see how to repair or delete the damaged store record",
                     command: "glustercli explain EXPORT_FAILED")
             ]
         }
@@ -47,8 +48,9 @@ enum ExportHealth {
             return volumes.map {
                 FeatureFinding(
                     code: "GATEWAY_DOWN", isError: true, volume: $0,
-                    why: "no reachable node serves gateway \(name): \(state.summary(core))",
-                    next: "fix the cause on one of the nodes", command: show)
+                    why: "gateway \(name) is not active on any reachable node: "
+                        + "\(state.summary(core))",
+                    next: "check the gateway's nodes, and fix at least one of them", command: show)
             }
         }
         let failed = state.active.flatMap { state.reports[$0]?.failedExports } ?? [:]
@@ -57,7 +59,8 @@ enum ExportHealth {
                 FeatureFinding(
                     code: "EXPORT_FAILED", isError: true, volume: export.volume,
                     why: "export \(export.name) is unavailable: \($0)",
-                    next: "fix the cause, or delete the export", command: show)
+                    next: "check why the export failed, then fix the problem or delete the export",
+                    command: show)
             }
         }
         let unfit = nodes.filter { $0.problem != nil && $0.state != .maintenance }
@@ -66,7 +69,8 @@ enum ExportHealth {
             FeatureFinding(
                 code: "GATEWAY_DEGRADED", isError: false, volume: $0,
                 why: "in gateway \(name), " + unfit.map(\.summary).joined(separator: ", "),
-                next: "fix the cause, so that every node can take over", command: show)
+                next: "check these nodes, which cannot take over until they are fixed",
+                command: show)
         }
     }
 
@@ -77,8 +81,9 @@ enum ExportHealth {
         return [
             FeatureFinding(
                 code: "FAILOVER_SLOW", isError: false, volume: volume.name,
-                why: "its timeouts would stall a gateway after a node fails",
-                next: "shorten them, then move each gateway so that it reconnects",
+                why: "the volume's TCP timeouts are long enough to stall a gateway if a node fails",
+                next: "shorten the timeouts with this command, "
+                    + "then move each gateway to another node to apply them",
                 command: "glustercli volume set \(volume.name) " + pairs.joined(separator: " "))
         ]
     }

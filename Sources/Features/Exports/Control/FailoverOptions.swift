@@ -39,12 +39,14 @@ extension ExportChange {
         for (key, value) in changes.sorted(by: <) {
             plan.changes.append(
                 PendingChange(
-                    .set, "option/\(key)", "\(key) of volume \(volume.name) would be \(value)",
+                    .set, "option/\(key)",
+                    "\(key) would be set to \(value) on volume \(volume.name)",
                     from: volume.options[key], to: value))
         }
         if changes.keys.contains(where: FailoverOptions.timeouts.keys.contains) {
             plan.notes.append(
-                "new connections to the bricks of volume \(volume.name) time out after 5 s")
+                "new connections to the bricks of volume \(volume.name) "
+                    + "will time out if a node is unresponsive for 5 s")
         }
         preparations.append { [core] in try await core.setOptions(changes, of: volume, for: $0) }
     }

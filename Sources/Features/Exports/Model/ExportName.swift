@@ -79,8 +79,8 @@ package struct FloatingAddress: Hashable, Sendable, CustomStringConvertible, Cod
         guard subnet.length > 0, host != subnet.address, !isBroadcast, !isSpecial else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): expected the address of one host, with the prefix length of the "
-                    + "nodes' subnet")
+                "\(refusal): expected a unicast host address, "
+                    + "followed by the prefix length of the nodes' subnet")
         }
         (self.host, self.subnet) = (host, subnet)
     }

@@ -55,7 +55,9 @@ extension API {
     public static let georepSSHKeyPush = APIRoute<String, [GeorepKey], Void>(
         "GeorepSSHKeyPush", .post, "/v1/ssh-key/{volume}/push",
         "Authorize a primary's SSH keys for a secondary volume.",
-        query: [.text("user", "The account that accepts the keys. Defaults to `root`.")],
+        query: [
+            .text("user", "The user account for which to authorize the keys. Defaults to `root`.")
+        ],
         access: RouteAccess(.admin, isScoped: false))
     public static let georepPromote = APIRoute<String, Void, Void>(
         "GeorepPromote", .post, "/v1/volumes/{volume}/promote",

@@ -17,7 +17,7 @@ struct GeoCreateCommand: AsyncParsableCommand {
     @Argument(help: "The name of the primary volume.", completion: .volumes) var volume: String
     @Argument(help: "The secondary volume, as HOST::VOLUME.") var remote: String
     @Option(help: "The SSH port of the secondary site.") var sshPort = GeoOperations.defaultSSHPort
-    @Flag(help: "Accept a secondary volume that has files. They may be overwritten or deleted.")
+    @Flag(help: "Allow a non-empty secondary volume. Its files may be overwritten or deleted.")
     var force = false
 
     func run() async throws {

@@ -5,7 +5,7 @@ import RESTAPI
 
 struct GeoKeyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "key", abstract: "Show the SSH key that the secondary site must accept.",
+        commandName: "key", abstract: "Show the public SSH key to authorize at the secondary site.",
         discussion: """
             Example: glustercli geo-replication key gv0
             The key is generated on first use. It only allows the volume's nodes to run gsyncd at \

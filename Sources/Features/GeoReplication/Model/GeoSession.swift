@@ -89,7 +89,7 @@ package struct GeoSessions: Hashable, Sendable, Codable {
         }
         guard let session = sessions.all.first else { return [:] }
         return volumeOptions.mapValues { _ in
-            "geo-replication to \(session.remote) needs it; delete the session first"
+            "geo-replication to \(session.remote) requires this option; delete the session first"
         }
     }
 

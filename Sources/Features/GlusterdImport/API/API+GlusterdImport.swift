@@ -18,5 +18,5 @@ extension API {
         traits: [.besideGlusterd])
     public static let importFinish = APIRoute<Void, ImportNodeReq, Void>(
         "ImportFinish", .post, "/v1/import/finish",
-        "Finish an import. It cannot be reverted afterwards.", traits: [.besideGlusterd])
+        "Finish an import. This cannot be undone.", traits: [.besideGlusterd])
 }

@@ -33,8 +33,8 @@ struct ImportStatusCommand: AsyncParsableCommand {
         }
         let next =
             if let left = nodes.first(where: \.waiting) {
-                "Volumes cannot be changed during the import. Next, on \(left.node): glustercli "
-                    + "import start"
+                "Volumes cannot be changed during the import. "
+                    + "Next, run this command on \(left.node): glustercli import start"
             } else if nodes.contains(where: \.converted) {
                 "All nodes have moved to gd2. To make this permanent: glustercli import finish"
             } else {

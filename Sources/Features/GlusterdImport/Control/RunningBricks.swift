@@ -26,7 +26,8 @@ struct RunningBricks {
                     .notPossible, "\(volume.name)",
                     "glusterd's process for brick \(peer.name):\(brick.path) is still running, and "
                         + "gd2 already serves other volumes on that node",
-                    next: "stop the process", "pgrep -a glusterfsd")
+                    next: "find the brick's process ID, then stop that process",
+                    "pgrep -a glusterfsd")
             }
         }
         return nil

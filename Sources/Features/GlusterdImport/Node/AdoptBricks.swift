@@ -31,7 +31,8 @@ struct AdoptBricks: StepAction {
         {
             throw GD2Error(
                 .conflict,
-                "a brick on \(host) is in use by a process that glusterd has no PID file for; "
+                "a brick on \(host) is in use by a glusterfsd process "
+                    + "that glusterd is not tracking; "
                     + "stop that process (kill \(other))"
             )
         }

@@ -90,15 +90,15 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
         case .unknown:
             verdict = .tooLittleData
             reasons.append(
-                "the busiest brick counted only \(summary.busiestOperations) of the "
-                    + "\(ProfileSummary.minimumOperations) file operations needed for advice")
+                "at least \(ProfileSummary.minimumOperations) file operations are needed, "
+                    + "but the busiest brick recorded only \(summary.busiestOperations)")
         case .smallFiles, .mixed:
             considerCache(cache, options, cacheablePercent: summary.cacheablePercent)
         case .vmImages:
             reasons.append(
-                "no option group improved random I/O in gd2's own benchmark: compared with the "
-                    + "defaults, clients sent 6% more requests with virt and no fewer with "
-                    + "db-workload")
+                "no option group improved random I/O in gd2's benchmark; "
+                    + "the virt group increased the number of requests by 6%, "
+                    + "and db-workload did not reduce it")
             guard options["features.shard"] != "on" else { return }
             caveats.append(
                 "the virt and distributed-virt groups also enable sharding, which lets VM images "
@@ -106,9 +106,9 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
                     + "sharding later makes those files unreadable")
         case .largeFiles:
             reasons.append(
-                "no option group improved sequential I/O in gd2's own benchmark: compared with the "
-                    + "defaults, clients sent 79% more requests with virt and no fewer with "
-                    + "db-workload")
+                "no option group improved sequential I/O in gd2's benchmark; "
+                    + "the virt group increased the number of requests by 79%, "
+                    + "and db-workload did not reduce it")
         }
     }
 
@@ -118,12 +118,16 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
         let disabled = cache.filter { options[$0.name] == "off" }.map(\.name)
         if !cache.isEmpty, disabled.isEmpty, cache.allSatisfy({ options[$0.name] != nil }) {
             verdict = .alreadyApplied
-            reasons.append("every option of \(Self.cache) is set, and no other group is suitable")
+            reasons.append(
+                "all options in the \(Self.cache) group are already set, "
+                    + "and no other group suits this workload")
             return
         }
-        reasons.append("\(cacheablePercent)% of the requests are lookups that a cache might save")
+        reasons.append("\(cacheablePercent)% of the requests are lookups that caching could avoid")
         if cacheablePercent < Self.worthwhilePercent {
-            reasons.append("no group saved requests for creating or writing files in the benchmark")
+            reasons.append(
+                "in gd2's benchmark, no option group reduced the number of requests "
+                    + "needed to create or write files")
         } else if let blocker = Self.blocker(cache, disabled: disabled, options) {
             verdict = .keepOptions
             reasons.append(blocker)
@@ -138,11 +142,12 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
     ) -> String? {
         if group.isEmpty { return "this cluster has no group \(cache)" }
         if options["features.shard"] == "on" {
-            return "\(cache) was not measured on sharded volumes"
+            return "the \(cache) group has not been benchmarked on sharded volumes"
         }
         guard !disabled.isEmpty else { return nil }
-        return "\(cache) would enable \(disabled.joined(separator: " and ")), which this volume "
-            + "disables; applications may depend on that"
+        return "the \(cache) group would enable \(disabled.joined(separator: " and ")), "
+            + "which you have disabled on this volume; "
+            + "applications may rely on the current settings"
     }
 
     private mutating func suggestCache(
@@ -155,14 +160,15 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
             undo = "glustercli volume set \(volume) profile.\(Self.cache) off"
         }
         reasons.append(
-            "in the benchmark, \(Self.cache) cut a repeated stat of 200 files from 618 requests to "
-                + "3, and the whole small-file workload by 8%")
+            "in gd2's benchmark, \(Self.cache) reduced the requests "
+                + "for a repeated stat of 200 files "
+                + "from 618 to 3, and the requests for the whole small-file workload by 8%")
         caveats += [
-            "the group helps only if clients return to the same files within 10 min, which a "
-                + "profile does not show",
-            "a client that is not notified of another client's change can see stale data for 10 "
-                + "min, as when a rename replaces a file that has hard links; skip the group if "
-                + "clients must see each other's changes immediately",
+            "the group helps only if clients access the same files again within 10 min; "
+                + "the profile does not show whether they do",
+            "clients can see stale data for up to 10 min if they are not notified of a change "
+                + "(for example, when a rename replaces a file that has hard links); "
+                + "do not apply the group if clients must see each other's changes immediately",
         ]
         for option in cache {
             guard let value = options[option.name], value != option.onValue else { continue }
@@ -181,8 +187,8 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
         }
         if summary.hasOlderBlocks {
             caveats.append(
-                "most I/O sizes date from before profiling started; for a fresh profile, run "
-                    + "glustercli volume profile \(volume) info clear")
+                "most of the block size statistics were collected before profiling started; "
+                    + "to reset them, run glustercli volume profile \(volume) info clear")
         }
     }
 }

@@ -8,7 +8,7 @@ import RESTAPI
 struct VolumeAdvise: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "advise",
-        abstract: "Suggest an option group for the workload in a volume's profile.",
+        abstract: "Suggest an option group based on a volume's I/O profile.",
         discussion: """
             Example:
               glustercli volume profile gv0 start
@@ -47,15 +47,15 @@ extension TuningAdvice {
         ]
         if let shares {
             lines.append(
-                "Shares:   \(shares.smallFiles)% metadata and small files, \(shares.vmImages)% I/O "
-                    + "below 128 KiB, \(shares.largeFiles)% larger I/O")
+                "I/O mix:  \(shares.smallFiles)% metadata and small files, "
+                    + "\(shares.vmImages)% I/O below 128 KiB, \(shares.largeFiles)% larger I/O")
         }
         if !appliedGroups.isEmpty {
             lines.append("Applied:  \(appliedGroups.joined(separator: ", "))")
         }
         lines.append("Advice:   \(verdictText)")
         lines += Self.section(
-            "The profile is partial, missing \(missingBricks.count.counted("brick"))",
+            "Statistics are missing from \(missingBricks.count.counted("brick"))",
             missingBricks.map { "\($0.name): \($0.message)".onOneLine })
         lines += Self.section("Reasons", reasons) + Self.section("Caveats", caveats)
         if let command { lines += ["", "To apply:", "  \(command)"] }
@@ -76,11 +76,11 @@ extension TuningAdvice {
     private var verdictText: String {
         switch verdict {
         case .applyGroup: "apply the group \(group ?? "")"
-        case .alreadyApplied: "change nothing; the group for this workload is already applied"
+        case .alreadyApplied: "no changes needed; the recommended option group is already applied"
         case .defaults where appliedGroups.isEmpty: "the defaults are right for this workload"
-        case .defaults: "change nothing; no group was faster than the defaults for this workload"
+        case .defaults: "no changes suggested; no option group beat the defaults for this workload"
         case .keepOptions: "keep the current options"
-        case .tooLittleData: "too little data; run the usual workload, then try again"
+        case .tooLittleData: "not enough data; run your usual workload, then try again"
         }
     }
 

@@ -88,8 +88,10 @@ enum QuotaRoutes {
             throw GD2Error(
                 .conflict,
                 "cannot enable quota on volume \(volume.name): old quota metadata is still being "
-                    + "removed from \(removals.map(\.brick).joined(separator: ", ")); try again "
-                    + "when glustercli volume quota \(volume.name) status shows that it is done"
+                    + "removed from \(removals.map(\.brick).joined(separator: ", ")); "
+                    + "wait for the cleanup to finish "
+                    + "(glustercli volume quota \(volume.name) status), "
+                    + "then try again"
             )
         }
         return volume

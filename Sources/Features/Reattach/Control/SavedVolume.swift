@@ -149,7 +149,7 @@ struct SavedVolume: Sendable {
         let loss =
             left.isEmpty
             ? "files written since the store snapshot may be missing or outdated"
-            : "the files on \(left.joined(separator: ", ")) would belong to no volume"
+            : "the files on \(left.joined(separator: ", ")) would no longer be part of any volume"
         return DryRunInfo(changes: [.loss(in: "\((stored ?? newest).name)", loss)])
     }
 
@@ -188,7 +188,7 @@ struct SavedVolume: Sendable {
         guard let loss = losses.first, !isAccepted else { return losses }
         let next =
             running.isEmpty
-            ? "add the node again"
+            ? "add the node back to the cluster first"
             : "to keep the volume's current bricks and discard the bricks added "
                 + "since the store snapshot, run glustercli volume abandon"
         throw GD2Error(

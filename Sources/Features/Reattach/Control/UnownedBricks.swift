@@ -20,7 +20,9 @@ enum UnownedBricks {
             let more = places.count > 3 ? " and \(places.count - 3) more" : ""
             let bricks =
                 places.isEmpty
-                ? "" : "; no volume owns \(places.prefix(3).joined(separator: ", "))\(more)"
+                ? ""
+                : "; these bricks are not part of any volume: "
+                    + "\(places.prefix(3).joined(separator: ", "))\(more)"
             findings.append(
                 FeatureFinding(
                     code: "STORE_BEHIND", isError: true, volume: name,

@@ -16,7 +16,7 @@ extension API {
         "List the started volumes that the failure of a node, zone or device would affect.",
         query: [
             .text("node", "ID, name or address of the node that fails."),
-            .text("device", "With `node`: only the device with this path fails."),
+            .text("device", "The path of the device that fails. Requires `node`."),
             .text("zone", "The zone that fails. Cannot be combined with `node`."),
         ], access: RouteAccess(.viewer))
 }

@@ -31,7 +31,7 @@ struct RepairEnable: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @Option(
         help: ArgumentHelp(
-            "How long a failure must last (default: 30m). Allow time for a reboot.",
+            "Delay between a failure and the rebuild (default: 30m). Allow time for a reboot.",
             valueName: "duration"))
     var after: String?
     @Option(
@@ -50,7 +50,8 @@ struct RepairEnable: AsyncParsableCommand {
             let delay = TimeText.short(Int64(config.afterSeconds))
             try await common.apply(
                 API.repairEnable(body: config), change,
-                outcome: "automatic repair enabled for failures that last \(delay)")
+                outcome: "automatic repair enabled; bricks will be rebuilt \(delay) after a failure"
+            )
         }
     }
 

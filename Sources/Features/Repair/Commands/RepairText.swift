@@ -39,14 +39,15 @@ enum RepairText {
         let rows = plan.bricks.map {
             [$0.volume, $0.brick, $0.to ?? "-", $0.blocker?.onOneLine ?? "-"]
         }
-        let stop = plan.blocker.map { "no brick would be rebuilt now: \($0.onOneLine)\n" } ?? ""
+        let stop =
+            plan.blocker.map { "automatic repair is currently blocked: \($0.onOneLine)\n" } ?? ""
         return Table(headers: ["VOLUME", "BRICK", "TO", "BLOCKED BY"], rows: rows).text + stop
     }
 
     static func whatIf(_ info: WhatIfInfo) -> String {
         let failure = info.failure.onOneLine
         guard !info.volumes.isEmpty else {
-            return "a failure of \(failure) would affect no started volume\n"
+            return "a failure of \(failure) would not affect any started volume\n"
         }
         let unavailable = info.volumes.count { $0.after == "unavailable" }
         let rows = info.volumes.map {

@@ -75,9 +75,9 @@ struct LayoutCheck: Sendable {
         }
         return FeatureFinding(
             code: "SINGLE_POINT_OF_FAILURE", isError: false, volume: volume,
-            why: "a failure of \(kind) \(name) would make the volume unavailable, because that "
-                + "\(kind) has too many bricks of one set",
-            next: "replace some of those bricks with bricks on other \(kind)s",
+            why: "a failure of \(kind) \(name) would make the volume unavailable, "
+                + "because too many bricks of the same replica or disperse set are on that \(kind)",
+            next: "check the impact, then use replace-brick to move some bricks to other \(kind)s",
             command: "glustercli what-if \(kind) \(name.shellWord)")
     }
 }

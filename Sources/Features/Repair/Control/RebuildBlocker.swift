@@ -43,14 +43,15 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func tooManyNodes(_ count: Int, of total: Int) -> Self {
         Self(
             .tooManyFailures, "too many failures at once (\(count) of \(total) nodes are down)",
-            next: "check the power and the network, and bring the nodes back",
+            next: "check which nodes are down, then check their power and network",
             command: "peer status")
     }
 
     static func tooManyDevices(_ count: Int, of total: Int) -> Self {
         Self(
-            .tooManyFailures, "too many failures at once (\(count) of \(total) devices)",
-            next: "check the controllers and mounts, or replace the devices manually",
+            .tooManyFailures,
+            "too many failures at once (\(count) of \(total) devices have failed)",
+            next: "check the disk controllers and mounts, or replace the devices manually",
             command: "device list")
     }
 
@@ -71,20 +72,23 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func noRedundancy(_ volume: VolumeName) -> Self {
         Self(
             .noCopy, "volume \(volume) has no redundancy",
-            next: "bring the node or disk back, or restore the files from a backup",
+            next: "check which brick is offline, then bring its node or disk back online "
+                + "or restore the files from a backup",
             command: "volume status \(volume)")
     }
 
     static func noCopy(_ volume: VolumeName) -> Self {
         Self(
-            .noCopy, "a set of volume \(volume) has no complete copy online",
-            next: "bring the nodes or disks back", command: "volume status \(volume)")
+            .noCopy, "too few up-to-date bricks are online in one set of volume \(volume)",
+            next: "check which bricks are offline, then bring their nodes or disks back online",
+            command: "volume status \(volume)")
     }
 
     static func notOnDevice(_ volume: VolumeName) -> Self {
         Self(
             .manual, "a brick of volume \(volume) is not on a device that gd2 manages",
-            next: "replace the brick manually", command: "volume status \(volume)")
+            next: "check which brick is offline, then replace it manually",
+            command: "volume status \(volume)")
     }
 
     static func unconfirmedWrites(_ volume: VolumeName) -> Self {
@@ -92,21 +96,23 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             .manual,
             "volume \(volume) has a write quorum of one brick, so a failed brick may have "
                 + "the only copy of some changes",
-            next: "bring the node or disk back, or evacuate it with --failed to accept that loss",
+            next: "check which brick is offline, then bring its node or disk back online, "
+                + "or run glustercli device evacuate with --failed to discard those changes",
             command: "volume status \(volume)")
     }
 
     /// `state` completes the sentence, such as "is offline".
     static func otherBrick(_ name: String, _ state: String, _ volume: VolumeName) -> Self {
         Self(
-            .manual, "another brick in the same set of volume \(volume) (\(name)) \(state)",
-            next: "bring the set's offline bricks back, and let them heal",
+            .manual, "brick \(name), which is in the same set of volume \(volume), \(state)",
+            next: "check for offline bricks, bring them back online and wait for them to heal",
             command: "volume status \(volume)")
     }
 
     static func noSpace(_ reason: String) -> Self {
         Self(
-            .noSpace, reason, next: "add or enable a device, or delete unused volumes",
+            .noSpace, reason,
+            next: "check the free space, then add or enable a device, or delete unused volumes",
             command: "device list")
     }
 
@@ -115,8 +121,9 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             .fence,
             "nodes \(nodes.joined(separator: ", ")) of the same volume are down, and repair "
                 + "fences only one node at a time",
-            next: "bring the nodes back, or power them off and run glustercli device evacuate NODE "
-                + "for each, with --fence for every node that is down",
+            next: "check the nodes and bring them back online, or power them off "
+                + "and run glustercli device evacuate NODE for each one, "
+                + "passing --fence for every node that is down",
             command: "peer status")
     }
 
@@ -124,13 +131,14 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func mayBeRunning(_ node: String, _ evidence: String) -> Self {
         Self(
             .fence, "node \(node) \(evidence), so its bricks may be serving clients",
-            next: "start gd2 on \(node) and check its network, or power the node off",
+            next: "check that gd2 is running and reachable on \(node), or power the node off",
             command: "peer show \(node.shellWord)")
     }
 
     static func refused(_ message: String) -> Self {
         Self(
-            .refused, message, next: "fix the cause; gd2 will retry within 5 minutes",
+            .refused, message,
+            next: "check what is blocking the rebuild, and fix it (gd2 retries within 5 minutes)",
             command: "repair plan")
     }
 }

@@ -48,7 +48,7 @@ enum WhatIf {
     {
         guard let blocker else {
             if seesAll { return (.automatic, nil) }
-            return (.unknown, "the free space depends on volumes that your role does not cover")
+            return (.unknown, "the free space depends on volumes that you are not allowed to view")
         }
         switch blocker.kind {
         case .noCopy: return (.impossible, blocker.reason)

@@ -115,8 +115,8 @@ enum RolloutVerb: String {
         if let problem = problems.min() {
             throw GD2Error(
                 .conflict,
-                "the rollout was not started: \(problem); wait for heals to finish, and stop any "
-                    + "volume that cannot tolerate a node outage"
+                "cannot start the rollout: \(problem); wait for heals to finish, "
+                    + "and stop any volume that cannot tolerate a node outage"
             )
         }
         return record

@@ -12,7 +12,8 @@ private struct SharedStorageAdmission: Admission {
         if case .rename(let volume) = change, volume.isSharedStorage {
             throw GD2Error(
                 .conflict,
-                "cannot rename volume \(volume.name): \(SharedStorage.optionKey) needs this name")
+                "cannot rename volume \(volume.name): "
+                    + "\(SharedStorage.optionKey) requires a volume with this name")
         }
         return []
     }

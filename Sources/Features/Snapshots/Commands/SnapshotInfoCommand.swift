@@ -6,7 +6,7 @@ import RESTAPI
 struct SnapshotInfoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "info",
-        abstract: "Show a snapshot's details and the locations of its brick copies.",
+        abstract: "Show a snapshot's details, including where its bricks are stored.",
         discussion: "Example: glustercli snapshot info before-upgrade")
     @OptionGroup var common: CommonOptions
     @Argument(help: "The snapshot's name.", completion: .snapshots) var name: String

@@ -33,7 +33,7 @@ struct SnapshotClone {
                 set, with: set.filter { !missing.contains($0.index) })
             return set.filter { missing.contains($0.index) }.map {
                 "the snapshot's copy of \(core.name(of: $0)) is unavailable, "
-                    + "so that brick would stay stopped in the clone"
+                    + "so that brick would be offline in the clone"
                     + (isComplete ? "" : "; the clone may have missing or outdated files")
             }
         }

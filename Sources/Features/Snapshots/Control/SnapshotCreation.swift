@@ -37,7 +37,7 @@ struct SnapshotCreation {
         }
         volume = try await core.volume(spec.volume)
         if let served = volume.head.snapshot {
-            let cause = "it serves snapshot \(served.name)"
+            let cause = "it is the read-only volume of snapshot \(served.name)"
             throw GD2Error(
                 .invalid,
                 "cannot take a snapshot of volume \(spec.volume): \(cause); clone that snapshot "
@@ -80,7 +80,7 @@ struct SnapshotCreation {
             throw GD2Error(
                 .conflict,
                 "volume \(volume.name) has reached its limit of \(limit.counted("snapshot")); "
-                    + "delete some first (glustercli snapshot list \(volume.name))")
+                    + "delete a snapshot first (see glustercli snapshot list \(volume.name))")
         }
     }
 

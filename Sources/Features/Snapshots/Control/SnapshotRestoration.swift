@@ -98,7 +98,7 @@ struct SnapshotRestoration {
                 left.isEmpty ? "" : ", and the remaining snapshot copies may be missing files"
             throw GD2Error(
                 .conflict,
-                "\(refusal): \(reasons)\(rest); try a clone instead "
+                "\(refusal): \(reasons)\(rest); try cloning the snapshot instead "
                     + "(glustercli snapshot clone NAME \(name))")
         }
         var emptied: [Int: SnapshotStep.Refill] = [:]

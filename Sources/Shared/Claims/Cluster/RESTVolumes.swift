@@ -19,10 +19,10 @@ package final class RESTVolumes: VolumeAPI {
             "File with the token of a user who has the provisioner role. It is read for each "
             + "request. Root needs no token on a Unix socket.",
         "ca-file":
-            "PEM file with the certificates that verify the endpoints. If empty, the system's "
-            + "CAs are used.",
+            "PEM file with the CA certificates used to verify the endpoints. "
+            + "If empty, the system's CAs are used.",
         "volume-prefix":
-            "Prefix of the volumes, snapshots and pool directories that the plugin creates.",
+            "Name prefix for the volumes, snapshots and pool directories that the plugin creates.",
         "servers":
             "Hosts to fetch volfiles from, in addition to the hosts of a volume's bricks.",
     ]
@@ -137,7 +137,7 @@ package final class RESTVolumes: VolumeAPI {
     private static func grow(_ id: String, to bytes: UInt64, with client: APIClient) async throws {
         let response = try await client.send(API.volumeInfo(id))
         guard let capacity = try response.value.capacity, let tag = response.headers["etag"] else {
-            throw ClaimError(.refused, "cannot grow volume \(id): it was not created by size")
+            throw ClaimError(.refused, "cannot grow volume \(id): it was not created with --size")
         }
         guard capacity < bytes else { return }
         var (client, request) = (client, VolExpandReq(bricks: []))

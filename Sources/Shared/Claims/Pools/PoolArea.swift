@@ -135,7 +135,9 @@ struct PoolArea: Sendable {
     private func reserved(_ key: String) throws -> EntryID? {
         guard let target = try top()?.link(key.bytes)?.text else { return nil }
         guard let id = id(ofDirectory: target), id.key == key else {
-            throw ClaimError(.exists, "\(pool):/\(area.rawValue)/\(key) is not a claim")
+            throw ClaimError(
+                .exists,
+                "\(pool):/\(area.rawValue)/\(key) already exists but was not created by the plugin")
         }
         return id
     }

@@ -58,7 +58,12 @@ extension PoolClaims {
                     + "owner, name or source")
         }
         guard entry.phase != .deleted else {
-            throw ClaimError(.busy, "the previous \(mark.name) is still being deleted; try again")
+            throw ClaimError(
+                .busy,
+                "cannot create \(mark.name): "
+                    + "an earlier claim or snapshot with this name is still being deleted; "
+                    + "try again"
+            )
         }
         return entry.phase == .ready
     }
@@ -78,7 +83,9 @@ extension PoolClaims {
             case .claim(.existing): throw origin.missing
             case .claim(.volume), .snapshot(.snapshot):
                 throw ClaimError(
-                    .invalid, "cannot copy \(origin) into a pool: the copy must be a whole volume")
+                    .invalid,
+                    "cannot copy \(origin) into a pool: the source is not in a pool; "
+                        + "omit the pool parameter to create a separate volume")
             }
         guard let (pool, entry) = try await ready(id, in: area) else { throw origin.missing }
         return Source(origin: origin, area: area, pool: pool, entry: entry)

@@ -48,7 +48,8 @@ extension PoolClaims {
         guard claimBytes <= total else {
             throw ClaimError(
                 .outOfRange,
-                "cannot allocate \(ByteSize.text(claimBytes)): pool \(pool.name) has only "
+                "cannot allocate \(ByteSize.text(claimBytes)): "
+                    + "the total size of pool \(pool.name) is only \(ByteSize.text(total))"
                     + ByteSize.text(total))
         }
     }
@@ -62,8 +63,8 @@ extension PoolClaims {
         guard condition == "healthy" || condition == "degraded" else {
             throw ClaimError(
                 .unavailable,
-                "cannot list the files of pool \(pool.name): its condition is "
-                    + "\(condition ?? "unknown"); see glustercli doctor")
+                "cannot list the files in pool \(pool.name): "
+                    + "the volume's health is \(condition ?? "unknown"); see glustercli doctor")
         }
     }
 
@@ -99,7 +100,8 @@ extension PoolClaims {
     private func usable(_ name: String, isFresh: Bool) async throws -> VolumeInfo {
         guard let pool = try await api.volume(name, isFresh: isFresh), pool.state == .started else {
             throw ClaimError(
-                .refused, "pool \(name) is not a started volume; see glustercli volume list")
+                .refused,
+                "pool volume \(name) does not exist or is not started; see glustercli volume list")
         }
         guard pool.metadata[VolumeClaims.Key.volume] != name else {
             throw ClaimError(.invalid, "volume \(name) belongs to a claim and cannot be a pool")

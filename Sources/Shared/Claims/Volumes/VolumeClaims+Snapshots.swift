@@ -52,8 +52,8 @@ extension VolumeClaims {
         if let other = snapshots.first(where: { mark(of: $0) == nil })?.info.name {
             throw ClaimError(
                 .refused,
-                "cannot delete volume \(volume.name): it has snapshot \(other), which "
-                    + "\(owner.name) did not take; run glustercli snapshot delete \(other)")
+                "cannot delete volume \(volume.name): its snapshot \(other) was not created by "
+                    + "\(owner.name); run glustercli snapshot delete \(other) first")
         }
         guard !snapshots.isEmpty else { return try await stopAndDelete(volume) }
         try await api.apply(.setMetadata(id: volume.id, [Key.phase: Claim.Phase.deleted.rawValue]))
@@ -71,7 +71,9 @@ extension VolumeClaims {
         case .claim(.existing): throw origin.missing
         case .claim(.directory), .snapshot(.copy):
             throw ClaimError(
-                .invalid, "cannot copy \(origin) to a whole volume: specify a pool for the copy")
+                .invalid,
+                "cannot copy \(origin) to a separate volume: the source is in a pool; "
+                    + "set the pool parameter for the copy")
         case .snapshot(let handle):
             guard case .snapshot(let volume, let name, _) = handle,
                 try await api.volume(volume, isFresh: true) != nil,

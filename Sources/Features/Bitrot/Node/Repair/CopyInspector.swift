@@ -102,14 +102,15 @@ final class CopyInspector: Sendable {
             copy.names.count + 1 == Int(status.st_nlink)
         else {
             return ScrubbedCopy(
-                failure: "has not recorded all hard links; restore the file through a mount")
+                failure: "has no record of some of the file's hard links; "
+                    + "restore the file from a backup through a client mount")
         }
         // If a directory is healed from the brick that has lost a name, the name is deleted on the
         // other bricks (afr-self-heal-name.c, `__afr_selfheal_name_do`).
         for directory in Set(copy.names.map { CorruptedCopy.split($0).directory })
         where try !Self.accused(by: "\(brick.path)/\(directory)", brick, volume).isEmpty {
             return ScrubbedCopy(
-                failure: "has a pending heal for the file's directory; wait for the heal")
+                failure: "has a pending heal for the file's directory; wait for the heal to finish")
         }
         copy.accused = try Self.accused(by: handle.path, brick, volume)
         copy.version = try handle.attribute("trusted.ec.version") ?? []

@@ -50,7 +50,7 @@ enum TrashRoutes {
             let names = survey.failures.keys.map(core.peerName).sorted().joined(separator: ", ")
             throw GD2Error(
                 .unavailable,
-                "cannot empty the trash on \(names): no response; "
+                "cannot empty the trash on unreachable nodes (\(names)); "
                     + "the trash was emptied on all other nodes"
             )
         })

@@ -97,7 +97,8 @@ struct ThinPool: DeviceProvider {
             try await group.createPool(Self.pool, percent: 95, metadataMiB: metadataMiB)
         }
         guard let pool = try await group.volumes()[Self.pool] else {
-            throw GD2Error(.unavailable, "lvs does not list the new pool \(name)/\(Self.pool)")
+            throw GD2Error(
+                .unavailable, "cannot find thin pool \(name)/\(Self.pool) after creating it")
         }
         if !pool.failsWhenFull { try await group.failWhenFull(Self.pool) }
         return pool

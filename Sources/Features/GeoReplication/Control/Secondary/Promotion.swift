@@ -9,7 +9,8 @@ import RESTAPI
 enum Promotion {
     static let routes = [
         route(
-            API.georepPromote, "would become writable and block access from the original primary",
+            API.georepPromote,
+            "would become writable, and the original primary would lose access to it",
             promote),
         route(API.georepDemote, "would become a read-only secondary again", demote),
     ]

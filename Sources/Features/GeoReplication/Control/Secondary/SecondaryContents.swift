@@ -28,9 +28,9 @@ enum SecondaryContents {
         guard names.isEmpty || isForced else {
             throw GD2Error(
                 .conflict,
-                "\(refusal): it has files (\(examples)) that would be "
-                    + "overwritten or deleted; use an empty volume, or add --force if the "
-                    + "secondary is an earlier copy of \(volume.name)")
+                "\(refusal): the secondary volume contains files (\(examples)) "
+                    + "that would be overwritten or deleted; use an empty volume, "
+                    + "or add --force if the secondary is an earlier copy of \(volume.name)")
         }
         return names.isEmpty
     }

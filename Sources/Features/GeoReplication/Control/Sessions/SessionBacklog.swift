@@ -37,7 +37,8 @@ struct SessionBacklog {
             code: "GEO_REPLICATION_BEHIND", isError: false, volume: volume.name,
             why: "changes have been waiting for \(Int64(now - oldest).durationText) to be copied "
                 + "to \(session.remote)",
-            next: "wait for the session to catch up, or check the network and raise sync-jobs",
+            next: "check whether the session is catching up; "
+                + "if not, check the network and increase the sync-jobs option",
             command: "glustercli geo-replication status \(volume.name)")
         if session.state != .started {
             let verb = session.state == .paused ? "resume" : "start"

@@ -129,8 +129,9 @@ struct SessionCreation {
                     "cannot query volume \(remote.volume) on \(remote.host) from "
                         + "\(core.peerName(peer)): \(error.message)"
                         + (isMissingKey
-                            ? "; the secondary must first accept this volume's key "
-                                + "(glustercli geo-replication key \(volume.name))" : ""),
+                            ? "; get this volume's key with "
+                                + "glustercli geo-replication key \(volume.name), "
+                                + "then authorize it at the secondary site" : ""),
                     fields: isMissingKey ? ["reason": GeorepCreateReq.missingKey] : [:])
             }
         }

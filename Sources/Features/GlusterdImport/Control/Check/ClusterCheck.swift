@@ -164,9 +164,10 @@ struct ClusterCheck: Sendable {
             return ofSessions + [
                 check.finding(
                     .snapshotsLeft,
-                    "these snapshots stay on their disks, but gd2 will not manage them: "
+                    "these snapshots will remain on disk, but gd2 will not manage them: "
                         + converted.omitted.joined(separator: ", "),
-                    next: "before you import, copy any files that you need out of these snapshots",
+                    next:
+                        "check these snapshots, and copy out any files you need before the import",
                     "gluster snapshot status volume \(volume.name)", isError: false)
             ]
         } catch {

@@ -62,7 +62,8 @@ struct HostCheck {
             guard key != "nfs-ganesha" else {
                 return Self.warning(
                     .ganesha, "gd2 does not manage NFS-Ganesha's exports or its HA cluster",
-                    next: "maintain the export files and Pacemaker by hand after the import",
+                    next: "check the HA cluster, and plan to manage Pacemaker "
+                        + "and the export files manually after the import",
                     "pcs status")
             }
             return Self.warning(
@@ -98,18 +99,18 @@ struct HostCheck {
             }
             return warning(
                 .settingLeft, "gd2 ignores option \(detail) \(value) in \(path)",
-                next ?? "gd2 has no equivalent; check whether you need the option")
+                next ?? "gd2 has no equivalent option; check whether you still need this one")
         case .mountBroker:
             let user = detail.drop { $0 != "." }.dropFirst()
             return warning(
                 .mountBroker,
-                "geo-replication sessions that log in as \(user) to write to \(value) will stop",
+                "incoming geo-replication sessions to \(value) will stop working for user \(user)",
                 "after the import, add this user to the mountbroker again for each volume",
                 "gluster-mountbroker add \(value.prefix { $0 != "," }) \(user)")
         case .environment:
             return warning(
                 .settingLeft, "gd2 ignores \(detail) in \(path)",
-                "use the corresponding setting in /etc/gd2, if you need it")
+                "check whether you need this setting, and if so, set its equivalent in /etc/gd2")
         case .unit:
             return warning(
                 .unitLeft, "the settings in \(path) do not apply to gd2's services or bricks",
@@ -119,16 +120,19 @@ struct HostCheck {
         case .hook:
             return warning(
                 .hookLeft, "\(path) will not run, because gd2 has no \(detail) hooks",
-                "run the script by hand when needed")
+                "check what the script does, and run it manually when needed")
         case .reference:
             return warning(
                 .scriptBreaks, "\(path) depends on \(detail), which gd2 does not provide",
-                "edit the file to use the gluster command, glustercli events or journalctl instead")
+                "check the file, and change it to use the gluster command, "
+                    + "glustercli events or journalctl instead")
         case .filter:
             return warning(
                 .filterLeft,
                 "gd2 does not run the volfile filter \(path), so its changes will not be applied",
-                "replace the filter with volume options before the import")
+                "check what the filter changes, "
+                    + "and replace it with volume options before the import"
+            )
         case .group:
             return warning(
                 .groupLeft, "option group \(detail) is not imported",
@@ -138,13 +142,15 @@ struct HostCheck {
             return warning(
                 .settingLeft,
                 "gd2 accepts unencrypted connections on port 24007 even though \(path) exists",
-                "set require-encryption in /etc/gd2/gd2-pmap.toml", "man gd2-pmap")
+                "set require-encryption in /etc/gd2/gd2-pmap.toml; for details, see", "man gd2-pmap"
+            )
         case .nfsServer:
             let names = volumes.filter(\.isExportedByNFS).map(\.info.name)
             guard !names.isEmpty else { return nil }
             return warning(
                 .nfsServer, "gd2 has no NFS server, so NFS mounts of \(Self.list(names)) will fail",
-                "move the NFS clients to NFS-Ganesha before the import", "showmount -a \(node)")
+                "check which clients use NFS, and move them to NFS-Ganesha before the import",
+                "showmount -a \(node)")
         case .unreadable:
             return warning(
                 .hostUnchecked, "cannot check \(path): \(detail)",

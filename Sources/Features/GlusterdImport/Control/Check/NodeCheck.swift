@@ -81,8 +81,8 @@ struct NodeCheck: Sendable {
             .node(
                 .nodeMissing, name,
                 "the node is a glusterd peer, but has not joined the gd2 cluster",
-                next: "install gd2 on \(name), create a token on this node, then run the printed "
-                    + "command on \(name)",
+                next: "install gd2 on \(name), then run this command on a gd2 node "
+                    + "to get the join command for \(name)",
                 "glustercli peer token create", isError: false)
         }
     }
@@ -127,8 +127,8 @@ struct NodeCheck: Sendable {
                 kind: "cluster",
                 name: nil,
                 why:
-                    "cluster.brick-multiplex is on, but gd2 can neither take over multiplexed "
-                    + "brick processes nor import the option",
+                    "cluster.brick-multiplex is on, but gd2 cannot import this option "
+                    + "or take over multiplexed brick processes",
                 next: "check that each node has enough memory for one process per brick",
                 command: "gluster volume status all mem")
         ]

@@ -20,7 +20,7 @@ extension VolumeCheck {
             finding(
                 .protectionLost,
                 "the import would drop an option that protects the volume's files: \(reason)",
-                next: "correct the option, or reset it if the volume does not need it",
+                next: "check the option's value, then correct it or reset it if it is not needed",
                 "gluster volume get \(name) \(key)")
         }
         let others = sorted.filter { !protects($0.key) }.map(\.value)

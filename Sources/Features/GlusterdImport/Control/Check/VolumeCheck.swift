@@ -31,8 +31,8 @@ struct VolumeCheck: Sendable {
                     "its configuration differs between \(there) and \(here) (\(keys)), "
                         + "which makes glusterd reject the peer",
                     next: isTie
-                        ? "decide which configuration is correct, then stop glusterd and copy "
-                            + "that volume directory to the other nodes"
+                        ? "check which node has the correct configuration, then stop glusterd "
+                            + "and copy that node's /var/lib/glusterd/vols/\(name) to the others"
                         : "the import uses the configuration on \(copies.kept[0]); check that it "
                             + "is the correct one",
                     "cat /var/lib/glusterd/vols/\(name)/info", isError: isTie))
@@ -43,7 +43,8 @@ struct VolumeCheck: Sendable {
                 finding(
                     .copyOld,
                     "the volume's configuration is missing or out of date on \(Self.list(late))",
-                    next: "reconnect the peers so that glusterd syncs the configuration",
+                    next: "check that the peers are connected, "
+                        + "so that glusterd can sync the configuration",
                     "gluster peer status",
                     isError: false))
         }
@@ -83,7 +84,8 @@ struct VolumeCheck: Sendable {
             findings.append(
                 finding(
                     .filesMoving, "a rebalance or brick removal is still in progress",
-                    next: "wait for it to finish, and commit any pending brick removal",
+                    next: "check the progress, wait for the operation to finish, "
+                        + "then commit any pending brick removal",
                     "gluster volume status \(name) tasks"))
         }
         return findings

@@ -112,7 +112,7 @@ extension TakeOver {
                 throw refusal(
                     "cannot check the server quorum of glusterd on \(name); "
                         + "run gluster pool list on \(name), "
-                        + "or pass --all to switch all nodes at once")
+                        + "or pass --all to convert all nodes at once")
             }
             let ratio = records[name]?.options["cluster.server-quorum-ratio"].flatMap {
                 Double($0.prefix { $0 != "%" })
@@ -124,9 +124,9 @@ extension TakeOver {
                 continue
             }
             throw refusal(
-                "glusterd on \(name) would lose its server quorum and stop bricks of volume "
-                    + "\(guarded.info.name); wait until all nodes are up, "
-                    + "or pass --all to switch all nodes at once"
+                "glusterd on \(name) would lose server quorum "
+                    + "and stop the bricks of volume \(guarded.info.name); "
+                    + "wait until all nodes are up, or pass --all to convert all nodes at once"
             )
         }
     }

@@ -55,7 +55,7 @@ enum SnapshotHealth {
         var finding = FeatureFinding(
             code: "SNAPSHOT_INCOMPLETE", isError: missing.isLost, volume: volume.name,
             why: "in snapshot \(name), \(missing.warning)\(more)",
-            next: "bring the missing disk or node back online",
+            next: "check which disk or node is missing, and bring it back online",
             command: "glustercli snapshot status \(name.shellWord)")
         // The disk of an offline brick may only be unmounted.
         let offline = volume.topology.bricks.filter { !online.contains($0.id) }
@@ -63,12 +63,12 @@ enum SnapshotHealth {
             !offline.contains { $0.peer == brick.peer && $0.path == brick.path }
         }
         if snapshots[name]?.blockers(among: { lost.contains($0) }) != nil {
-            finding.next = "delete the snapshot, unless you can attach the old disks again"
+            finding.next = "if you cannot reattach the original disks, delete the snapshot"
             finding.command = "glustercli snapshot delete \(name.shellWord)"
         } else if !lost.isEmpty, lost.count == missing.gone.count {
             finding.next =
-                "the remaining copies are still readable; take a new snapshot, and delete "
-                + "\(name) when you no longer need it"
+                "the snapshot is still readable from its other bricks; check its status, "
+                + "take a new snapshot, and delete \(name) when you no longer need it"
         }
         return finding
     }

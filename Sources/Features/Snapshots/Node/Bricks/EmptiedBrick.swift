@@ -43,8 +43,8 @@ struct EmptiedBrick: BrickCopy {
         guard CloneXattrs.owner(of: path) == volume else {
             throw GD2Error(
                 .conflict,
-                "\(path) has a missing or wrong volume ID; its disk may not be mounted; "
-                    + "mount the disk or replace the brick first")
+                "\(path) has a missing or incorrect volume ID; "
+                    + "check that its disk is mounted, or replace the brick first")
         }
         guard gd2_is_mounted(path) == 0 else {
             throw GD2Error(
