@@ -52,6 +52,7 @@ let x509 = product("X509", of: "swift-certificates")
 
 /// The directories of Sources/Features, each with the parts that it does not have.
 let features: KeyValuePairs<String, [String]> = [
+    "Backups": ["Model", "Control", "Node", "Commands"],
     "Bitrot": [], "BlockVolumes": [], "BrickDetails": [], "Devices": [], "Exports": [],
     "GeoReplication": [],
     "Gfproxy": ["API", "Control", "Node", "Commands"], "GlusterdImport": [],
