@@ -7,6 +7,7 @@ node_start
 on() { "${@:2}"; }
 . Tests/e2e/sites
 site 1
+small_disk 1 /run/bricks
 
 geo() { cli geo-replication "$1" "$V" "localhost::$V-copy" "${@:2}"; }
 gluster_geo() { gluster volume geo-replication "$V" "localhost::$V-copy" "$@"; }

@@ -5,6 +5,7 @@
 nodes_start 3
 nodes_join 2
 B=/run/bricks
+for i in 1 2; do small_disk $i $B; done
 cli_on 1 volume create gv0 replica 2 h{1,2}:$B/a h{1,2}:$B/b force --create-brick-dir || fail create
 settle 3
 cli_on 3 volume create copy h3:$B/a h3:$B/b force --create-brick-dir || fail copy

@@ -5,8 +5,10 @@
 
 feature GlusterdImport
 boot start 2 || fail boot
+# Geo-replication counts all that is used on the primary's file system, and /data is on this machine's disk.
+check disk 'truncate -s 1G /data/disk.img && mkfs.ext4 -q /data/disk.img && mkdir /data/disk && mount -o loop /data/disk.img /data/disk'
 check glusterd 'printf "UUID=%s\noperating-version=100000\n" $(cat /proc/sys/kernel/random/uuid) >/var/lib/glusterd/glusterd.info &&
-    systemctl start glusterd && gluster --mode=script volume create gv0 h1:/data/gv0 force && systemctl stop glusterd'
+    systemctl start glusterd && gluster --mode=script volume create gv0 h1:/data/disk/gv0 force && systemctl stop glusterd'
 sandboxed_start 3
 await "glusterd's volume is not ready" 'glustercli import check | grep "^gv0 .* yes"'
 gd2 import volumes

@@ -206,7 +206,8 @@ inject_paused() {
     local key
     HOST=h2 check sshd 'ln -sf /usr/lib/gd2/gluster /usr/sbin/gluster && mkdir -p /run/sshd && ssh-keygen -q -t ed25519 -N "" -f /run/sshd/key &&
         systemd-run -q /usr/sbin/sshd -D -f /dev/null -h /run/sshd/key -o PermitRootLogin=prohibit-password'
-    create "h1:/data/$v" force; serve
+    add_disk h1 "$v"
+    create "h1:/mnt/disk-$v/brick"; serve
     gd2 volume create secondary "h2:/data/$v" force
     gd2 volume start secondary
     key=$(on h1 glustercli geo-replication key "$v" -o name) || fail "cannot create a key"
@@ -408,8 +409,8 @@ restore_nodes
 # The slow faults are injected first and checked last.
 slow=(paused corrupted stalled unplugged)
 quick=(missing empty stopped unhealed contents mode gfid closed uneven full limited inodes snapped)
-check "cannot create a directory" 'mkdir /data/images'
-gd2 device add h1 /data/images --tags images --provisioner loop
+add_disk h1 images 4G mkfs.ext4
+gd2 device add h1 /mnt/disk-images --tags images --provisioner loop
 each inject 0 5 "${slow[@]}" "${quick[@]}"
 each resolved 20 1 pmap brickd maintenance
 each detect 50 1 "${quick[@]}" "${slow[@]}"

@@ -3,6 +3,7 @@
 . Tests/e2e/nodes.sh
 . Tests/e2e/sites
 nodes_start 4
+for i in 1 2 3 4; do small_disk $i /run/bricks; done
 for pair in "1 2 gv0" "3 4 copy"; do
     set -- $pair
     line=$(cli_on $2 peer pair) && cli_on $1 ${line#glustercli } && settle $1 $2 && cli_on $1 volume create $3 replica 2 h{$1,$2}:/run/bricks/b force || fail "site of $3"
