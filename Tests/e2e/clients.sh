@@ -15,6 +15,14 @@ on 2 mount -t glusterfs -o transport=tcp h1:/gv0 /run/mnt || fail "mount -o tran
 on 2 grep -q "available volfile servers: 10.9.0.2:24007" /var/log/glusterfs/run-mnt.log || fail "the client knows no other server"
 on 2 umount /run/mnt
 
+say "a mount of 127.0.0.1 still gets volfiles after gd2-pmap restarts"
+on 2 mount -t glusterfs 127.0.0.1:/gv0 /run/mnt || fail "cannot mount 127.0.0.1"
+on 2 node_hold gd2-pmap; on 2 node_release gd2-pmap
+must volume set gv0 performance.quick-read off
+has_new_graph() { on 2 sh -c 'ls /run/mnt && cd /run/mnt/.meta/graphs/active && test -d gv0-client-0 -a ! -d gv0-quick-read'; }
+wait_for 60 "the new volfile" has_new_graph || fail "$(on 2 tail /var/log/glusterfs/run-mnt.log)"
+on 2 umount /run/mnt
+
 # A mount on a node is trusted only if it fetches its volfile over the local socket, so h1's brick does not trust this one.
 mounts() { # ALLOW yes|no: checks whether a mount from h2's address succeeds
     cli_on 1 volume set gv0 auth.allow "$1" >/dev/null || fail "auth.allow $1"

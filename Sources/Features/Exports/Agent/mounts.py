@@ -43,8 +43,6 @@ class Mount:
     def start(self) -> None:
         self.stop()
         os.makedirs(self.path, exist_ok=True)
-        # A FUSE client of 127.0.0.1 gets no more volfiles after a restart of gd2-pmap, because it tries the next
-        # server from the same source address (rpc-transport/socket/src/socket.c, `socket_connect`).
         self._process = subprocess.Popen(
             ["/usr/sbin/glusterfs", "--no-daemon", "-s", "/run/glusterd.socket", "--volfile-server-transport=unix",
              "--volfile-id=" + self._volume, "--log-file=" + self.log, "--log-level=WARNING", *self._options,

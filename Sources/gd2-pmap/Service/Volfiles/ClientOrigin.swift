@@ -7,6 +7,8 @@ struct ClientOrigin: Hashable {
     /// The name of the client's network, or nil if it is not in any.
     let network: String?
     let isServer: Bool
+    /// Whether the client connects over TCP from a loopback address.
+    let isLoopback: Bool
     /// Whether the client uses TLS to connect to bricks.
     let encrypts: Bool
     /// Whether the client's network requires TLS but the client is not using it.
@@ -17,6 +19,7 @@ struct ClientOrigin: Hashable {
     init(_ peer: RPCPeer, networks: NetworkMap, servers: Set<[UInt8]>) {
         // systemd's socket reports IPv4 addresses as IPv4-mapped IPv6 addresses.
         var found = networks.back
+        isLoopback = IPAddress(bytes: peer.remote)?.isLoopback ?? false
         if let remote = IPAddress(bytes: peer.remote), let own = IPAddress(bytes: peer.own) {
             isServer = remote.isLoopback || servers.contains(remote.bytes)
             if !isServer || found == nil {

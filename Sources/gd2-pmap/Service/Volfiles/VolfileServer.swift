@@ -290,7 +290,10 @@ final class VolfileServer: Sendable {
             }
             let volfile = try volgen.volfile(
                 of: volume, for: role, audience: audience, context: context)
-            let servers = role == .client ? Self.otherServers(of: volume, cluster, hosts) : []
+            // A client reconnects from its previous source address (socket.c, `socket_connect`).
+            // From a loopback address, it would retry an unreachable backup server forever.
+            let failsOver = role == .client && !key.origin.isLoopback
+            let servers = failsOver ? Self.otherServers(of: volume, cluster, hosts) : []
             return Rendered(
                 volfile, volume: volume.name, isBrick: role != .client,
                 servers: servers.flatMap(GlusterRelease.closest(to: audience.opVersion).forms),
