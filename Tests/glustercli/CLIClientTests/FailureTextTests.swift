@@ -26,6 +26,13 @@ import Testing
         #expect(message.contains("--cacert FILE") && message.contains("--insecure"))
     }
 
+    @Test(arguments: ["CERTIFICATE_VERIFY_FAILED", "WRONG_VERSION_NUMBER"])
+    func otherProgramsAreNotToldToUseFlags(reason: String) throws {
+        let message = try #require(
+            TLSFailure.message(Self.boringSSL(reason), "https://h:24007", setting: "ca-file"))
+        #expect(message.hasSuffix("specify its CA with ca-file") && !message.contains("--"))
+    }
+
     @Test func handshakeErrorsHideBuildPaths() throws {
         for reason in ["CERTIFICATE_VERIFY_FAILED", "WRONG_VERSION_NUMBER", "reason(1116)"] {
             let message = try #require(

@@ -172,8 +172,10 @@ package final class RESTVolumes: VolumeAPI {
             }
             credentials = .token(token)
         }
-        return try APIClient(
+        var client = try APIClient(
             endpoint: endpoint, credentials: credentials, trust: trust, timeout: Limits.requestTime)
+        client.caSetting = "the setting ca-file"
+        return client
     }
 
     private static func ifFound<Value>(_ body: () async throws -> Value) async throws -> Value? {

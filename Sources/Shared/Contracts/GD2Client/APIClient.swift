@@ -21,6 +21,8 @@ public struct APIClient: Sendable {
     public var warn: @Sendable (String) -> Void = { _ in }
     /// Called when gd2-rest has recorded a request as part of the current span.
     public var onTraced: @Sendable (APIClient) -> Void = { _ in }
+    /// The caller's setting for the CA. Certificate errors name it instead of glustercli's flags.
+    public var caSetting: String?
 
     /// Precedes the path of each request.
     private let base: String
@@ -169,7 +171,7 @@ public struct APIClient: Sendable {
     /// an idle timeout ends it.
     func start(_ request: HTTPClientRequest) async throws(GD2Error) -> HTTPClientResponse {
         do { return try await http.execute(request, deadline: .distantFuture) } catch {
-            throw GD2Error(.unavailable, Self.unreached(error, endpoint))
+            throw GD2Error(.unavailable, unreached(error))
         }
     }
 
@@ -234,7 +236,7 @@ public struct APIClient: Sendable {
                     Self.isRefusal(error)
                     || (isRepeatable || request.method == .GET) && Self.isBroken(error)
                 guard isWorthIt, attempt < Self.connectTries else {
-                    throw GD2Error(.unavailable, Self.unreached(error, endpoint))
+                    throw GD2Error(.unavailable, unreached(error))
                 }
                 try await Task.sleep(for: .milliseconds(Self.connectPauseMs))
             }
@@ -242,8 +244,8 @@ public struct APIClient: Sendable {
         throw GD2Error(.unavailable, "cannot connect to \(endpoint)")
     }
 
-    private static func unreached(_ error: any Error, _ endpoint: String) -> String {
-        if let message = TLSFailure.message(error, endpoint) { return message }
+    private func unreached(_ error: any Error) -> String {
+        if let message = TLSFailure.message(error, endpoint, setting: caSetting) { return message }
         let reason =
             (error as? IOError).map { String(cString: strerror($0.errnoCode)) } ?? "\(error)"
         return "cannot connect to \(endpoint): \(reason); check systemctl status gd2-rest"
