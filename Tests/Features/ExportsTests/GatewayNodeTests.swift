@@ -127,6 +127,7 @@ import Testing
             let after = site.state.withLock { $0.settings }
             try await sync.run()
             #expect(node.commands.withLock { $0 } == ["enable gluster-gateway@office"])
+            #expect(try files.ports().map(\.port) == [445])
             for restored in [before, [:]] {
                 site.state.withLock { $0.settings = restored }
                 try await sync.run()
@@ -139,6 +140,17 @@ import Testing
             try await sync.run()
             #expect(node.commands.withLock { $0.last } == "disable gluster-gateway@office")
             #expect(!files.exist)
+        }
+    }
+
+    @Test func damagedConfigurationIsNotAnEmptyListOfPorts() async throws {
+        try await TemporaryFolder.with { directory in
+            let files = GatewayFiles(Node(ExportSite(), in: directory))
+            try FileManager.default.createDirectory(
+                atPath: files.directory + "/office", withIntermediateDirectories: true)
+            #expect(try files.ports().isEmpty)
+            try Data("{".utf8).write(to: URL(filePath: files.directory + "/office/config.json"))
+            #expect(throws: GD2Error.self) { try files.ports() }
         }
     }
 

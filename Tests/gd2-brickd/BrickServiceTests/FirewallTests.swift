@@ -62,6 +62,16 @@ import Testing
         #expect(done.opened.count == 1)
     }
 
+    @Test func noPortIsClosedWhileSomeAreUnknown() throws {
+        let firewall = FakeFirewall()
+        let (nfs, brick) = (Opening(zone: "eth0", port: 2_049), Opening(zone: "eth0", port: 49_152))
+        firewall.ports = [nfs]
+        let done = try FirewallChange(
+            places: [place(49_152, "eth0")], opened: [nfs], last: [nfs], isComplete: false
+        ).carryOut(on: firewall)
+        #expect(firewall.ports == [nfs, brick] && done.opened == [nfs, brick])
+    }
+
     @Test func portsAreLimitedToTheNetworksThatNeedThem() throws {
         var state = ClusterState()
         let id = PeerID(high: 0, low: 1)

@@ -3,6 +3,7 @@ import Feature
 import FeatureAPI
 import FeatureModel
 import Formats
+import GD2Error
 import Glibc
 import GlusterModel
 import HostSystem
@@ -12,7 +13,8 @@ extension NodePart {
     static let exports = NodePart(
         handlers: GatewayHandlers.all, mounted: GatewayHandlers.mounted,
         reconcilers: [GatewaySync.reconciler], observer: GatewayEvacuation(),
-        measureNode: { GatewayFiles($0).metrics }, ports: { GatewayFiles($0).ports })
+        measureNode: { GatewayFiles($0).metrics },
+        ports: { node throws(GD2Error) in try GatewayFiles(node).ports() })
 }
 
 /// Moves the addresses away before gd2-brickd stops the bricks for maintenance.
@@ -39,6 +41,7 @@ struct GatewayEvacuation: VolumeObserver {
 }
 
 extension GatewayFiles {
+    /// Empty if the gateways cannot be listed, which `GatewaySync` reports.
     var metrics: [MetricSample] {
         ((try? reports()) ?? [:]).flatMap { name, report in
             let labels = ["gateway": name]
@@ -54,7 +57,17 @@ extension GatewayFiles {
         }
     }
 
-    var ports: [FirewallPort] {
-        ((try? names()) ?? []).flatMap { bundle($0)?.ports(of: $0) ?? [] }
+    func ports() throws(GD2Error) -> [FirewallPort] {
+        var ports: [FirewallPort] = []
+        for name in try names() {
+            let path = "\(directory)/\(name)/config.json"
+            if let bundle = bundle(name) {
+                ports += bundle.ports(of: name)
+            } else if access(path, F_OK) == 0 || errno != ENOENT {
+                throw GD2Error(
+                    .unavailable, "cannot read the ports of gateway \(name) from \(path)")
+            }
+        }
+        return ports
     }
 }

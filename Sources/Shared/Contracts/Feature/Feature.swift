@@ -67,14 +67,14 @@ public struct NodePart: Sendable {
     /// Returns metrics that belong to no volume.
     public let measureNode: (@Sendable (any NodeTools) async -> [MetricSample])?
     /// Returns the ports of the feature's servers, which gd2-brickd opens in the firewall.
-    public let ports: (@Sendable (any NodeTools) async -> [FirewallPort])?
+    public let ports: (@Sendable (any NodeTools) async throws(GD2Error) -> [FirewallPort])?
 
     public init(
         steps: [any StepAction] = [], handlers: [NodeHandler] = [], mounted: [MountedWork] = [],
         reconcilers: [NodeReconciler] = [], observer: (any VolumeObserver)? = nil,
         measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])? = nil,
         measureNode: (@Sendable (any NodeTools) async -> [MetricSample])? = nil,
-        ports: (@Sendable (any NodeTools) async -> [FirewallPort])? = nil
+        ports: (@Sendable (any NodeTools) async throws(GD2Error) -> [FirewallPort])? = nil
     ) {
         self.steps = steps
         self.handlers = handlers

@@ -35,6 +35,8 @@ struct FirewallChange {
     let last: Set<Opening>?
     /// The addresses of all nodes, which select source zones for a port without subnets.
     var nodes: [String] = []
+    /// False if some needed ports are unknown. No port is closed then.
+    var isComplete = true
 
     func carryOut(
         on firewall: some HostFirewall
@@ -54,12 +56,12 @@ struct FirewallChange {
         // A firewalld reload closes all of these ports, so checking one is enough.
         var isWhole = last != nil
         if isWhole, let one = opened.first { isWhole = try firewall.isOpen(one.port, in: one.zone) }
-        var now = opened.intersection(wanted)
+        var now = isComplete ? opened.intersection(wanted) : opened
         for opening in wanted.subtracting(isWhole ? last ?? [] : [])
         where try firewall.open(opening.port, in: opening.zone) {
             now.insert(opening)
         }
-        for opening in opened.subtracting(wanted) {
+        for opening in opened.subtracting(now) {
             _ = try firewall.close(opening.port, in: opening.zone)
         }
         return (now, wanted)

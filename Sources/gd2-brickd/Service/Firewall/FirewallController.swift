@@ -111,8 +111,14 @@ actor FirewallController {
         failure = nil
         guard let needed = NeededPorts(await supervisor.cluster) else { return }
         var ports = needed.list(bricks: await supervisor.brickPorts)
-        ports += await NeededPorts.ofFeatures(on: node)
-        await callHook(ports)
+        var isComplete = true
+        do {
+            ports += try await NeededPorts.ofFeatures(on: node)
+            await callHook(ports)
+        } catch {
+            isComplete = false
+            failure = error.message
+        }
         // Many bricks have the same networks.
         var interfaces: [[String]: [String]] = [:]
         for networks in Set(ports.map(\.networks)) {
@@ -123,7 +129,8 @@ actor FirewallController {
                 port: $0.port, interfaces: interfaces[$0.networks] ?? [], subnets: $0.from)
         }
         let change = FirewallChange(
-            places: places, opened: opened, last: wanted, nodes: needed.nodeAddresses)
+            places: places, opened: opened, last: wanted, nodes: needed.nodeAddresses,
+            isComplete: isComplete)
         do {
             let result = try await NIOThreadPool.singleton.runIfActive {
                 Result { () throws(FirewalldError) in try change.carryOut(on: Firewalld()) }

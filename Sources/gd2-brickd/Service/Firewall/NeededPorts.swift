@@ -68,13 +68,13 @@ struct NeededPorts {
                     .unavailable,
                     "cannot read the node or network configuration from the store")
             }
-            return needed.list(bricks: await supervisor.brickPorts) + (await ofFeatures(on: node))
+            return try await needed.list(bricks: supervisor.brickPorts) + ofFeatures(on: node)
         }
     }
 
-    static func ofFeatures(on node: any NodeTools) async -> [FirewallPort] {
+    static func ofFeatures(on node: any NodeTools) async throws(GD2Error) -> [FirewallPort] {
         var ports: [FirewallPort] = []
-        for part in NodePart.all { ports += await part.ports?(node) ?? [] }
+        for part in NodePart.all { ports += try await part.ports?(node) ?? [] }
         return ports
     }
 
