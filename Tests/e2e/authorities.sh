@@ -170,7 +170,7 @@ before=$(names 1)
 # h3 may have been the leader.
 exchanged() { cli_on 4 cluster authority exchange >"$E2E_DISK/said" 2>&1; }
 wait_for 30 exchange exchanged || { cat "$E2E_DISK/said"; fail "exchange on h4"; }
-grep "the rotation waits for h3 to become reachable" "$E2E_DISK/said" || fail "it is not said that h3 is away"
+grep "the rotation cannot finish until gd2 can reach h3" "$E2E_DISK/said" || fail "it is not said that h3 is away"
 waits() { cli_on 1 cluster authority show | grep "Waiting for: h3: node is unreachable; start it or, if it is permanently gone, run glustercli peer remove h3 --force"; }
 wait_for 40 waits waits || { show 1; fail "it does not wait for h3"; }
 retry cli_on 1 volume set gv0 user.x 1 || fail "no change while it waits"

@@ -59,7 +59,7 @@ test_question_without_rest() {
     node_hold gd2-rest
     answer_no "$BIN/glustercli" volume delete "$V" >"$B/output"
     node_release gd2-rest; settle
-    omits "are kept" cat "$B/output"
+    omits "will be kept" cat "$B/output"
     prints trash answer_no "$BIN/glustercli" volume delete "$V"
 }
 

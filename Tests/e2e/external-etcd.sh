@@ -87,9 +87,9 @@ refused() { # WHAT PATTERN COMMAND...
     cat "$E2E_DISK/err"
     grep -q "$pattern" "$E2E_DISK/err" || fail "$what: no clear refusal"
 }
-refused recover "the store is the external etcd at https://10.9.0.100:2401" cli_on 1 cluster recover --yes
-refused "snapshot save" "its administrator" cli_on 1 cluster snapshot save
-refused "snapshot restore" "the store is the external etcd" cli_on 1 cluster snapshot restore 1-1-1.db --yes
+refused recover "the cluster uses an external etcd (https://10.9.0.100:2401" cli_on 1 cluster recover --yes
+refused "snapshot save" "contact the etcd administrator" cli_on 1 cluster snapshot save
+refused "snapshot restore" "the cluster uses an external etcd" cli_on 1 cluster snapshot restore 1-1-1.db --yes
 
 say "fail-over"
 etcd_stop 1
@@ -136,7 +136,7 @@ for n in 2 3; do
     wait_for 40 "h$n" adds $n || { adds $n; fail "peer add h$n"; }
     wait_for 60 "h$n" joined $n $n || { cli_on $n peer list; fail "h$n does not see $n peers"; }
 done
-refused "an exchange of authorities" "the cluster uses an external etcd, which manages its own CA" cli_on 1 cluster authority exchange
+refused "an exchange of authorities" "the cluster uses an external etcd, which has its own CA" cli_on 1 cluster authority exchange
 cli_on 1 peer status
 two() { x get --print-value-only "$(key cluster/members)" | jq -e '.members | length == 2'; }
 key() { echo "/gluster/$(on 1 jq -r .cluster /var/lib/gd2/store/identity.json)/$1"; }
@@ -182,7 +182,7 @@ alone() { cli_on 3 volume create gv3 h3:/run/bricks/c force --create-brick-dir -
 wait_for 60 "h3 alone" alone || { alone; fail "h3 is no cluster of its own"; }
 retry cli_on 3 volume start gv3 || fail "start on h3"
 on 3 bash -c "$(declare -f settings); pki=$pki; settings good >/etc/gd2/gd2-store.toml; . Tests/e2e/node.sh; node_kill gd2-store"
-copy_first() { cli_on 3 volume set gv3 user.a 1 2>"$E2E_DISK/err"; grep -q "copy it there first" "$E2E_DISK/err"; }
+copy_first() { cli_on 3 volume set gv3 user.a 1 2>"$E2E_DISK/err"; grep -q "copy the data to the external etcd first" "$E2E_DISK/err"; }
 wait_for 40 "a store that was not copied" copy_first || fail "no clear refusal: $(cat "$E2E_DISK/err")"
 cat "$E2E_DISK/err"
 cli_on 3 volume info gv3 | grep -q "Volume Name: gv3" || fail "gv3 is forgotten"

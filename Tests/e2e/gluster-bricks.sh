@@ -16,7 +16,7 @@ test_removal() {
 
 test_reset_of_only_copy() {
     create "$H"/{a,b}; start; write d
-    refused "only copy" gluster volume reset-brick "$V" "$H/b" start
+    refused "it has no replicas" gluster volume reset-brick "$V" "$H/b" start
     prints "start force operation successful" gluster volume reset-brick "$V" "$H/b" start force
     prints "commit operation successful" gluster --wignore-partition volume reset-brick "$V" "$H/b" "$H/b" commit
     remount; eventually 30 intact "$M/d"

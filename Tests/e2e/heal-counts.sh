@@ -123,7 +123,7 @@ test_directory_with_three_versions() {
 
 test_heal_with_stopped_brick() {
     create replica 2 "$H"/{a,b}; start; stop_brick b
-    has_reason() { cli volume heal "$V" 2>&1 | grep "not connected to all bricks"; }
+    has_reason() { cli volume heal "$V" 2>&1 | grep "not connected to every brick"; }
     eventually 30 has_reason
 }
 

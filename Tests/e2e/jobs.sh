@@ -113,7 +113,7 @@ id=$("${create[@]}" force --async) || fail create
 node_kill gd2-rest
 kill -CONT "$(cat "$RUN/gd2-brickd.pid")"
 node_ready || fail "not ready"
-cli job wait "$id" >/run/out 2>&1; [ $? = 7 ] && grep -q "gd2-rest process that ran it stopped" /run/out || fail "job of a dead coordinator: $(cat /run/out)"
+cli job wait "$id" >/run/out 2>&1; [ $? = 7 ] && grep -q "gd2-rest stopped before the change was complete" /run/out || fail "job of a dead coordinator: $(cat /run/out)"
 [ "$(job "$id" .state)" = failed ] || fail "state: $(job "$id" .)"
 settled || fail "not settled after a death"
 
@@ -124,7 +124,7 @@ begun() { [ "$(cli job list --state running -o name | wc -l)" = 1 ]; }
 wait_for 20 "the begin" begun || fail "not begun: $(cat /run/out)"
 node_kill gd2-rest
 kill -CONT "$(cat "$RUN/gd2-brickd.pid")"
-wait "$asking"; [ $? = 7 ] && grep -q "that ran it stopped; try again" /run/out || fail "asked again: $(cat /run/out)"
+wait "$asking"; [ $? = 7 ] && grep -q "before the change was complete; try again" /run/out || fail "asked again: $(cat /run/out)"
 settled || fail "not settled after a death"
 
 say "on a terminal: progress, and Ctrl-C"

@@ -19,7 +19,7 @@ must volume status photos clients | grep -w gv0 || fail "the client of the old n
 say "to another node"
 must_not "must be stopped before" volume move-brick photos h2:$B/c h3:$B/c force
 must volume reset-brick photos h2:$B/c start --yes
-must_not "move the brick there first" volume move-brick photos h2:$B/c h3:$B/c force
+must_not "move the brick's data to this path first" volume move-brick photos h2:$B/c h3:$B/c force
 carry() { on 3 mkdir $B/$1 && on 2 tar -C $B/$1 --xattrs -cf - . | on 3 tar -C $B/$1 --xattrs --xattrs-include='*' -xf - || fail "copy of $1"; }
 carry b
 carry c

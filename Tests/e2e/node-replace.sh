@@ -51,7 +51,7 @@ paired() { code=$(cli_on 4 peer pair -o json | jq -re .code); }
 wait_for 30 pair paired || { cli_on 4 peer pair; fail "no code"; }
 say "a brick that cannot be replaced stops the command before any change"
 must volume stop gv1 --yes
-for flag in --dry-run --yes; do must_not "gv1: the volume must be started" peer replace h4 h4 --code "$code" $flag; done
+for flag in --dry-run --yes; do must_not "gv1: the new brick cannot heal unless the volume is started" peer replace h4 h4 --code "$code" $flag; done
 [ "$(peers)" = "h1 h2 h4" ] || fail "the peers are $(peers)"
 must volume start gv1
 say "a disk that is not mounted is found after the join, and the command can continue"

@@ -25,8 +25,8 @@ bad 2 "frame-timeout" cli volume set rep network.ping-timeout 30 network.frame-t
 bad 2 "specified more than once" cli volume set rep network.ping-timeout 30 ping-timeout 31
 bad 2 "did you mean performance.cache-size" cli volume set rep performance.cache-siz 1MB
 bad 2 "did you mean performance.cache-size" cli volume set rep cache-siz 1MB
-bad 2 "KEY VALUE" cli volume set rep
-bad 2 "KEY VALUE" cli volume set rep network.ping-timeout 30 network.frame-timeout
+bad 2 "each option needs a name and a value" cli volume set rep
+bad 2 "each option needs a name and a value" cli volume set rep network.ping-timeout 30 network.frame-timeout
 
 say "what a volume cannot have"
 bad 2 "only applies to disperse volumes" cli volume set rep disperse.quorum-count 2

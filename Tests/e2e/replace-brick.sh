@@ -50,7 +50,7 @@ write_on() { # mounts gv0, writes to it continuously and records failures
 say "a volume on h1, h2, h3"
 B=/run/bricks
 cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir || fail create
-refused 6 "must be started" gv0 h3:$B/a h4:$B/a force
+refused 6 "unless the volume is started" gv0 h3:$B/a h4:$B/a force
 # A file that is written continuously may be locked when the heal reaches it, so retry soon.
 cli_on 1 volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
 # A client detects a powered-off node only by ping timeout, which takes 42 to 84 s by default.
@@ -148,7 +148,7 @@ ended() { ! on 2 bash -c "pgrep -f -- '[-]-brick-name $B/e '"; }
 wait_for 10 end ended || fail "the brick of h2 runs"
 on 1 bash -c 'umount /run/mnt; mount -t glusterfs h1:/gv2 /run/mnt && cd /run/mnt && sha256sum -c --quiet /run/before' || fail "the new fragments are not those of the files"
 on 1 umount /run/mnt
-refused 6 "needs 2 other bricks of the set, but only 1 is online" gv2 h4:$B/e h3:$B/e2 force
+refused 6 "requires 2 other bricks in its set, but only 1 is online" gv2 h4:$B/e h3:$B/e2 force
 on 2 rm /run/gd2-node/gd2-brickd.hold
 
 say "bricks that are the only ones"

@@ -73,7 +73,7 @@ if ! short; then
     inode=$(on 3 stat -c %i $B/a/d1/f1)
     on 3 mv $B/a $B/kept
     on 3 bash -c "mkdir $B/a && setfattr -n trusted.glusterfs.volume-id -v \$(getfattr -n trusted.glusterfs.volume-id -e hex --only-values $B/kept | xxd -p | sed s/^/0x/) $B/a && mkdir -p $B/a/.glusterfs/ab/cd && touch $B/a/.glusterfs/ab/cd/abcd"
-    refused 6 "but still has its old .glusterfs directory" gv0 h3:$B/a commit force
+    refused 6 "is empty except for a leftover .glusterfs directory" gv0 h3:$B/a commit force
     on 3 bash -c "rm -r $B/a; mv $B/kept $B/a"
     reset gv0 h3:$B/a commit
     wait_for 30 online online gv0 || fail "not all bricks are online"
@@ -94,10 +94,10 @@ on 1 umount /run/mnt
 say "a volume without copies"
 cli_on 1 volume create gv1 h1:$B/s h2:$B/s force --create-brick-dir || fail create
 cli_on 1 volume start gv1 || fail start
-refused 6 "the only copy of its files" gv1 h2:$B/s start
+refused 6 "it has no replicas, so its files would be unavailable" gv1 h2:$B/s start
 reset gv1 h2:$B/s start force
 on 2 bash -c "rm -rf $B/s"
-refused 6 "it had the only copy of its files" gv1 h2:$B/s commit force --create-brick-dir --allow-root-dir
+refused 6 "the brick had the only copy of its files" gv1 h2:$B/s commit force --create-brick-dir --allow-root-dir
 reset gv1 h2:$B/s commit --discard-data --yes --create-brick-dir --allow-root-dir
 wait_for 30 online online gv1 || fail "not all bricks are online"
 on 1 bash -c 'mount -t glusterfs h1:/gv1 /run/mnt && for f in $(seq 30); do echo $f >/run/mnt/f$f || exit 1; done' || fail write

@@ -134,7 +134,7 @@ exchange_refused 1 "upgrade this node"
 say "h1 is upgraded"
 install 1 next $PROGRAMS
 # The node publishes its versions to the store within a second or two.
-waits() { thin 1; grep -q 'older programs on h2 (gd2-brickd .*gd2-store .*h3 (' "$E2E_DISK/out"; }
+waits() { thin 1; grep -q 'an older gd2 version runs on h2 (gd2-brickd .*gd2-store .*h3 (' "$E2E_DISK/out"; }
 wait_for 20 waits waits || fail "refusal of h1: $(cat "$E2E_DISK/out")"
 refused 1 "h2 (gd2-brickd .*-previous.*); h3\|h2 (gd2-brickd .*-previous.*), h3"
 exchange_refused 1 "h3 (gd2-brickd"
@@ -150,7 +150,7 @@ noted || fail "a change by an older node takes a newer one's field away"
 say "h2, and h3 but for its gd2-rest"
 install 2 next $PROGRAMS
 install 3 next gd2-store gd2-pmap gd2-brickd
-only() { thin 1; grep -q 'older programs on h3 (gd2-rest [^,]*)' "$E2E_DISK/out" && ! grep -q 'h2 (' "$E2E_DISK/out"; }
+only() { thin 1; grep -q 'an older gd2 version runs on h3 (gd2-rest [^,]*)' "$E2E_DISK/out" && ! grep -q 'h2 (' "$E2E_DISK/out"; }
 wait_for 30 only only || fail "not only gd2-rest of h3 holds the gate: $(cat "$E2E_DISK/out")"
 cli_on 2 cluster version
 cli_on 2 cluster status | grep '^Schema\|^Warning' || fail "status has no schema"
@@ -207,7 +207,7 @@ wait_for 60 h4 test -e "$E2E_DISK/h4/ready" || { cat "$E2E_DISK/h4/log"; fail "h
 made() { line=$(cli_on "$other" peer token create); }
 wait_for 20 token made || { made; fail "peer token create"; }
 cli_on 4 ${line#glustercli } 2>"$E2E_DISK/out" && fail "h$other takes an older build in"
-grep -q "cannot read this cluster's store (schema $next); install $version-next or newer on that node" "$E2E_DISK/out" || fail "another reason: $(cat "$E2E_DISK/out")"
+grep -q "is too old for this cluster's store (schema $next); install gd2 $version-next or newer on that node" "$E2E_DISK/out" || fail "another reason: $(cat "$E2E_DISK/out")"
 say "h$other: $(cat "$E2E_DISK/out")"
 line=$(cli_on 4 peer pair) || fail "peer pair"
 # On a busy machine, the node may first report that too few voters are reachable.

@@ -131,7 +131,7 @@ import Testing
             ("minimum of 300.0 MiB", { $0.size = 1 }), ("at most", { $0.size = .max }),
             ("1 to 256 sets", { $0.distribute = -1 }),
             ("increase the maximum brick size", { $0.maxBrickSize = 1 }),
-            ("is out of range", { $0.replica = .max }), ("together", { $0.disperse = 3 }),
+            ("invalid count", { $0.replica = .max }), ("together", { $0.disperse = 3 }),
             ("valid values: lvm", { $0.provisioner = "ufs" }),
             ("no peer n9", { $0.limitPeers = ["n9"] }),
             ("between 1 and 100", { ($0.snapshot, $0.snapshotReserveFactor) = (true, 1e300) }),

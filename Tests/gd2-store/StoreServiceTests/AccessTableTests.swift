@@ -122,7 +122,7 @@ import Testing
             start: Array(Self.keys.peers.utf8), end: StoreKeys.rangeEnd(Self.keys.peers))
         #expect(
             table.refusal(writing: range, by: ["gd2-rest"])
-                == "gd2-rest may not write \(Self.keys.peers) and subsequent keys")
+                == "gd2-rest is not allowed to write \(Self.keys.peers) and subsequent keys")
         let foreign = AccessTable.KeyRange(start: Array("/x".utf8), end: [])
         #expect(
             table.refusal(writing: foreign, by: ["admin"])?.contains(Self.keys.prefix) == true)

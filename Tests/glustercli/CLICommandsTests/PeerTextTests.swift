@@ -64,7 +64,7 @@ import Testing
         ]
         let line =
             "fenced because uid 0 changed volume gv0 at 2026-11-21T17:00:00Z while this node was "
-            + "unreachable (job j1); before you start the node, make sure that it can reach the "
+            + "unreachable (job j1), so the node must not serve the volume until it has received the change; before you start the node, make sure that it can reach the "
             + "other nodes\n"
         #expect(PeerText.status([dead]).hasSuffix("\nh3: " + line))
         #expect(PeerText.show(dead).contains("\nFence: " + line))
@@ -132,7 +132,7 @@ import Testing
             ClusterText.members(MembersInfo(members: [member], plan: "", votersWanted: 1)) == """
                 NAME  MEMBER    ROLE    HEALTHY  VERSION  DATABASE  RAFT INDEX  NOTE
                 h1    8e9e05c5  leader  yes      3.5.16   2.0 KiB   17          -
-                Voters wanted: 1
+                Target voter count: 1
                 Plan: nothing to do
 
                 """)
@@ -146,7 +146,7 @@ import Testing
             ClusterText.members(found) == """
                 NAME  MEMBER    ROLE   HEALTHY  VERSION  DATABASE  RAFT INDEX  NOTE
                 h1    8e9e05c5  voter  no       -        -         -           timed out
-                Voters wanted: 1
+                Target voter count: 1
                 Plan: unknown
                 Missing: plan: h1 leads: it does not answer
 

@@ -32,8 +32,8 @@ import Testing
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).leaving(3).gone(4, 5),
-            "removing h3 would leave only 2 voters, and h4 is unreachable; it remains a voter "
-                + "until another node can vote or the unreachable nodes have been down for "
+            "removing h3 would leave only 2 voters, and h4 is unreachable; h3 remains a voter "
+                + "until another node can take over or the unreachable nodes have been down for "
                 + "10 min (3 voters, 3 healthy, quorum 2)"
         ),
         (
@@ -62,7 +62,7 @@ import Testing
                 Cluster(peers: 3, voters: [1, 2, 3]).dead(3), 2,
                 "cannot remove h2: h3 is unreachable (3 voters, 2 healthy, quorum 2), so the "
                     + "removal would leave 2 voters, 1 healthy, quorum 2; bring back or remove h3 "
-                    + "first, or use --force to remove h2 as soon as it is safe"
+                    + "first, or use --force to remove h2 as soon as quorum allows"
             ),
             (
                 Cluster(peers: 3, voters: [1, 2, 3]).dead(2).dead(3), 3,

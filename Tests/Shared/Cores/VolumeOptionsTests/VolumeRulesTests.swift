@@ -81,7 +81,7 @@ import VolumeOptions
     func harmfulOptionsMustStayOff(key: String) throws {
         #expect(try table.validate(key, "disable").value == "off")
         let error = #expect(throws: OptionError.self) { try table.validate(key, "on") }
-        #expect(error?.description.contains("must stay off") == true)
+        #expect(error?.description.contains("cannot turn on option") == true)
     }
 
     @Test(

@@ -76,8 +76,8 @@ private struct Core: QuietCore {
             ("RebalanceStart", start, Core(hasTask: true, leaving: [1]), "commit or stop"),
             ("VolumeShrinkStart", shrink, Core(state: .stopped), "must be started"),
             ("VolumeShrinkStart", shrink, Core(hasTask: true), "migration is already running"),
-            ("RebalanceStart", start, Core(version: "11.0"), "h1 has GlusterFS 11.0"),
-            ("VolumeShrinkStart", shrink, Core(version: "11.0"), "h1 has GlusterFS 11.0"),
+            ("RebalanceStart", start, Core(version: "11.0"), "h1 runs GlusterFS 11.0"),
+            ("VolumeShrinkStart", shrink, Core(version: "11.0"), "h1 runs GlusterFS 11.0"),
             ("RebalanceStart", start, Core(), "a set of bricks is unavailable"),
             ("VolumeShrinkStart", shrink, Core(), "a set of bricks is unavailable"),
         ]

@@ -102,7 +102,7 @@ import Testing
             (HealVolumes(state: .stopped), "full", "is not started"),
             (HealVolumes(options: ["cluster.self-heal-daemon": "off"]), "index", "is off"),
             // No node of this fixture can start a heal.
-            (HealVolumes(), "index", "cannot start healing volume gv0 on all nodes"),
+            (HealVolumes(), "index", "cannot start healing volume gv0 on some nodes"),
             (dispersed, "granular-enable", "is not replicated"),
         ]
         for (core, type, cause) in cases {

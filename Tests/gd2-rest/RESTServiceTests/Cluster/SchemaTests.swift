@@ -38,7 +38,7 @@ import Testing
             #expect(closed.status == 409)
             let text = try closed.text()
             #expect(text.contains("thin-arbiter requires store schema 2"))
-            #expect(text.contains("keep the store at schema 1"))
+            #expect(text.contains("the store must stay at schema 1"))
             #expect(text.contains("n2 (gd2-rest 0.0.9)") && !text.contains("n1 ("))
             try await rest.write(schema: 2)
             let open = try await rest.send(.post, path, body: Self.thin("tv"))

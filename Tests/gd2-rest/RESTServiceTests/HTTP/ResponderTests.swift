@@ -60,10 +60,10 @@ import Testing
         (#"{"name":"v","subvols":[]}"#, "specify bricks as HOST:/PATH"),
         (#"{"name":"v"}"#, "at least"),
         (#"{"name":"v","transport":"rdma"}"#, "use tcp"),
-        (#"{"name":"v","size":1}"#, "by size"),
+        (#"{"name":"v","size":1}"#, "cannot create bricks automatically"),
         (
             #"{"name":"v","subvols":[{"type":"replicate","replica":\#(Int.max),"bricks":[]}]}"#,
-            "is out of range; expected 0 to"
+            ": expected a number from 0 to"
         ),
     ])
     func aWrongBodyIsRefusedWithTheField(body: String, hint: String) async throws {

@@ -134,7 +134,7 @@ import Transaction
     @Test(arguments: [
         (
             VolumeState.stopped, SubvolumeLayout.replicate(copies: 3, arbiter: false),
-            "must be started"
+            "unless the volume is started"
         ),
         (.started, .distribute, "a distribute volume holds the only copy"),
     ])
