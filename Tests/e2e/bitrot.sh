@@ -54,8 +54,8 @@ say "no repair while another copy is corrupted but not marked"
 idle() { status | grep -x 'State of scrub: Active (Idle)'; }
 wait_for 60 "the end of the scrub" idle || fail "the scrub does not end"
 on 3 sh -c 'printf X | dd of=/run/bricks/a/d/f conv=notrunc status=none' || fail damage
-must_not "h3:/run/bricks/a is corrupted too" volume bitrot gv0 repair --dry-run
-must_not "h3:/run/bricks/a is corrupted too" volume bitrot gv0 repair
+must_not "h3:/run/bricks/a is also corrupted" volume bitrot gv0 repair --dry-run
+must_not "h3:/run/bricks/a is also corrupted" volume bitrot gv0 repair
 on 3 sh -c 'printf p | dd of=/run/bricks/a/d/f conv=notrunc status=none' || fail "undo the damage"
 
 say "repaired by the command that doctor prints"

@@ -44,7 +44,7 @@ wait_for 60 changes takes_changes || fail "the store takes no changes"
 is_undone() { cli job list -o json | jq -e 'any(.[]; .object == "volume/late" and .state == "failed")'; }
 wait_for 60 "the undo" is_undone || fail "$(cli job list)"
 settle
-cli doctor | grep "no volume owns .*/grown-2" || fail "$(cli doctor)"
+cli doctor | grep "not part of any volume: .*/grown-2" || fail "$(cli doctor)"
 
 say "outdated volumes do not run, and cannot be changed"
 is_held() { ! pgrep -f -- "--brick-name $B/grown " && cli volume status grown | grep "volume attach grown"; }
@@ -61,7 +61,7 @@ for volume in grown late sized; do
     intact $volume
 done
 refused "without --discard-data" volume abandon given
-refused "given-2 would belong to no volume" volume abandon given --discard-data
+refused "given-2 would no longer be part of any volume" volume abandon given --discard-data
 must volume abandon given --discard-data --yes
 wait_for 10 doctor behind "" || fail "$(cli doctor)"
 

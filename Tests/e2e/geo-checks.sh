@@ -44,8 +44,8 @@ clean_up() {
 test_secondary_has_files() {
     volumes "$H/a"
     echo precious >"$M-copy/report"
-    refused "has files" gluster_geo create push-pem
-    refused "has files" geo create --dry-run
+    refused "contains files" gluster_geo create push-pem
+    refused "contains files" geo create --dry-run
     gluster_geo create push-pem force || fail "force is refused"
 }
 
@@ -62,8 +62,8 @@ test_push_pem() {
     refused "Passwordless ssh login has not been setup" gluster_geo create push-pem
     allow_login root
     echo precious >"$M-copy/report"
-    refused "has files" gluster_geo create push-pem
-    refused "has files" gluster_geo create no-verify
+    refused "contains files" gluster_geo create push-pem
+    refused "contains files" gluster_geo create no-verify
     equal "keys after a refusal" 0 "$(pushed_keys)"
     rm "$M-copy/report" || fail "a refused command made the secondary read-only"
 
@@ -113,8 +113,8 @@ test_failback_to_other_volume() {
 test_changelog_off() {
     volumes "$H/a"; session
     for option in changelog.changelog geo-replication.indexing; do
-        refused "needs it" gluster volume set "$V" $option off
-        refused "needs it" gluster volume reset "$V" $option force
+        refused "requires this option" gluster volume set "$V" $option off
+        refused "requires this option" gluster volume reset "$V" $option force
     done
 }
 

@@ -23,7 +23,7 @@ on 1 bash -c 'mkdir /run/mnt/old; for f in $(seq 20); do echo $f >/run/mnt/old/$
 
 say "the other site has an sshd, and a root of its own"
 site 3
-refused 6 "must first accept this volume" create gv0 h3::copy
+refused 6 "then authorize it at the secondary site" create gv0 h3::copy
 geo key gv0 || fail key
 key=$(geo key gv0 -o name)
 cli_on 3 geo-replication accept copy "${key% *}x" 2>&1 | grep -q "invalid key" || fail "another key is accepted"
@@ -31,14 +31,14 @@ for i in 1 2; do cli_on 3 geo-replication accept copy "$key" || fail accept; don
 [ "$(on 3 grep -c gsyncd /root/.ssh/authorized_keys)" = 1 ] || fail "the key is not there once"
 refused 6 "returned no information about\|does not exist" create gv0 h3::none
 on 3 touch /run/mnt/report
-refused 6 'it has files ("report")' create gv0 h3::copy
+refused 6 'contains files ("report")' create gv0 h3::copy
 on 3 rm /run/mnt/report
 geo create gv0 h3::copy || { on 3 cat /run/sshd/log; fail create; }
 refused 6 "already geo-replicated" create gv0 h3::copy
 refused 6 "cannot stop" stop gv0 h3::copy
 refused 5 "not geo-replicated to h3::none" start gv0 h3::none
 refused 2 "unknown geo-replication option" config gv0 h3::copy gluster-command x
-must_not "geo-replication to h3::copy needs it" volume set gv0 changelog.changelog off
+must_not "geo-replication to h3::copy requires this option" volume set gv0 changelog.changelog off
 must volume reset gv0 all force
 must volume set gv0 changelog.rollover-time 3
 geo start gv0 h3::copy || fail start

@@ -98,7 +98,7 @@ must volume profile gv0 start
 is_whole() { cli_on 1 volume advise gv0 -o json | jq -e '.["missing-bricks"] == []'; }
 wait_for 30 "both profiles" is_whole || fail "a brick has no profile"
 off 2
-is_partial() { cli_on 1 volume advise gv0 | grep -A 1 "partial, missing 1 brick" | grep -q "h2:$B/a"; }
+is_partial() { cli_on 1 volume advise gv0 | grep -A 1 "missing from 1 brick" | grep -q "h2:$B/a"; }
 wait_for 60 "partial profile" is_partial || fail "not partial: $(cli_on 1 volume advise gv0 2>&1)"
 boots 2
 settle

@@ -39,7 +39,7 @@ activate_and_clone() {
     must snapshot activate "$v"
     is_old "snaps/$v/$v"
     must snapshot deactivate "$v"
-    prints "would stay stopped" snapshot clone "of-$v" "$v" --dry-run
+    prints "would be offline in the clone" snapshot clone "of-$v" "$v" --dry-run
     must snapshot clone "of-$v" "$v"
     must volume start "of-$v"
     is_old "of-$v"

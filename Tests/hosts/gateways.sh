@@ -121,14 +121,14 @@ fi
 
 if long product; then
     refused "exports gv0, projects" volume stop gv0 --dry-run
-    refused "gateway office needs it" volume set all cluster.enable-shared-storage disable --dry-run
-    refused "gateway office needs it" volume stop gluster_shared_storage
+    refused "gateway office stores its state" volume set all cluster.enable-shared-storage disable --dry-run
+    refused "gateway office stores its state" volume stop gluster_shared_storage
     refused "it serves exports" gateway delete office
     gd2 gateway move office h1
     on h3 systemctl mask -q --now --runtime gluster-gateway-smb@office
     HOST=h3 check listen 'systemd-run -q --unit other python3 -m http.server -d /var/empty 445'
     HOST=h3 await "the port is not open" 'ss -Hltn | grep -F 0.0.0.0:445'
-    refused "on h3, another server uses port 445" export create gv0/busy --gateway office --smb
+    refused "on h3, another service is listening on port 445" export create gv0/busy --gateway office --smb
     HOST=h3 check restore 'systemctl stop other && systemctl unmask -q --runtime gluster-gateway-smb@office'
     all_ready
     hash=$(on h1 sh -c 'grep ^ann: /run/gluster-gateway/office/private/smbpasswd | cut -d: -f4')

@@ -135,10 +135,10 @@ import Transaction
 
     @Test(arguments: [
         (ScrubbedCopy(failure: "is offline"), "b2 is offline"),
-        (ScrubbedCopy(.missing), "b2 is not up to date"),
-        (ScrubbedCopy(.verified, names: ["/f", "/link"]), "b2 is not up to date"),
-        (ScrubbedCopy(.verified, names: ["/f"], accused: [1]), "b1 is not up to date"),
-        (ScrubbedCopy(.mismatched, names: ["/f"]), "b2 is corrupted too"),
+        (ScrubbedCopy(.missing), "b2 is out of date"),
+        (ScrubbedCopy(.verified, names: ["/f", "/link"]), "b2 is out of date"),
+        (ScrubbedCopy(.verified, names: ["/f"], accused: [1]), "b1 is out of date"),
+        (ScrubbedCopy(.mismatched, names: ["/f"]), "b2 is also corrupted"),
         (ScrubbedCopy(.verifying, names: ["/f"]), "verifying"),
     ])
     func aDoubtfulReplicaPreventsTheRepair(third: ScrubbedCopy, reason: String) async throws {
@@ -148,7 +148,7 @@ import Transaction
     @Test func theLastCurrentCopyIsNeverMoved() async throws {
         var source = Self.bad
         source.accused = [1, 2]
-        #expect(try await verdict([source, Self.good, Self.good]).contains("not up to date"))
+        #expect(try await verdict([source, Self.good, Self.good]).contains("out of date"))
         #expect(try await verdict([Self.bad, Self.good]) == "b2 did not respond")
         #expect(try await verdict([Self.bad, Self.bad, Self.bad]).hasPrefix("too few"))
         let arbitrated = try await verdict([Self.bad, Self.bad, Self.good], hasArbiter: true)

@@ -24,7 +24,7 @@ import Testing
     @Test func aFailedDeviceIsRemovedOnlyIfItsBricksCanBeRebuilt() async throws {
         let failed = DeviceUsage(problem: "the disk is not responding")
         let first = try #require(await findings(withFirst: failed).first)
-        #expect(first.code == "DEVICE_FAILED" && first.next.contains("cannot rebuild"))
+        #expect(first.code == "DEVICE_FAILED" && first.next.contains("cannot be rebuilt"))
         #expect(first.command == "glustercli device show n1 /d1")
         #expect(first.bricks == Set(volume.bricks(of: DeviceSite.id(1)).map(\.id)))
         try await site.add(1, "/d2", 10 * gib)

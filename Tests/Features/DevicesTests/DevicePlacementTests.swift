@@ -54,7 +54,7 @@ import Testing
         let site = DeviceSite()
         for node in 1...4 { try await site.add(node, "/d1", 100 * gib, zone: node < 4 ? "a" : "b") }
         let output = await site.refusal { _ = try await site.plan("v", gib) }
-        #expect(output.contains("the set would not survive the loss of zone a (use force"))
+        #expect(output.contains("the set would not survive the loss of zone a (use --force"))
         let forced = try await site.plan("v", gib) { $0.force = true }.topology
         #expect(site.places(forced.bricks).contains("n4:/d1"))
     }

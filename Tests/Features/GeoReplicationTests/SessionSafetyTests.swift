@@ -24,7 +24,7 @@ import Testing
         let core = try GeoVolumes()
         core.state.withLock { $0.remoteFiles = ["report"] }
         let error = await #expect(throws: GD2Error.self) { try await create(core) }
-        #expect(error?.message.contains(#"it has files ("report")"#) == true)
+        #expect(error?.message.contains(#"contains files ("report")"#) == true)
         #expect(core.current.options.isEmpty)
         try await create(core, force: true)
         #expect(!core.current.queries.contains(Self.reset))

@@ -111,7 +111,7 @@ import Testing
                     "performance.cache-size=32MB", to: "cluster.server-quorum-type=server",
                     in: "vols/gv0/info", index)
             }
-            await expectRefusal("h2 would lose its server quorum") {
+            await expectRefusal("h2 would lose server quorum") {
                 try await step(nodes, "h1").begin()
             }
             nodes.failingQuestion.withLock { $0 = GlusterdCalls.connected.name }

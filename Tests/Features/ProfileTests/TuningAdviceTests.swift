@@ -62,11 +62,11 @@ import VolumeOptions
         let advice = try advise(RecordedProfiles.small)
         #expect(advice.verdict == .applyGroup)
         #expect(advice.requests == 8_585)
-        #expect(advice.reasons.first == "29% of the requests are lookups that a cache might save")
+        #expect(advice.reasons.first == "29% of the requests are lookups that caching could avoid")
         #expect(advice.text.contains("\n  glustercli volume set gv0 group metadata-cache\n"))
         #expect(advice.undo == "glustercli volume set gv0 profile.metadata-cache off")
-        #expect(advice.text.contains("can see stale data for 10 min"))
-        #expect(!advice.text.contains("partial"))
+        #expect(advice.text.contains("can see stale data for up to 10 min"))
+        #expect(!advice.text.contains("are missing"))
     }
 
     @Test func theSuggestedGroupChangesOnlyCaches() throws {
@@ -148,7 +148,7 @@ import VolumeOptions
     @Test func partialProfileIsStated() throws {
         let advice = try advise([RecordedProfiles.small[0], nil])
         #expect(advice.workload == .smallFiles)
-        #expect(advice.text.contains("missing 1 brick:\n  - h1:/b: the node is unreachable\n"))
+        #expect(advice.text.contains("missing from 1 brick:\n  - h1:/b: the node is unreachable\n"))
     }
 
     @Test func noProfileAtAllIsAnError() {

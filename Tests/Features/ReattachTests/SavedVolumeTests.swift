@@ -93,7 +93,7 @@ private final class Core: QuietCore {
             [1: record(try gv0(bricks: 4, generation: 2), on: 1), 2: record(newest, on: 2)],
             stored: [try gv0()])
         let finding = try #require(await UnownedBricks.examine(core).first)
-        #expect(finding.why.hasSuffix("no volume owns h1:/b2, h2:/b3, h2:/b5"))
+        #expect(finding.why.hasSuffix("not part of any volume: h1:/b2, h2:/b3, h2:/b5"))
         #expect(try await core.attach() == newest)
     }
 
@@ -105,7 +105,7 @@ private final class Core: QuietCore {
     @Test func aBrickOfAnUnknownNodeBecomesAStoppedPlaceholder() async throws {
         let core = Core([1: record(try gv0(), on: 1)])
         let error = await #expect(throws: GD2Error.self) { try await core.attach() }
-        #expect(error?.message.contains("add the node again") == true)
+        #expect(error?.message.contains("add the node back to the cluster first") == true)
         let volume = try await core.attach(discardsData: true)
         #expect(volume?.head.resetting == [1] && volume?.topology.bricks[1].peer.low == 1)
     }

@@ -224,7 +224,7 @@ extension GatewaySite {
             throw GD2Error(
                 .conflict,
                 "another service is listening on port \(port) on all addresses; "
-                    + "stop and disable \(units) (systemctl disable --now)")
+                    + "stop it with systemctl disable --now \(units)")
         }
     }
 }
