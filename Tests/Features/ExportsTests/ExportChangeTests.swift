@@ -136,7 +136,9 @@ import Testing
             var request = ExportSite.share(path) { $0.clients = ["10.0.0.9"] }
             (request.nfs, request.smb) = (true, false)
             let plan = try await ExportChange.plan(site) { try await $0.createExport(request) }
-            #expect(plan.notes.contains("file locks on this export are not visible to clients of export p") == warns)
+            #expect(
+                plan.notes.contains(
+                    "file locks on this export are not visible to clients of export p") == warns)
         }
     }
 
@@ -150,7 +152,8 @@ import Testing
         var storage = ExportSite.share("/")
         storage.volume = SharedStorage.volumeName
         let cases: [(ExportCreateReq, String)] = [
-            (nfs { _ in }, "requires a list of allowed clients"), (nfs { $0.clients = ["*"] }, "invalid subnet"),
+            (nfs { _ in }, "requires a list of allowed clients"),
+            (nfs { $0.clients = ["*"] }, "invalid subnet"),
             (nfs { $0.clients = ["fd00::/64"] }, "same IP version"),
             (nfs { $0.clients = ["10.0.0.0/8", "fd00::/112"] }, "100 to 127"),
             (nfs { ($0.clients, $0.guest) = (["10.0.0.9"], true) }, "only to SMB"),

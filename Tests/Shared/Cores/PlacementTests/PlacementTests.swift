@@ -232,7 +232,8 @@ import Testing
         let spec = try Self.subvolume("replicate", 4, hosts: 3) { $0.copies = 4 }
         let host = PeerID(high: 1, low: 0)
         #expect(throws: PlacementError.sameHost(host, subvolume: 0)) { try Self.place([spec]) }
-        #expect(PlacementError.sameHost(host, subvolume: 0).description.contains("override with force"))
+        #expect(
+            PlacementError.sameHost(host, subvolume: 0).description.contains("override with force"))
         #expect(try Self.place([spec], force: true).bricks.count == 4)
         let spread = try Self.subvolume("distribute", 4, hosts: 1)
         #expect(try Self.place([spread]).bricks.count == 4)

@@ -143,7 +143,9 @@ import Testing
         #expect(try await review(.resetCommit, [0: CopyReport()], layout: .distribute) == "")
         let wiped = [0: CopyReport(failure: "no ID")]
         let refusal = try await review(.resetCommit, wiped, layout: .distribute, isStopped: true)
-        #expect(refusal.hasPrefix("cannot reset brick h1:/b0 of volume gv0: the brick had the only copy"))
+        #expect(
+            refusal.hasPrefix(
+                "cannot reset brick h1:/b0 of volume gv0: the brick had the only copy"))
     }
 
     @Test func aCorruptedCopyDoesNotCount() async throws {
