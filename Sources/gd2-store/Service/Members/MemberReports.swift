@@ -68,7 +68,7 @@ struct MemberReports: Sendable {
                 + "it plans to add or remove"
                 + (reported.isEmpty ? " (it was just elected; try again)" : " (\(reported))")
         } else {
-            why = "the etcd leader is unreachable (see glustercli peer status)"
+            why = "there is no reachable etcd leader (see glustercli peer status)"
         }
         missing.append(
             "plan: \(why); the target voter count is based on the settings "
