@@ -36,6 +36,8 @@ struct DiskReading: Sendable {
         }
     }
 
+    init(spaceOf brick: Brick) { readSpace(of: brick) }
+
     private mutating func readSpace(of brick: Brick) {
         let path = "\(brick.path)"
         var (disk, root) = (statvfs(), stat())

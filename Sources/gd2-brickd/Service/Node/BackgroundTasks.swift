@@ -8,6 +8,7 @@ import RESTAPI
 /// Runs gd2-brickd's background tasks, and lists or starts them together with those of gd2-rest.
 struct BackgroundTasks: Sendable {
     private let driver: ReconcilerDriver<any NodeTools>
+    private let sampler: Sampler
     private let restSocket: String
 
     init(
@@ -22,6 +23,7 @@ struct BackgroundTasks: Sendable {
                 deadline: Limits.taskDeadline
             ) { _ in [ReconcilerRun("", body)] }
         }
+        sampler = Sampler(node.supervisor)
         let own = [
             task("brick-certificate", "Renews the bricks' TLS certificate.") {
                 try await certificate.renew(node.supervisor.cluster)
@@ -29,6 +31,7 @@ struct BackgroundTasks: Sendable {
             task("firewall", "Opens the required ports in firewalld.") {
                 try await firewall.check()
             },
+            sampler.reconciler,
         ]
         driver = ReconcilerDriver(
             own + NodePart.all.flatMap(\.reconcilers), program: "gd2-brickd", log: log
@@ -42,6 +45,7 @@ struct BackgroundTasks: Sendable {
         [
             NodeHandler(TaskCalls.list) { filter, _ in await list(filter, starts: false) },
             NodeHandler(TaskCalls.run) { filter, _ in await list(filter, starts: true) },
+            sampler.handler,
         ]
     }
 

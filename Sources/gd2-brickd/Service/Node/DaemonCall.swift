@@ -10,13 +10,15 @@ struct DaemonCall: Sendable {
     var operation: UInt32
     var name: String
     var input: [String: String]
+    var timeoutSeconds = Limits.daemonSeconds
 
     func run() async throws(GD2Error) -> [String: String] {
         let procedure = GlusterProcedure(
             program: BrickOperation.program, version: BrickOperation.version, number: operation)
         let body = BrickOperation.request(
             number: operation, name: name, input: GlusterDict(texts: input))
-        let replies = try await SocketCall(socket: socket, procedure: procedure).replies([body])
+        let call = SocketCall(socket: socket, procedure: procedure, timeoutSeconds: timeoutSeconds)
+        let replies = try await call.replies([body])
         return try Self.texts(of: replies[0])
     }
 
@@ -49,6 +51,7 @@ struct DaemonCall: Sendable {
 extension DaemonCall {
     /// Values of `gd_brick_procnum` (GlusterFS rpc/rpc-lib/src/protocol-common.h).
     static let terminate: UInt32 = 1
+    static let translatorInfo: UInt32 = 2
     static let status: UInt32 = 4
     static let attach: UInt32 = 12
 

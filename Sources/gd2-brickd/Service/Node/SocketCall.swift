@@ -9,6 +9,7 @@ import NIOPosix
 struct SocketCall: Sendable {
     var socket: String
     var procedure: GlusterProcedure
+    var timeoutSeconds = Limits.daemonSeconds
 
     /// Returns the responses in the order of `bodies`; a rejected call has an empty response.
     /// Throws if all calls are rejected.
@@ -70,7 +71,7 @@ struct SocketCall: Sendable {
             logFailure(of: "socket", self.socket)
             return nil
         }
-        var limit = timeval(tv_sec: Limits.daemonSeconds, tv_usec: 0)
+        var limit = timeval(tv_sec: timeoutSeconds, tv_usec: 0)
         let size = socklen_t(MemoryLayout<timeval>.size)
         setsockopt(descriptor, SOL_SOCKET, SO_RCVTIMEO, &limit, size)
         setsockopt(descriptor, SOL_SOCKET, SO_SNDTIMEO, &limit, size)
@@ -101,7 +102,7 @@ struct SocketCall: Sendable {
         var found: [UInt32: Message.Reply] = [:]
         var decoder = RecordDecoder(limit: Limits.daemonAnswerBytes)
         var buffer = [UInt8](repeating: 0, count: 64 << 10)
-        let deadline = ContinuousClock.now + .seconds(Limits.daemonSeconds)
+        let deadline = ContinuousClock.now + .seconds(timeoutSeconds)
         while found.count < count, ContinuousClock.now < deadline {
             let bytes = recv(descriptor, &buffer, buffer.count, 0)
             if bytes < 0 { logFailure(of: "recv", socket, expecting: [EAGAIN, ECONNRESET]) }
@@ -114,7 +115,7 @@ struct SocketCall: Sendable {
         let ordered = (0..<count).compactMap { found[UInt32($0 + 1)] }
         guard ordered.count == count else {
             throw GD2Error(
-                .timedOut, "the process did not respond within \(Limits.daemonSeconds) s")
+                .timedOut, "the process did not respond within \(timeoutSeconds) s")
         }
         return ordered
     }
