@@ -17,7 +17,7 @@ TESTS = NO_COLOR=1 $(BIN)/gd2PackageTests.xctest --testing-library swift-testing
 BIN = $(CURDIR)/.build/$(CONFIGURATION)
 PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd
 PACKAGES = acl attr btrfs-progs chrpath curl dbus etcd-client etcd-server g++ glusterfs-client glusterfs-server iproute2 jq kmod \
-	libc6-dev libcap-dev libssl-dev libsystemd-dev lvm2 openssh-server openssl pkg-config procps pyflakes3 python3 \
+	libc6-dev libcap-dev libjs-dygraphs libssl-dev libsystemd-dev lvm2 openssh-server openssl pkg-config procps pyflakes3 python3 \
 	rsync shellcheck systemd thin-provisioning-tools user-mode-linux util-linux xfsprogs xxd zlib1g-dev
 PACKAGES += iptables keepalived libnfs-dev libnfs-utils nfs-ganesha nfs-ganesha-gluster samba samba-vfs-modules smbclient
 # For the tests of gd2-docker and gd2-csi.

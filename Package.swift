@@ -119,9 +119,9 @@ func feature(
 /// Code that only one program links, or that builds on the contracts. `path` is below Sources.
 func service(
     _ name: String, at path: String, _ dependencies: [Target.Dependency],
-    exclude: [String] = [], resources: [Resource]? = nil
+    exclude: [String] = []
 ) -> Target {
-    library(name, path: "Sources/\(path)", dependencies, exclude: exclude, resources: resources)
+    library(name, path: "Sources/\(path)", dependencies, exclude: exclude)
 }
 
 func program(
@@ -174,11 +174,6 @@ func tests(
         path: (["Tests", directory, name] as [String?]).compactMap(\.self).joined(separator: "/"),
         exclude: exclude, swiftSettings: strict)
 }
-
-/// Part of gd2-rest itself, so that page and API are always of the same version.
-let webPage = [
-    "index.html", "style.css", "api.js", "app.js", "change.js", "cluster.js", "dom.js", "volume.js",
-].map { Resource.embedInCode("Web/Page/\($0)") }
 
 let gsyncdScripts = ["login", "sitecustomize"].map {
     Resource.embedInCode("GeoReplication/Model/Gsyncd/\($0).py")
@@ -307,12 +302,13 @@ let package = Package(
             "RESTControl", at: "gd2-rest/Control",
             ["BrickAPI", "Daemon", "FeatureControl", "PmapAPI", "StoreMirror", "XlatorTables", jwt]),
         .target(name: "COpenAPI", path: "Sources/gd2-rest/COpenAPI"),
+        .target(name: "CWebPage", path: "Sources/gd2-rest/Web", exclude: ["Page"]),
         service(
             "RESTGateway", at: "gd2-rest/Gateway",
             [
-                "COpenAPI", "CZlib", "RESTControl", asn1, httpClient, httpTypes, hummingbird,
-                hummingbirdCore, hummingbirdTLS, nioTLS, x509,
-            ], resources: webPage),
+                "COpenAPI", "CWebPage", "CZlib", "RESTControl", asn1, httpClient, httpTypes,
+                hummingbird, hummingbirdCore, hummingbirdTLS, nioTLS, x509,
+            ]),
         service(
             "StoreService", at: "gd2-store/Service",
             ["BrickAPI", "Certificates", "Daemon", "HelperProgram", "StoreMirror", nioTLS],
