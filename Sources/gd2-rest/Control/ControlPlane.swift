@@ -29,7 +29,7 @@ package struct ControlPlane {
                     keys.peers, keys.volumes, keys.reported, keys.clusterOptions, keys.networks,
                     keys.optionGroups, keys.alive, keys.transactions, keys.sessions, keys.jobs,
                     keys.secrets(reader: "gd2-rest"), keys.schemaVersion, keys.builds, keys.users,
-                    keys.tracing, keys.certificateState,
+                    keys.tracing, keys.certificateState, keys.webSessions,
                 ]
             }, stateFile: configuration.stateDirectory + "/view", log: context.log)
         let gates = FeatureGates(store: client, build: build)

@@ -155,6 +155,11 @@ enum Limits {
     static let userVolumesMax = 100
     static let userTokensMax = 32
     static let userTokenDaysMax = 3_650
+    /// The lifetimes of a sign-in link and of a web session. `glustercli web --help` states both.
+    static let webLinkSeconds: Int64 = 600
+    static let webSessionSeconds: Int64 = 43_200
+    /// The number of links that one user can get within a session's lifetime.
+    static let webLinksMax = 100
     static let noteBytes = 200
     /// Audit records are retained per result, so failures and denials cannot evict successful
     /// changes.

@@ -24,7 +24,7 @@ package struct Glustercli: AsyncParsableCommand {
             EventsCommand.self, HistoryCommand.self, UserCommand.self, AuthCommand.self,
             TraceCommand.self,
             PluginCommand.self,
-            StatusCommand.self,
+            StatusCommand.self, WebCommand.self,
             DoctorCommand.self, TaskCommand.self, WaitCommand.self, ExplainCommand.self,
             SupportBundle.self,
             StatedumpCommand.self,

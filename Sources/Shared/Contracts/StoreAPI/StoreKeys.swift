@@ -91,6 +91,9 @@ public struct StoreKeys: Hashable, Sendable {
     public var users: String { prefix + "options/users/" }
     /// JSON: `StoredUser`.
     public func user(_ name: String) -> String { users + name }
+    public var webSessions: String { prefix + "options/web-sessions/" }
+    /// JSON: `WebSessions`.
+    public func webSessions(of owner: String) -> String { webSessions + owner }
 
     public var reported: String { prefix + "reported/" }
     public func reported(by peer: PeerID) -> String { reported + "\(peer)/" }

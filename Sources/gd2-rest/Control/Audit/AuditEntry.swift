@@ -32,7 +32,7 @@ struct AuditEntry: Sendable {
         object = AuditedObject(route, call, state)
         before = object.values(state, view)
         record = AuditInfo(id: "\(job)", time: Self.time(.now))
-        record.user = Self.user(call.caller)
+        record.user = call.caller.accountName
         record.from = call.caller.place
         record.node = state.selfPeer?.name ?? ""
         record.action = route.description.name
@@ -54,12 +54,6 @@ struct AuditEntry: Sendable {
         let after = object.values(state, view)
         record.before = Self.bounded(before.filter { after[$0.key] != $0.value }.map { ($0, $1) })
         record.after = Self.bounded(after.filter { before[$0.key] != $0.value }.map { ($0, $1) })
-    }
-
-    private static func user(_ caller: Caller) -> String {
-        if let user = caller.user { return user }
-        guard case .local(let uid, _) = caller.origin else { return "cluster secret" }
-        return uid == 0 ? "root" : UserDatabase.userName(uid) ?? caller.place
     }
 
     private static func fields(of value: JSONValue, at path: [String]) -> [(String, String)] {

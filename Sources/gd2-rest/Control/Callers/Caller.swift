@@ -17,6 +17,8 @@ package struct Caller: Sendable {
     /// Set by the `Authorizer`. A caller without a user is root or has the cluster secret.
     package private(set) var user: String?
     package var grant = Grant.nothing
+    /// The token of the user, sign-in link or web session that authenticated the caller.
+    private(set) var token: UserToken?
 
     package init(origin: Origin, certified: String? = nil) {
         self.origin = origin
@@ -34,11 +36,30 @@ package struct Caller: Sendable {
         }
     }
 
+    /// The name that the history shows.
+    var accountName: String {
+        if let user { return user }
+        guard case .local(let uid, _) = origin else { return "cluster secret" }
+        return uid == 0 ? "root" : UserDatabase.userName(uid) ?? place
+    }
+
     /// Authenticates the caller by its user token or, if it sent no token, by its certificate.
     /// Returns nil if it has neither a user token nor a certificate.
-    package func asUser(token bearer: String?, in view: MirrorView) throws(GD2Error) -> Caller? {
-        guard let found = try storedUser(bearer, view) else { return nil }
+    /// A sign-in link's token is valid only if `isSignIn` is set, and a session's only if it is not.
+    package func asUser(token bearer: String?, in view: MirrorView, isSignIn: Bool = false)
+        throws(GD2Error) -> Caller?
+    {
         var caller = self
+        caller.token = bearer.flatMap(UserToken.init)
+        if let token = caller.token, WebSessions.owns(token) {
+            guard let sessions = WebSessions(owner: token.user, in: view),
+                let grant = sessions.grant(
+                    of: token, isSignIn ? .link : .session, at: Date.nowMs / 1_000, in: view)
+            else { throw isSignIn ? WebSessions.invalidLink : WebSessions.invalidSession }
+            (caller.user, caller.grant) = (sessions.name, grant)
+            return caller
+        }
+        guard let found = try storedUser(bearer, view) else { return nil }
         (caller.user, caller.grant) = (found.name, found.grant)
         return caller
     }

@@ -24,7 +24,16 @@ struct DoctorRoute: Sendable {
     let gluster: GlusterFindings
     let tasks: ClusterTasks
 
-    var listed: [RouteHandler] { [.read(API.doctor) { _ in try await examine().info }] }
+    var listed: [RouteHandler] {
+        [
+            .read(API.doctor) { call in
+                let omitsVolumes = try call.flag("findings-only")
+                var info = try await examine().info
+                if omitsVolumes { info.volumes = nil }
+                return info
+            }
+        ]
+    }
 
     /// Without `isThorough`, omits the checks that probe ports and processes or describe only this
     /// node.

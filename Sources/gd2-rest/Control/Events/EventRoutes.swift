@@ -11,17 +11,17 @@ struct EventRoutes: Sendable {
         [
             .read(API.eventsList) { call in
                 let isWanted = try Self.filter(call)
+                let limit = min(try Page(call).limit ?? .max, Limits.eventsListed)
                 guard let id = call.query["after"] else {
                     _ = await log.end()
                     let found = log.events(after: EventLog.Place()).events.filter(isWanted)
-                    return Array(found.suffix(Limits.eventsListed))
+                    return Array(found.suffix(limit))
                 }
                 guard let place = try await log.place(after: id) else {
                     throw Self.unknown(id)
                 }
                 // A reader that resumes from an event needs the next events, not the newest ones.
-                return Array(
-                    log.events(after: place).events.filter(isWanted).prefix(Limits.eventsListed))
+                return Array(log.events(after: place).events.filter(isWanted).prefix(limit))
             },
             .reply(API.eventsStream, waits: false) { call in
                 Reply(body: .events(try await stream(for: call)))

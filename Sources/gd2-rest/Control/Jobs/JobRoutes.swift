@@ -17,10 +17,10 @@ struct JobRoutes: Sendable {
         [
             .list(API.jobList) { call, page in
                 let (state, object) = try Self.filter(call)
-                let view = mirror.view
+                let (view, isActive) = (mirror.view, try call.flag("active"))
                 let left = ClusterCleanups(view)
                 let wanted = controller.reader.records(view).filter {
-                    object == nil || $0.object == object
+                    (object == nil || $0.object == object) && !(isActive && $0.state.hasEnded)
                 }
                 .filter { call.caller.grant.covers(object: $0.object) }
                 .map { (key: "\($0.startedMs) \($0.id)", info: presenter.info($0, view, left)) }

@@ -59,11 +59,13 @@ package struct Routes: Sendable {
             JobRoutes(presenter: jobs, controller: core.transactions.jobs).listed,
             doctor.listed,
             VolumeHealthRoute(cluster: cluster, nodes: nodes, events: events).listed,
+            SampleRoutes(cluster: cluster, nodes: nodes).listed,
             TaskRoutes(tasks: tasks).listed,
             TraceRoutes(local: local).listed,
             PluginRoutes(plugins: plugins, local: local).listed,
             metrics.listed(events: events),
             UserRoutes(local: local, gates: cluster.gates).listed,
+            WebSessionRoutes(cluster: cluster).listed,
             AuditRoute(log: audit).listed,
             FeatureRoutes(features: features, core: core).listed,
         ]

@@ -37,6 +37,12 @@ struct UserRoutes: Sendable {
                 try await update(call, isDryRun: true) { _ in nil }
                 return Self.plan(.delete, call, "would be deleted, along with all of their tokens")
             } answer: { _, call in
+                // End the sessions first, so that a new user with this name cannot inherit them.
+                let owner = WebSessions.owner(user: Self.name(call))
+                if WebSessions(owner: owner, in: local.mirror.view) != nil {
+                    let key = { (keys: StoreKeys) in keys.webSessions(of: owner) }
+                    try await local.update(at: key) { (_: WebSessions?) in nil }
+                }
                 try await update(call, isDryRun: false) { _ in nil }
             },
         ]

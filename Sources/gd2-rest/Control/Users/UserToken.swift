@@ -3,7 +3,7 @@ import Formats
 import FoundationEssentials
 
 /// A user's bearer token, `gd2_USER_SECRET`. Secret scanners can recognize it by its prefix.
-struct UserToken {
+struct UserToken: Sendable {
     let text: String
     let user: String
     private static let prefix = "gd2_"

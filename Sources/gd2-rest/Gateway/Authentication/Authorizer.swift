@@ -45,7 +45,10 @@ struct Authorizer: Sendable {
             return caller
         }
         if bearer == nil { try Self.checkSite(request) }
-        if let user = try caller.asUser(token: bearer, in: mirror.view) { return user }
+        let isSignIn = request.method == .post && request.uri.path == API.webSignIn.description.path
+        if let user = try caller.asUser(token: bearer, in: mirror.view, isSignIn: isSignIn) {
+            return user
+        }
         switch caller.origin {
         case .local(let uid, let gid): try checkUser(uid, gid)
         case .network:

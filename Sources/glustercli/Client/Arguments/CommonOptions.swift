@@ -29,7 +29,7 @@ package struct CommonOptions: ParsableArguments {
         help: ArgumentHelp(
             "Address of gd2-rest: unix:/PATH, http://HOST:PORT or https://HOST:PORT.",
             valueName: "url"))
-    var endpoint =
+    package var endpoint =
         ProcessInfo.processInfo.environment["GLUSTERCLI_ENDPOINT"] ?? APIClient.localEndpoint
 
     @Option(

@@ -17,7 +17,7 @@ import Testing
         try await RESTFixture.with(features: ControlPart.features) { rest in
             let viewer = try await rest.addUser("vic", .viewer)
             let routes = try await rest.send(.get, "/endpoints").value([Endpoint].self).filter {
-                $0.methods != ["GET"]
+                $0.methods != ["GET"] && $0.name != API.webLinkCreate.description.name
             }
             #expect(routes.count > 50)
             for route in routes {

@@ -16,6 +16,11 @@ public struct VolumeHealthInfo: Hashable, Sendable, Codable {
     /// When the volume will be full at the last week's rate of growth, in seconds since 1970.
     /// Absent if that is unknown or more than ten years away.
     public var fullAt: Int64?
+    /// The volume's sets, such as `2 x replica 3`. Absent in doctor's response.
+    public var layout: String?
+    /// The bricks in the volume's order, with the thin arbiter last. Present only on request, and
+    /// empty unless the volume is started.
+    public var bricks: [BrickHealthInfo]?
 
     public init(id: String, name: String, state: String) {
         self.id = id
@@ -24,7 +29,7 @@ public struct VolumeHealthInfo: Hashable, Sendable, Codable {
     }
 
     enum CodingKeys: String, CodingKey {
-        case id, name, state, condition, size
+        case id, name, state, condition, size, layout, bricks
         case toleratedFailures = "tolerated-failures"
         case fullAt = "full-at"
     }

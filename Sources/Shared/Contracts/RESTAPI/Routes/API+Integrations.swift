@@ -6,6 +6,7 @@ extension API {
             .text("since", "List only events at or after this time (RFC 3339)."),
             .text("until", "List only events before this time (RFC 3339)."),
             .text("volume", "List only the events of the volume with this name."),
+            .number("limit", "Maximum number of events, up to 1000."),
         ],
         access: RouteAccess(.viewer))
     public static let eventsStream = APIRoute<Void, Void, EventInfo>(

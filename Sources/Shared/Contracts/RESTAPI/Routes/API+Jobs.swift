@@ -8,8 +8,8 @@ extension API {
         "JobList", .get, "/v1/jobs", "List jobs.",
         query: [
             .text("state", "List only jobs in this state, such as `running` or `failed`."),
-            .text("object", "List only jobs for this object, such as `volume/NAME`."), .pageLimit,
-            .pageStart,
+            .text("object", "List only jobs for this object, such as `volume/NAME`."),
+            .flag("active", "List only jobs that have not ended."), .pageLimit, .pageStart,
         ], access: RouteAccess(.viewer))
     public static let jobShow = APIRoute<String, Void, JobInfo>(
         "JobShow", .get, "/v1/jobs/{job}", "Get a job, optionally waiting for it to finish.",

@@ -15,10 +15,17 @@ extension API {
         "Get the internal state of each gd2 daemon on this node, as text.",
         access: RouteAccess(.admin, isScoped: false))
     public static let doctor = APIRoute<Void, Void, DoctorInfo>(
-        "Doctor", .get, "/v1/doctor", "Check the health of the cluster.")
+        "Doctor", .get, "/v1/doctor", "Check the health of the cluster.",
+        query: [.flag("findings-only", "Omit the list of volumes.")])
     public static let volumeHealth = APIRoute<Void, Void, [VolumeHealthInfo]>(
         "VolumeHealth", .get, "/v1/health/volumes", "List the health and capacity of volumes.",
-        query: [.text("volume", "List only the volume with this name.")],
+        query: [
+            .text("volume", "List only the volume with this name."),
+            .text("search", "List only volumes whose name contains this text, ignoring case."),
+            .text("node", "List only volumes with a brick on this node."),
+            .text("show", "List only `started`, `stopped` or `unhealthy` volumes."),
+            .flag("bricks", "Include the state of each brick."), .pageLimit, .pageStart,
+        ],
         access: RouteAccess(.viewer))
     public static let taskList = APIRoute<Void, Void, TaskList>(
         "TaskList", .get, "/v1/tasks", "List the background tasks on all nodes.",
