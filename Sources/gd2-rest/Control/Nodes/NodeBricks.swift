@@ -36,6 +36,9 @@ struct NodeBricks: StepTarget {
         }
     }
 
+    /// A copy that waits longer on a busy host, so that a slow node does not block a change.
+    var patient: NodeBricks { NodeBricks(own: own, local: local.patient) }
+
     func isOwn(_ peer: PeerID) -> Bool { peer == local.mirror.view.identity?.peer }
 
     func relay(to peer: PeerID) -> BrickRelay {

@@ -103,7 +103,7 @@ struct Maintenance {
 
     private func problems(of volume: Volume, _ peer: Peer, _ state: ClusterState) async -> [String]
     {
-        let states = await peers.nodes.states(of: volume, state)
+        let states = await peers.nodes.patient.states(of: volume, state)
         let sets = volume.topology.subvolumes.filter { $0.contains { $0.peer == peer.id } }
         guard !sets.isEmpty else { return [] }
         guard let needed = WriteQuorum(of: volume)?.bricks else {
@@ -116,9 +116,11 @@ struct Maintenance {
             }
             guard left < needed else { return nil }
             let bricks = set.map { state.place(of: $0) }.joined(separator: ", ")
+            let unknown = set.filter { $0.peer != peer.id && states.live[$0.peer] == nil }
+                .map { "; the state of \(state.place(of: $0)) is unknown" }.joined()
             return
                 "volume \(volume.name) would lose write quorum (the set \(bricks) would have "
-                + "\(left.counted("brick")) online, and needs \(needed))"
+                + "\(left.counted("brick")) online, and needs \(needed)\(unknown))"
         }
         guard short.isEmpty else { return short }
         do {

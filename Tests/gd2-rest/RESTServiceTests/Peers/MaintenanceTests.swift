@@ -38,6 +38,17 @@ import Testing
         }
     }
 
+    @Test func aBrickOfUnknownStateIsNamed() async throws {
+        try await SetOfThree.with { rest in
+            try await rest.write(schema: 3)
+            for number in [7, 8] as [UInt64] { try await Self.say(number, .online, rest) }
+            await rest.cluster.set(answer: [0xFF], of: SetOfThree.peer(9))
+            let refused = try await rest.send(.post, "/v1/peers/n8/maintenance/enter")
+            let text = String(decoding: refused.body, as: UTF8.self)
+            #expect(text.contains("needs 2; the state of n9:"), "\(text)")
+        }
+    }
+
     @Test func maintenanceIsRefusedWhileTheVotersAreUnknown() async throws {
         try await SetOfThree.with { rest in
             try await rest.write(schema: 3)

@@ -45,7 +45,7 @@ struct BrickMove: Sendable {
         try state.checkNotLeaving(volume, or: refusal)
         // Being offline is not enough. The brick could restart and accept writes that the copy
         // would miss.
-        guard !volume.isUp(old), await !nodes.states(of: volume, state).isOnline(old) else {
+        guard !volume.isUp(old), await !nodes.patient.states(of: volume, state).isOnline(old) else {
             throw GD2Error(
                 .conflict,
                 "\(refusal): the brick must be stopped before you move its files; to stop it, "

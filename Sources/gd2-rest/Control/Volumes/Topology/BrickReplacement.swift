@@ -71,7 +71,7 @@ struct BrickReplacement: Sendable {
         try await cluster.gates.require(.replaceBrick)
         try state.checkNotLeaving(volume, or: refusal)
         let fencing = try await changes.fencing(of: volume, request.fence, state, or: refusal)
-        let states = await nodes.states(of: volume, state)
+        let states = await nodes.patient.states(of: volume, state)
         try Self.checkData(replacement, volume, states)
         let isArbiter = old == volume.topology.thinArbiter?.brick
         if volume.topology.thinArbiter != nil {

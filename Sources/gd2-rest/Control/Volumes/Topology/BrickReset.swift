@@ -123,7 +123,7 @@ struct BrickReset: Sendable {
             return volume.topology.layout == .distribute
                 ? reset : try await admitted(reset, as: .resetStart, request)
         }
-        let states = await nodes.states(of: volume, reset.state)
+        let states = await nodes.patient.states(of: volume, reset.state)
         let left = reset.others.filter(states.isOnline)
         guard let needed = WriteQuorum(of: volume)?.bricks else {
             throw GD2Error(
@@ -244,7 +244,7 @@ struct BrickReset: Sendable {
         let (volume, place) = (reset.volume, reset.place)
         try await cluster.gates.require(.resetBrick)
         try await cluster.checkReachable([reset.brick.peer], reset.state, "\(refusal) \(place)")
-        let states = await nodes.states(of: volume, reset.state)
+        let states = await nodes.patient.states(of: volume, reset.state)
         guard !states.isOnline(reset.brick) else {
             throw GD2Error(
                 .conflict,

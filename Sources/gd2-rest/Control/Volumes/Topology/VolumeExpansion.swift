@@ -39,7 +39,7 @@ struct VolumeExpansion: Sendable {
         let fencing = try await changes.fencing(of: volume, request.fence, state, or: refusal)
         // The new brick would be healed from a stale copy, and form a quorum with it.
         if expansion.hasMoreCopies, request.force != true, volume.head.state == .started {
-            let states = await nodes.states(of: volume, state)
+            let states = await nodes.patient.states(of: volume, state)
             let fenced = Set(fencing.fenced.map(\.peer))
             let offline =
                 volume.topology.bricks.first {

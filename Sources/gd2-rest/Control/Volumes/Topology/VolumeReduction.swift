@@ -76,7 +76,7 @@ struct VolumeReduction: Sendable {
         _ reduction: Reduction, _ volume: Volume, _ state: ClusterState,
         or refusal: String
     ) async throws {
-        let states = await nodes.states(of: volume, state)
+        let states = await nodes.patient.states(of: volume, state)
         for (number, set) in reduction.topology.subvolumes.enumerated() {
             let missing = set.filter { !states.isOnline($0) }
             guard let brick = missing.first else { continue }
