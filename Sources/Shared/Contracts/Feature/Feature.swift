@@ -1,4 +1,5 @@
 public import Formats
+public import GD2Error
 public import GlusterModel
 public import Placement
 public import RESTAPI
