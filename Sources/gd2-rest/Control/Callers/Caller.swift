@@ -45,7 +45,7 @@ package struct Caller: Sendable {
 
     /// Authenticates the caller by its user token or, if it sent no token, by its certificate.
     /// Returns nil if it has neither a user token nor a certificate.
-    /// A sign-in link's token is valid only if `isSignIn` is set, and a session's only if it is not.
+    /// A link's token is valid only with `isSignIn`, and a session's token only without it.
     package func asUser(token bearer: String?, in view: MirrorView, isSignIn: Bool = false)
         throws(GD2Error) -> Caller?
     {
