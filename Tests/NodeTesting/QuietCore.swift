@@ -28,7 +28,7 @@ extension QuietCore {
     { throw GD2Error(.unavailable, "this cluster makes no volumes") }
     public func follow(
         _ workflow: Workflow, _ subject: String, object: String, parts: Int, for call: RouteCall
-    ) async throws(GD2Error) {}
+    ) async throws(GD2Error) -> JobID { JobID(high: 0, low: 1) }
     public func discard(_ volume: Volume, for call: RouteCall) async throws(GD2Error) {}
     public func checkMaintenance(of peer: Peer) async throws(GD2Error) {}
     public func setMaintenance(_ isOn: Bool, of peer: Peer) async throws(GD2Error) {}

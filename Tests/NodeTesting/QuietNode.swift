@@ -27,6 +27,9 @@ extension QuietNode {
     public func runOutside(
         _ program: String, _ arguments: [String], within deadline: Duration
     ) async throws(GD2Error) -> ClientRun { ClientRun(status: 0, output: "") }
+    public func startOutside(_ program: String, _ arguments: [String], title: String)
+        async throws(GD2Error)
+    {}
     public func promises(on device: String) async -> [BrickID: UInt64] { [:] }
     public func brickPaths() async -> [BrickPath] { [] }
     public func callSocket(

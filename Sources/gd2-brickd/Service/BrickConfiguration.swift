@@ -70,9 +70,11 @@ public struct BrickConfiguration: DaemonConfiguration {
     private static let programs = GlusterInstallation.find()?.helpers ?? ""
 
     var directories: NodeDirectories {
-        NodeDirectories(
+        var directories = NodeDirectories(
             state: stateDirectory, logs: logDirectory, run: runDirectory, gluster: glusterDirectory,
             programs: Self.programs)
+        (directories.client, directories.volfileSocket) = (glusterfs, localSocket)
+        return directories
     }
 
     /// An empty setting means the default.

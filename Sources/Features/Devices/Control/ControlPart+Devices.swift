@@ -5,6 +5,6 @@ extension ControlPart {
     static let devices = ControlPart(
         .devices,
         routes: DeviceRoutes.all + MoveRoutes.all + CapacityLimitRoutes.all + TrashRoutes.all,
-        reconcilers: [TrashSweeper().reconciler, BrickMover().reconciler], workflow: .moves,
+        reconcilers: [TrashSweeper().reconciler, BrickMover().reconciler], workflows: [.moves],
         examine: DeviceHealth.examine)
 }

@@ -17,10 +17,7 @@ enum LimitRoutes {
             }
             return try await LimitList(volume, core).all()
         },
-        API.quotaLimit.change(plan: planLimit) { body, call, core in
-            let change = try await limiting(body, call, core)
-            try await carryOut(change, core)
-        },
+        API.quotaLimit.change(plan: planLimit) { try await set($0, $1, $2) },
         API.quotaRemove.change(plan: planRemoval) { call, core in
             try await carryOut(removing(call, core), core)
         },
@@ -32,6 +29,12 @@ enum LimitRoutes {
         var gfid: String
         var before: QuotaLimits?
         var limits: QuotaLimits
+    }
+
+    static func set(_ body: QuotaLimitReq, _ call: RouteCall, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        try await carryOut(limiting(body, call, core), core)
     }
 
     /// Writes to the store first, so that the nodes can complete an interrupted change.

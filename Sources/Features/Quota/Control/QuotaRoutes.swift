@@ -11,17 +11,7 @@ import RESTAPI
 /// implements none.
 enum QuotaRoutes {
     static let all: [FeatureRoute] = [
-        API.quotaEnable.change(plan: planEnable) { call, core in
-            let volume = try await enabling(call, core)
-            // An interrupted `disable` may have left records behind.
-            try await forgetLimits(of: volume, core)
-            // The task ID is the quota version, which separates new quota xattrs from old ones.
-            let task = task(of: volume, version: volume.quotaVersion + 1)
-            try await core.setTask(
-                task, for: QuotaLimits.feature, of: volume, events: [], for: call)
-            try await core.setOptions(QuotaOption.whenOn, of: volume, for: call)
-            await startCrawls(of: volume, core)
-        },
+        API.quotaEnable.change(plan: planEnable) { try await enable($0, $1) },
         API.quotaDisable.change(plan: planDisable) { call, core in
             let volume = try await enabled(call, core)
             try await core.setOptions(QuotaOption.whenOff, of: volume, for: call)
@@ -32,6 +22,18 @@ enum QuotaRoutes {
             try await status(of: core.volume(call.volume), core)
         },
     ]
+
+    static func enable(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error) {
+        let volume = try await enabling(call, core)
+        // An interrupted `disable` may have left records behind.
+        try await forgetLimits(of: volume, core)
+        // The task ID is the quota version, which separates new quota xattrs from old ones.
+        let task = task(of: volume, version: volume.quotaVersion + 1)
+        try await core.setTask(
+            task, for: QuotaLimits.feature, of: volume, events: [], for: call)
+        try await core.setOptions(QuotaOption.whenOn, of: volume, for: call)
+        await startCrawls(of: volume, core)
+    }
 
     private static func forgetLimits(
         of volume: Volume, _ core: any VolumeCore

@@ -6,7 +6,7 @@ import GD2Error
 extension ControlPart {
     static let rollout = ControlPart(
         .rollout, routes: RolloutRoutes.all, reconcilers: [NodeUpgrade().reconciler],
-        workflow: .rollout)
+        workflows: [.rollout])
 }
 
 extension Workflow {

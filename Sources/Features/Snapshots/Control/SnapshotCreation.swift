@@ -130,7 +130,8 @@ struct SnapshotCreation {
         return offers
     }
 
-    func carryOut(for call: RouteCall) async throws(GD2Error) {
+    /// Only takes the snapshot, and ignores `auto-delete` and `activate-on-create`.
+    func take(for call: RouteCall) async throws(GD2Error) {
         let stages: [StepName] =
             volume.head.state == .started
             ? [.barrierOn, .takeCopies, .barrierOff] : [.takeCopies]
@@ -143,6 +144,10 @@ struct SnapshotCreation {
             operation: SnapshotOperation.create.rawValue, steps: steps,
             records: ["\(name)": try snapshot.encoded()], taken: ["\(name)"])
         try await core.carryOut(change, Snapshot.feature, of: volume, for: call)
+    }
+
+    func carryOut(for call: RouteCall) async throws(GD2Error) {
+        try await take(for: call)
         do {
             if let old = try await displaced() { try await old.delete(for: call) }
             if config.activatesOnCreate {

@@ -34,14 +34,14 @@ public struct ControlPart: Sendable {
     public let reconcilers: [ControlReconciler]
     /// The work on a started volume for which the planner chooses nodes.
     public let roles: (@Sendable (Volume) -> [RoleDemand])?
-    public let workflow: Workflow?
+    public let workflows: [Workflow]
     /// Returns findings for `glustercli doctor`.
     public let examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])?
 
     public init(
         _ feature: Feature, routes: [FeatureRoute] = [], admission: (any Admission)? = nil,
         reconcilers: [ControlReconciler] = [], roles: (@Sendable (Volume) -> [RoleDemand])? = nil,
-        workflow: Workflow? = nil,
+        workflows: [Workflow] = [],
         examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])? = nil
     ) {
         self.feature = feature
@@ -49,7 +49,7 @@ public struct ControlPart: Sendable {
         self.admission = admission
         self.reconcilers = reconcilers
         self.roles = roles
-        self.workflow = workflow
+        self.workflows = workflows
         self.examine = examine
     }
 }
@@ -124,6 +124,8 @@ public struct FeatureFinding: Hashable, Sendable {
     public var command: String
     /// The bricks that this problem takes offline. Their findings are listed as its consequences.
     public var bricks: Set<BrickID> = []
+    /// True if the problem belongs to no volume. ``volume`` then only orders the findings.
+    public var isClusterWide = false
 
     public init(
         code: String, isError: Bool, volume: VolumeName, why: String, next: String, command: String

@@ -34,6 +34,11 @@ public protocol NodeTools: Sendable {
     func runOutside(
         _ program: String, _ arguments: [String], within deadline: Duration
     ) async throws(GD2Error) -> ClientRun
+    /// As ``runOutside(_:_:within:)``, but without waiting, a deadline or output. The program
+    /// outlives gd2-brickd.
+    func startOutside(_ program: String, _ arguments: [String], title: String)
+        async throws(GD2Error)
+
     /// The space that is allocated to each brick on one of this node's devices.
     func promises(on device: String) async -> [BrickID: UInt64]
     /// The paths of all bricks of this node.

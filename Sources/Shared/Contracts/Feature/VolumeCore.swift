@@ -101,9 +101,9 @@ public protocol VolumeCore: Sendable {
     /// Removes the bricks from ``VolumeHead/unhealed``. Throws `conflict` if `volume` is outdated.
     func markHealed(_ bricks: Set<Int>, of volume: Volume) async throws(GD2Error)
     /// Creates a job that tracks work already in progress. `object` is, for example, `peer/h1`.
-    func follow(
+    @discardableResult func follow(
         _ workflow: Workflow, _ subject: String, object: String, parts: Int, for call: RouteCall
-    ) async throws(GD2Error)
+    ) async throws(GD2Error) -> JobID
     /// The feature's records for the volume, under keys that the feature chooses.
     func storedRecords(_ feature: String, of volume: Volume) async throws(GD2Error) -> [String:
         [UInt8]]

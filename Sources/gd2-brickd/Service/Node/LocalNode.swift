@@ -63,6 +63,12 @@ struct LocalNode: NodeTools {
         try await client.finish(program, arguments, within: deadline)
     }
 
+    func startOutside(_ program: String, _ arguments: [String], title: String)
+        async throws(GD2Error)
+    {
+        try await client.start(program: program, arguments, title: title)
+    }
+
     func promises(on device: String) async -> [BrickID: UInt64] {
         var promises: [BrickID: UInt64] = [:]
         for volume in await supervisor.cluster.volumes.values where volume.head.snapshot == nil {

@@ -26,6 +26,10 @@ extension FeatureCore {
         try await admissions.review(.stop(volume))
     }
 
+    func workflow(_ operation: String) -> Workflow? {
+        features.flatMap(\.workflows).first { $0.operation == operation }
+    }
+
     /// False in tests and in gd2-other-build, which load no optional features.
     func isLoaded(_ feature: String) -> Bool { features.contains { $0.feature.name == feature } }
 

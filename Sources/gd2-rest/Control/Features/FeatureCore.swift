@@ -281,12 +281,14 @@ struct FeatureCore: VolumeCore {
 
     func follow(
         _ workflow: Workflow, _ subject: String, object: String, parts: Int, for call: RouteCall
-    ) async throws(GD2Error) {
+    ) async throws(GD2Error) -> JobID {
+        let request = ChangeRequest(by: call.caller)
         try await Self.failing {
             try await transactions.jobs.follow(
                 JobRecord.FollowedTask(subject: subject, parts: parts), workflow.operation,
-                object: object, ChangeRequest(by: call.caller))
+                object: object, request)
         }
+        return request.job
     }
 
     func storedRecords(

@@ -80,8 +80,10 @@ extension FindingInfo {
     init(_ finding: FeatureFinding) {
         let severity: Finding.Severity = finding.isError ? .error : .warning
         self.init(
-            code: finding.code, severity: severity.rawValue, kind: "volume",
-            name: finding.volume.description, why: finding.why, next: finding.next,
+            code: finding.code, severity: severity.rawValue,
+            kind: finding.isClusterWide ? "cluster" : "volume",
+            name: finding.isClusterWide ? nil : finding.volume.description, why: finding.why,
+            next: finding.next,
             command: finding.command)
     }
 }

@@ -1,3 +1,4 @@
+import Feature
 import FoundationEssentials
 import GD2Error
 import GlusterModel
@@ -9,7 +10,8 @@ import Transaction
 /// The routes that list, show, wait for and cancel jobs.
 struct JobRoutes: Sendable {
     let presenter: JobPresenter
-    let controller: JobController
+    let core: FeatureCore
+    private var controller: JobController { core.transactions.jobs }
     private var mirror: StoreMirror { presenter.mirror }
     private var store: any KeyValueStore { presenter.store }
 
@@ -92,6 +94,10 @@ struct JobRoutes: Sendable {
     private func cancel(_ id: JobID, by: String) async throws -> JobRecord {
         guard let job = try await presenter.stored(id) else { throw Self.unknown(id) }
         if job.waitsFor != nil { return try await endWait(id, by: by) }
+        if !job.state.hasEnded, let cancel = core.workflow(job.operation)?.cancel {
+            try await cancel(job.task?.subject ?? "", core)
+            return job
+        }
         let keys = try await mirror.identity(of: store).keys
         for _ in 0..<Limits.storeTries {
             guard let found = try await store.get(keys.job(id)) else {
@@ -115,7 +121,8 @@ struct JobRoutes: Sendable {
     private func planCancel(_ id: JobID) async throws -> DryRunInfo {
         guard let job = try await presenter.stored(id) else { throw Self.unknown(id) }
         let isWait = job.waitsFor != nil
-        if !isWait || job.state.hasEnded, let refusal = Self.refusal(of: job) { throw refusal }
+        let canStop = isWait || core.workflow(job.operation)?.cancel != nil
+        if !canStop || job.state.hasEnded, let refusal = Self.refusal(of: job) { throw refusal }
         let what = "job \(id) (\(Self.summary(job))) "
         return DryRunInfo(changes: [
             PendingChange(

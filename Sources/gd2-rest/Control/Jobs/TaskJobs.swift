@@ -20,7 +20,7 @@ final class TaskJobs: Sendable {
     var reconciler: ControlReconciler {
         ControlReconciler(
             "job-progress",
-            summary: "Records the progress of rebalance, brick move and rollout jobs.",
+            summary: "Records the progress of rebalance, brick move, rollout and backup jobs.",
             schedule: .afterChanges(Limits.taskPause), deadline: .seconds(120), concurrency: 16
         ) { self.runs(on: $0.node) }
     }
@@ -72,9 +72,7 @@ final class TaskJobs: Sendable {
 
     /// Returns the updated record, or nil if nothing has changed enough to write.
     private func next(_ job: JobRecord) async -> JobRecord? {
-        if let workflow = core.features.compactMap(\.workflow).first(where: {
-            $0.operation == job.operation
-        }) {
+        if let workflow = core.workflow(job.operation) {
             return (try? await workflow.state(job.task?.subject ?? "", core)).flatMap {
                 Self.next(job, in: $0)
             }
@@ -110,6 +108,11 @@ final class TaskJobs: Sendable {
         case .done:
             next.task?.text = "done"
             return next.ended(.done, atMs: Date.nowMs)
+        case .succeeded(let text):
+            next.task?.text = String(text.prefix(Limits.jobTextMax))
+            return next.ended(.done, atMs: Date.nowMs)
+        case .failed(let error):
+            return job.ended(.failed, error: JobRecord.Failure(error), atMs: Date.nowMs)
         case .stopped: return cancelled(job, "stopped before completion")
         }
     }

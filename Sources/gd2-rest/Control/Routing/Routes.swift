@@ -56,7 +56,7 @@ package struct Routes: Sendable {
             FirewallRoute(cluster: cluster, bricks: nodes).listed,
             EventRoutes(log: events).listed,
             WebhookRoutes(log: events, cluster: cluster, bricks: nodes).listed,
-            JobRoutes(presenter: jobs, controller: core.transactions.jobs).listed,
+            JobRoutes(presenter: jobs, core: core).listed,
             doctor.listed,
             VolumeHealthRoute(cluster: cluster, nodes: nodes, events: events).listed,
             SampleRoutes(cluster: cluster, nodes: nodes).listed,

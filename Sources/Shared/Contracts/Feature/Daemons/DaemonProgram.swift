@@ -41,6 +41,9 @@ public struct NodeDirectories: Hashable, Sendable {
     public var gluster: String
     /// The directory of GlusterFS's helper programs, such as gsyncd.
     public var programs: String
+    /// The `glusterfs` program, and the socket from which it gets volfiles.
+    public var client = "/usr/sbin/glusterfs"
+    public var volfileSocket = "/run/glusterd.socket"
 
     /// gd2's per-volume files, laid out like glusterd's `vols` directory, which links to them.
     public var volumeFiles: String { gluster + "/gd2" }
