@@ -52,8 +52,8 @@ let x509 = product("X509", of: "swift-certificates")
 
 /// The directories of Sources/Features, each with the parts that it does not have.
 let features: KeyValuePairs<String, [String]> = [
-    "Backups": ["Model", "Control", "Node", "Commands"],
-    "Bitrot": [], "BlockVolumes": [], "BrickDetails": [], "Devices": [], "Exports": [],
+    "Backups": [], "Bitrot": [], "BlockVolumes": [], "BrickDetails": [], "Devices": [],
+    "Exports": [],
     "GeoReplication": [],
     "Gfproxy": ["API", "Control", "Node", "Commands"], "GlusterdImport": [],
     "GlusterTools": ["Commands"], "Hooks": ["API", "Control", "Commands"],
@@ -179,6 +179,11 @@ let gsyncdScripts = ["login", "sitecustomize"].map {
     Resource.embedInCode("GeoReplication/Model/Gsyncd/\($0).py")
 }
 
+let backupWorker = [
+    "backup", "catalog", "drill", "job", "placement", "restic", "restore", "sample", "store",
+    "target", "volume", "worker",
+].map { Resource.embedInCode("Backups/Node/Worker/\($0).py") }
+
 let package = Package(
     name: "gd2",
     products: [
@@ -288,7 +293,9 @@ let package = Package(
             "FeatureModel", ["BrickFormat", "FeatureAPI", "Networks", "VolumeData"],
             resources: gsyncdScripts),
         feature("FeatureControl", ["FeatureModel"]),
-        feature("FeatureNode", ["Disks", "FeatureModel", "GlusterRPC", "Processes", crypto, log]),
+        feature(
+            "FeatureNode", ["Disks", "FeatureModel", "GlusterRPC", "Processes", crypto, log],
+            resources: backupWorker),
         feature("FeatureCommands", ["CLIClient", "FeatureAPI"]),
 
         // 4 services

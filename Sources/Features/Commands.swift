@@ -8,6 +8,7 @@ package enum FeatureCommands {
             BlockCommand.self, DeviceCommand.self, GeoReplicationCommand.self, ImportCommand.self,
             RepairCommand.self, RolloutCommand.self, SnapshotsCommand.self, TrashCommand.self,
             WhatIfCommand.self, GatewayCommand.self, ExportCommand.self, SMBUserCommand.self,
+            BackupCommand.self,
         ]
     }
 

@@ -8,7 +8,7 @@ public enum Features {
         BuiltIn.features + [
             .bitrot, .profile, .statedump, .brickDetails, .glusterdImport, .quota, .snapshots,
             .geoReplication, .locks, .hooks, .devices, .blockVolumes, .rollout, .reattach,
-            .glusterTools, .sharedStorage, .gfproxy, .repair, .exports,
+            .glusterTools, .sharedStorage, .gfproxy, .repair, .exports, .backups,
         ]
 
     /// This build, with the gates of all features.

@@ -1,4 +1,6 @@
 import CLIClient
+import FeatureAPI
+import FeatureCommands
 import Formats
 import RESTAPI
 
@@ -41,6 +43,8 @@ struct Overview: Encodable {
     /// The running jobs.
     var jobs: [JobInfo]
     var problems: [FindingInfo]
+    /// Nil if they are unknown.
+    var backups: [BackupStatus]?
 
     init(peers: [PeerInfo], volumes: [VolumeHealthInfo], jobs: [JobInfo], problems: [FindingInfo]) {
         nodes = peers.map { Node(name: $0.name, online: $0.online || $0.isSelf == true) }
@@ -73,12 +77,12 @@ struct Overview: Encodable {
             "job \(job.id): \(job.operation) \(job.object), \(job.progress.text)\n"
         }.joined()
         guard !problems.isEmpty else {
-            return "cluster is healthy: \(summary)\n" + volumeText + running
+            return "cluster is healthy: \(summary)\n" + volumeText + backupText + running
         }
         let unreachable = nodes.filter { !$0.online }.map(\.name)
         return summary + "\n"
             + (unreachable.isEmpty ? "" : "unreachable: \(unreachable.joined(separator: ", "))\n")
-            + volumeText + running + "\n" + problemText
+            + volumeText + backupText + running + "\n" + problemText
     }
 
     /// Lists the started volumes: the worst first, then the fullest.
@@ -95,6 +99,16 @@ struct Overview: Encodable {
             let date = info.fullDate.map { ", full by \($0) at the current rate" } ?? ""
             return "volume \(info.name): \(info.conditionText)\(size)\(date)\n"
         }.joined() + (more > 0 ? "and \(more) more; run glustercli volume list to see all\n" : "")
+    }
+
+    /// Lists the oldest backups first.
+    private var backupText: String {
+        let all = (backups ?? []).sorted {
+            $0.lastGood?.ageSeconds ?? .max > $1.lastGood?.ageSeconds ?? .max
+        }
+        let more = all.count - Self.volumesShown
+        return all.prefix(Self.volumesShown).map { $0.summary + "\n" }.joined()
+            + (more > 0 ? "and \(more) more; run glustercli backup status to see all\n" : "")
     }
 
     private var problemText: String {

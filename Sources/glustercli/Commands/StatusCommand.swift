@@ -1,5 +1,6 @@
 import ArgumentParser
 import CLIClient
+import FeatureAPI
 import RESTAPI
 
 struct StatusCommand: AsyncParsableCommand {
@@ -21,6 +22,8 @@ struct StatusCommand: AsyncParsableCommand {
             let client = try common.client
             async let peers = client.peers()
             async let doctor = client.get(API.doctor())
+            // This fails with an older gd2-rest, and without the store, which the doctor reports.
+            async let backups = try? client.get(API.backupStatusList())
             // Filter by state, because finished jobs are kept for a week.
             var jobs: [JobInfo] = []
             for state in JobInfo.State.allCases where !state.hasEnded {
@@ -35,9 +38,10 @@ struct StatusCommand: AsyncParsableCommand {
                         id: $0.id, name: $0.name, state: $0.state.rawValue.lowercased())
                 }
             }
-            let overview = Overview(
+            var overview = Overview(
                 peers: try await peers, volumes: volumes ?? [], jobs: jobs, problems: found.findings
             )
+            overview.backups = await backups
             try render(overview, as: common.output, names: overview.problems.map(\.code)) {
                 overview.text
             }

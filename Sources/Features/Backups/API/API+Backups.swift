@@ -17,7 +17,8 @@ extension API {
         "Remove a backup target and its secrets, but not its backups.", status: [204])
     public static let backupList = APIRoute<String, Void, [BackupInfo]>(
         "BackupList", .get, "/v1/backup-targets/{name}/backups",
-        "List the backups in a target, oldest first, including those of other clusters.")
+        "List the backups in a target, oldest first, including those of other clusters.",
+        query: [.text("volume", "List only the backups of volumes with this name.")])
     public static let backupRestore = APIRoute<String, BackupRestoreReq, BackupJobInfo>(
         "BackupRestore", .post, "/v1/backup-targets/{name}/restore",
         "Start restoring a volume, a directory, a file or a store snapshot.", status: [202])

@@ -1,0 +1,152 @@
+import ArgumentParser
+import CLIClient
+import FeatureAPI
+import GD2Error
+import RESTAPI
+
+struct BackupCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "backup", abstract: "Back up volumes and the store with restic.",
+        discussion: """
+            Example:
+              glustercli backup target add offsite s3:https://s3.example.net/gluster \
+            --credentials FILE
+              glustercli backup schedule gv0 --target offsite --every 1d --keep-daily 7
+              glustercli backup restore offsite gv0 --path /home/ann
+            To stop a backup or a restore, run glustercli job cancel.
+            """,
+        subcommands: [
+            BackupTargetCommand.self, BackupCreate.self, BackupScheduleCommand.self,
+            BackupUnschedule.self, BackupStatusCommand.self, BackupList.self, BackupRestore.self,
+            BackupDrill.self, BackupPrune.self,
+        ])
+
+    static func storePrompt(_ target: String?) -> String {
+        "Back up the store to \(target ?? "its target")? It contains the cluster's secrets, so "
+            + "anyone who can read that repository with its password can take over the cluster."
+    }
+}
+
+/// A volume, or the store.
+struct BackupSubject: ParsableArguments {
+    @Argument(help: "The volume's name.", completion: .volumes) var volume: String?
+    @Flag(help: "Select the cluster's store instead of a volume.") var store = false
+
+    var text: String { volume.map { "volume \($0)" } ?? "the store" }
+
+    func validate() throws {
+        guard (volume != nil) != store else {
+            throw ValidationError("name a volume or pass --store, but not both")
+        }
+    }
+}
+
+struct BackupLimitOption: ParsableArguments {
+    @Option(
+        help: "Bandwidth limit in bytes per second, such as 10M.",
+        transform: { try SizeArgument($0.hasSuffix("/s") ? String($0.dropLast(2)) : $0).bytes })
+    var limit: UInt64?
+}
+
+/// The flags of a command that starts a job.
+struct BackupJobOptions: ParsableArguments {
+    @OptionGroup var change: ChangeOptions
+    @Flag(name: .customLong("async"), help: "Print the job ID instead of waiting for the job.")
+    var isAsync = false
+
+    func run(
+        _ request: APIRequest<BackupJobInfo>, _ common: CommonOptions,
+        confirming prompt: String? = nil
+    ) async throws {
+        guard let started = try await common.apply(request, change, confirming: prompt)?.value
+        else { return }
+        for note in started.notes { writeError("note: \(note)") }
+        guard !isAsync else {
+            return try render(started, as: common.output, names: [started.job]) {
+                started.job + "\n"
+            }
+        }
+        let job = try await JobWatch(client: common.client, limit: .seconds(common.timeout))
+            .follow(started.job)
+        try render(job, as: common.output, names: [job.id]) { job.progress.text + "\n" }
+    }
+}
+
+struct BackupCreate: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "create", abstract: "Back up a volume or the store now.",
+        discussion: """
+            Example: glustercli backup create gv0 --target offsite --limit 10M
+            The backup reads a temporary snapshot if the volume supports snapshots.
+            """)
+
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var job: BackupJobOptions
+    @OptionGroup var subject: BackupSubject
+    @Option(help: "The target, if several are possible.", completion: .backupTargets)
+    var target: String?
+    @OptionGroup var bandwidth: BackupLimitOption
+
+    func run() async throws {
+        try await running {
+            var body = BackupStartReq()
+            (body.target, body.limit) = (target, bandwidth.limit)
+            let request =
+                try subject.volume.map { try API.volumeBackupCreate($0, body: body) }
+                ?? API.storeBackupCreate(body: body)
+            try await job.run(
+                request, common, confirming: subject.store ? BackupCommand.storePrompt(target) : nil
+            )
+        }
+    }
+}
+
+struct BackupDrill: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "drill", abstract: "Test that the last good backup restores.",
+        discussion: """
+            Example: glustercli backup drill gv0
+            A drill restores up to 24 files, and compares them with checksums and metadata that \
+            were read from the volume. It then checks the repository's structure and 256 MiB of \
+            its data.
+            """)
+
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var job: BackupJobOptions
+    @OptionGroup var subject: BackupSubject
+    @Option(help: "The target, if several are possible.", completion: .backupTargets)
+    var target: String?
+    @OptionGroup var bandwidth: BackupLimitOption
+
+    func run() async throws {
+        try await running {
+            var body = BackupStartReq()
+            (body.target, body.limit) = (target, bandwidth.limit)
+            try await job.run(
+                subject.volume.map { try API.volumeBackupDrill($0, body: body) }
+                    ?? API.storeBackupDrill(body: body), common)
+        }
+    }
+}
+
+struct BackupPrune: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "prune", abstract: "Delete expired backups and free their space now.",
+        discussion: """
+            Example: glustercli backup prune offsite
+            Expired backups are also deleted after each backup, and their space is freed daily. \
+            Backups of other clusters, and of volumes without a schedule, never expire.
+            """)
+
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var job: BackupJobOptions
+    @Argument(help: "The target's name.", completion: .backupTargets) var target: String
+
+    func run() async throws {
+        try await running { try await job.run(API.backupPrune(target), common) }
+    }
+}
+
+extension CompletionKind {
+    static var backupTargets: CompletionKind { .names(in: API.backupTargetList()) }
+}

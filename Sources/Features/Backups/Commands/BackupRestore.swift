@@ -1,0 +1,82 @@
+import ArgumentParser
+import CLIClient
+import FeatureAPI
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+struct BackupRestore: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "restore",
+        abstract: "Restore a volume, a directory, a file or a store snapshot.",
+        discussion: """
+            Example:
+              glustercli backup restore offsite gv0 --path /home/ann
+              glustercli backup restore offsite gv0 --at 2026-03-01 --to gv1 --bricks h{1,2,3}:/b/gv1
+            A file or directory that exists is kept, and the restored one is named \
+            NAME.restored-TIME. A whole backup goes to /restored-TIME unless the volume is empty. \
+            A volume that does not exist is created with the saved layout, options and quota. With \
+            --store, a voter gets the snapshot, for glustercli cluster snapshot restore.
+            """)
+
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var job: BackupJobOptions
+    @Argument(help: "The target's name.", completion: .backupTargets) var target: String
+    @OptionGroup var subject: BackupSubject
+    @Option(help: "Use the last complete backup up to this UTC date or time, or age such as 2d.")
+    var at: String?
+    @Option(help: "Use the backup with this ID, even if it is incomplete.") var id: String?
+    @Option(help: "Restore only this file or directory, from the volume's root.") var path: String?
+    @Option(help: "The volume to restore into (default: the same).", completion: .volumes)
+    var to: String?
+    @Flag(help: "Replace existing files. Files that are not in the backup are kept.")
+    var overwrite = false
+    @Flag(help: "Apply the saved options and quota to an existing volume.") var withOptions = false
+    @Flag(help: "Restore even if the files seem too large for the volume.") var skipSpaceCheck =
+        false
+    @Option(parsing: .upToNextOption, help: "The bricks of a new volume, as HOST:/PATH.")
+    var bricks: [String] = []
+    @Option(
+        help: "The size of a new volume on devices, such as 100G (default: the saved size).",
+        transform: { try SizeArgument($0).bytes })
+    var size: UInt64?
+    @Flag(help: "Create brick directories that don't exist.") var createBrickDir = false
+    @Flag(help: "Allow bricks on the root file system.") var allowRootDir = false
+    @Flag(help: "Allow mount points as bricks.") var allowMountAsBrick = false
+    @Flag(help: "Skip the checks of the new bricks, as in volume create.") var force = false
+    @OptionGroup var bandwidth: BackupLimitOption
+
+    func request() throws -> BackupRestoreReq {
+        var request = BackupRestoreReq()
+        (request.volume, request.store, request.id) = (subject.volume, subject.store, id)
+        // The server takes a date for the end of that day.
+        request.at = try at.map {
+            $0.count == 10 && $0.contains("-") ? $0 : try TimeText.moment($0)
+        }
+        (request.path, request.to, request.overwrite) = (path, to, overwrite)
+        (request.withOptions, request.skipSpaceCheck) = (withOptions, skipSpaceCheck)
+        (request.size, request.limit) = (size, bandwidth.limit)
+        let isForced = bricks.last == "force"
+        request.force = force || isForced
+        let places = try bricks.dropLast(isForced ? 1 : 0).map(BrickSpec.init(validating:))
+        if !places.isEmpty {
+            request.bricks = places.map { BrickReq(peerid: $0.host, path: "\($0.path)") }
+        }
+        request.flags = [
+            "create-brick-dir": createBrickDir, "allow-root-dir": allowRootDir,
+            "allow-mount-as-brick": allowMountAsBrick,
+        ].filter(\.value)
+        return request
+    }
+
+    func run() async throws {
+        try await running {
+            let prompt =
+                "Replace the files at \(path ?? "/") in volume \(to ?? subject.volume ?? "") with "
+                + "those of the backup? Their current contents will be lost."
+            try await job.run(
+                API.backupRestore(target, body: request()), common,
+                confirming: overwrite && !subject.store ? prompt : nil)
+        }
+    }
+}

@@ -1,0 +1,91 @@
+import ArgumentParser
+import CLIClient
+import FeatureAPI
+import GD2Error
+import RESTAPI
+
+struct BackupScheduleCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "schedule",
+        abstract: "Create or replace the schedule of a volume or the store.",
+        discussion: """
+            Example: glustercli backup schedule gv0 --target offsite --every 1d --keep-daily 7 \
+            --keep-monthly 12
+            Without --keep flags, all backups are kept. Otherwise, the volume's other backups in \
+            the target are deleted, including manual ones, but never the last good backup.
+            """)
+
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @OptionGroup var subject: BackupSubject
+    @Option(help: "The target, if several are possible.", completion: .backupTargets)
+    var target: String?
+    @Option(help: "The interval, such as 6h, 1d or 1w.") var every: String
+    @Option(help: "The time of the day's first backup, as HH:MM in UTC (default: now, then 00:00).")
+    var at: String?
+    @Option(help: "The interval between drills, or never (default: 1w).") var drillEvery: String?
+    @Option(help: "Keep this many of the newest backups.") var keepLast: Int?
+    @Option(help: "Keep the newest backup of this many hours.") var keepHourly: Int?
+    @Option(help: "Keep the newest backup of this many days.") var keepDaily: Int?
+    @Option(help: "Keep the newest backup of this many weeks.") var keepWeekly: Int?
+    @Option(help: "Keep the newest backup of this many months.") var keepMonthly: Int?
+    @Option(help: "Keep the newest backup of this many years.") var keepYearly: Int?
+    @OptionGroup var bandwidth: BackupLimitOption
+
+    var request: BackupScheduleReq {
+        var (schedule, keep) = (BackupSchedule(every: every), BackupRetention())
+        (keep.last, keep.hourly, keep.daily) = (keepLast, keepHourly, keepDaily)
+        (keep.weekly, keep.monthly, keep.yearly) = (keepWeekly, keepMonthly, keepYearly)
+        (schedule.at, schedule.drillEvery) = (at, drillEvery)
+        (schedule.keep, schedule.limit) = (keep, bandwidth.limit)
+        var request = BackupScheduleReq(schedule: schedule)
+        (request.volume, request.store, request.target) = (subject.volume, subject.store, target)
+        return request
+    }
+
+    func run() async throws {
+        try await running {
+            let status = try await common.apply(
+                API.backupScheduleSet(body: request), change,
+                confirming: subject.store ? BackupCommand.storePrompt(target) : nil)?.value
+            guard let status, let schedule = status.schedule else { return }
+            try render(status, as: common.output, names: [status.target]) {
+                "\(subject.text) is backed up to \(status.target) \(schedule.text)\n"
+                    + (status.next.map { "the next backup is due at \($0)\n" } ?? "")
+            }
+        }
+    }
+}
+
+struct BackupUnschedule: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "unschedule", abstract: "Stop backing up a volume or the store to a target.",
+        discussion: """
+            Example: glustercli backup unschedule gv0 --target offsite
+            The backups are kept and no longer expire. This also clears the findings about them.
+            """)
+
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @OptionGroup var subject: BackupSubject
+    @Option(help: "The target.", completion: .backupTargets) var target: String
+
+    func run() async throws {
+        try await running {
+            let request = try API.backupScheduleDelete(target)
+            try await common.apply(
+                subject.volume.map { request.query("volume", $0) }
+                    ?? request.query("store", "true"),
+                change, outcome: "\(subject.text) is no longer backed up to \(target)")
+        }
+    }
+}
+
+extension BackupSchedule {
+    var text: String {
+        let counts = (keep?.counts ?? []).map { "\($0.count) \($0.period)" }
+        return "every \(every)" + (at.map { " at \($0) UTC" } ?? "") + ", keeping "
+            + (counts.isEmpty ? "all" : counts.joined(separator: ", "))
+            + (limit.map { ", at most \(bytes($0))/s" } ?? "")
+    }
+}

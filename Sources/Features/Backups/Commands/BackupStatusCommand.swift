@@ -1,0 +1,91 @@
+import ArgumentParser
+import CLIClient
+package import FeatureAPI
+import GD2Error
+import RESTAPI
+
+struct BackupStatusCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "status",
+        abstract: "Show the schedules, and the last good backups and drills.",
+        discussion: "Example: glustercli backup status gv0")
+
+    @OptionGroup var common: CommonOptions
+    @Argument(help: "Show only this volume.", completion: .volumes) var volume: String?
+
+    func run() async throws {
+        try await running {
+            let all = try await common.client.get(
+                volume.map { try API.volumeBackupStatus($0) } ?? API.backupStatusList())
+            try render(all, as: common.output, names: all.map(\.subject)) {
+                guard !all.isEmpty else { return "no backups; see glustercli backup --help\n" }
+                return all.map(\.details).joined(separator: "\n")
+            }
+        }
+    }
+}
+
+struct BackupList: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list", abstract: "List the backups in a target.",
+        discussion: """
+            Example: glustercli backup list offsite gv0
+            ORIGIN distinguishes volumes that have the same name, such as those of two clusters.
+            """)
+
+    @OptionGroup var common: CommonOptions
+    @Argument(help: "The target's name.", completion: .backupTargets) var target: String
+    @Argument(help: "List only this volume.", completion: .volumes) var volume: String?
+
+    func run() async throws {
+        try await running {
+            let request = try API.backupList(target)
+            let all = try await common.client.get(
+                volume.map { request.query("volume", $0) } ?? request)
+            try render(all, as: common.output, names: all.map(\.id)) {
+                let headers = [
+                    "ID", "VOLUME", "ORIGIN", "TIME", "STATE", "SOURCE", "FILES", "SIZE",
+                ]
+                return Table(headers: headers, rows: all.map(\.row)).text
+            }
+        }
+    }
+}
+
+extension BackupInfo {
+    fileprivate var row: [String] {
+        [
+            id, volume ?? "(store)", String(origin.prefix(8)), time,
+            complete ? "complete" : "incomplete", fromSnapshot ? "snapshot" : "live",
+            files?.description ?? "-", size.map(bytes) ?? "-",
+        ]
+    }
+}
+
+extension BackupStatus {
+    /// One line for `glustercli status`.
+    package var summary: String {
+        "backup of \(subject) to \(target): last good \(lastGood?.age ?? "never"), last drill "
+            + (lastDrill?.age ?? "never")
+    }
+
+    fileprivate var subject: String { volume ?? "the store" }
+
+    fileprivate var details: String {
+        let drills = schedule?.drillEvery.map {
+            $0 == "never" ? ", no drills" : ", drill every \($0)"
+        }
+        let lines =
+            [
+                "schedule: " + (schedule?.text ?? "none") + (drills ?? ""),
+                job.map { "running: job \($0)" } ?? next.map { "next backup: \($0)" },
+                "last good backup: " + (lastGood.map { "\($0.age); \($0.text)" } ?? "never"),
+                "last good drill: " + (lastDrill.map { "\($0.age); \($0.text)" } ?? "never"),
+            ].compactMap(\.self) + failures.map { "\($0.operation) FAILED \($0.age): \($0.text)" }
+        return "\(subject) to \(target)\n" + lines.map { "  \($0)\n" }.joined()
+    }
+}
+
+extension BackupResult {
+    fileprivate var age: String { TimeText.short(ageSeconds) + " ago" }
+}

@@ -1,0 +1,189 @@
+import ArgumentParser
+import CLIClient
+import FeatureAPI
+import GD2Error
+import Glibc
+import RESTAPI
+
+struct BackupTargetCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "target", abstract: "Manage the repositories that hold backups.",
+        discussion: "Example: glustercli backup target list",
+        subcommands: [
+            BackupTargetAdd.self, BackupTargetList.self, BackupTargetSet.self,
+            BackupTargetRemove.self,
+        ])
+
+    fileprivate static func apply(
+        _ request: APIRequest<BackupTargetInfo>, _ verb: String, _ common: CommonOptions,
+        _ change: ChangeOptions
+    ) async throws {
+        try common.refuseKey(because: "the store would keep a digest of the secrets")
+        if change.dryRun { return try await common.plan(request) }
+        let info = try await common.client.send(request).value
+        try render(info, as: common.output, names: [info.name]) {
+            "backup target \(info.name) \(verb)\n"
+        }
+        for note in info.notes ?? [] { writeError("note: \(note)") }
+    }
+}
+
+struct BackupTargetFlags: ParsableArguments {
+    private static let fileBytes = 65_536
+
+    @Option(
+        help: ArgumentHelp(
+            "A file with the line RESTIC_PASSWORD=..., and for S3 also AWS_ACCESS_KEY_ID, "
+                + "AWS_SECRET_ACCESS_KEY and optionally AWS_DEFAULT_REGION. - is standard input.",
+            valueName: "file"), completion: .file())
+    var credentials: String?
+    @Option(
+        help: ArgumentHelp("SFTP: a private key without a passphrase.", valueName: "file"),
+        completion: .file())
+    var sshKey: String?
+    @Option(
+        help: ArgumentHelp("S3: the CA that signs the server's certificate.", valueName: "file"),
+        completion: .file())
+    var caCert: String?
+    @Option(
+        help: ArgumentHelp(
+            "The nodes that can reach the target, separated by commas (default: all nodes; for a "
+                + "directory, this node)."), completion: .peers)
+    var nodes: String?
+
+    func options() throws(GD2Error) -> BackupTargetOptions {
+        var options = BackupTargetOptions()
+        if let credentials {
+            options = try BackupTargetOptions(credentials: Self.read(credentials, "--credentials"))
+        }
+        if let sshKey {
+            options.secrets = options.secrets ?? BackupSecrets()
+            options.secrets?.sshKey = try Self.read(sshKey, "--ssh-key")
+        }
+        if let caCert { options.caCertificates = try Self.read(caCert, "--ca-cert") }
+        options.nodes = nodes.map { GatewayCommand.items([$0]) }
+        return options
+    }
+
+    /// Also reads a pipe. The error omits the path, in case the user passed a secret instead.
+    private static func read(_ path: String, _ flag: String) throws(GD2Error) -> String {
+        func failure(_ cause: String) -> GD2Error {
+            GD2Error(.invalid, "cannot read the file of \(flag): \(cause)")
+        }
+        guard let file = path == "-" ? fdopen(dup(STDIN_FILENO), "r") : fopen(path, "r") else {
+            throw failure(String(cString: strerror(errno)))
+        }
+        defer { fclose(file) }
+        var bytes = [UInt8](repeating: 0, count: fileBytes + 1)
+        let count = fread(&bytes, 1, bytes.count, file)
+        guard ferror(file) == 0 else { throw failure(String(cString: strerror(errno))) }
+        guard count <= fileBytes, !bytes[..<count].contains(0),
+            let text = String(validating: bytes[..<count], as: UTF8.self)
+        else { throw failure("expected up to 64 KiB of UTF-8 text") }
+        return text
+    }
+}
+
+struct BackupTargetAdd: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "add", abstract: "Add a target, and create its repository if there is none.",
+        discussion: """
+            Example:
+              glustercli backup target add offsite s3:https://s3.example.net/gluster \
+            --credentials FILE
+              glustercli backup target add nas sftp:backup@nas:/srv/gluster --credentials FILE \
+            --ssh-key KEY
+              glustercli backup target add usb /mnt/usb/gluster --credentials FILE
+            For another SSH port, write sftp://backup@nas:2222//srv/gluster. The server's host key \
+            is saved, and must not change. The nodes of a directory must all mount the same one.
+            """)
+
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "The target's name.") var name: String
+    @Argument(help: "s3:https://HOST/BUCKET, sftp:USER@HOST:/PATH or /PATH.") var url: String
+    @OptionGroup var flags: BackupTargetFlags
+    @Flag(help: "Allow a directory on the root file system.") var allowRootDir = false
+
+    func run() async throws {
+        try await running {
+            guard flags.credentials != nil else {
+                throw GD2Error(
+                    .invalid, "pass --credentials with a file that has the line RESTIC_PASSWORD=..."
+                )
+            }
+            var request = BackupTargetAddReq(name: name, url: url, options: try flags.options())
+            request.allowRootDir = allowRootDir
+            try await BackupTargetCommand.apply(
+                API.backupTargetAdd(body: request), "added", common, change)
+        }
+    }
+}
+
+struct BackupTargetList: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list", abstract: "List the targets.",
+        discussion: "Example: glustercli backup target list")
+
+    @OptionGroup var common: CommonOptions
+
+    func run() async throws {
+        try await running {
+            let all = try await common.client.get(API.backupTargetList())
+            try render(all, as: common.output, names: all.map(\.name)) {
+                let rows = all.map {
+                    [$0.name, $0.url, $0.nodes.isEmpty ? "all" : $0.nodes.joined(separator: ",")]
+                }
+                return Table(headers: ["NAME", "URL", "NODES"], rows: rows).text
+            }
+        }
+    }
+}
+
+struct BackupTargetSet: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "set", abstract: "Change the credentials or the nodes of a target.",
+        discussion: """
+            Example: glustercli backup target set offsite --credentials FILE
+            Omitted values are unchanged. A new password must already open the repository; add it \
+            with restic key add.
+            """)
+
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "The target's name.", completion: .backupTargets) var name: String
+    @OptionGroup var flags: BackupTargetFlags
+    @Flag(help: "SFTP: trust the server's current host key.") var newHostKey = false
+
+    func run() async throws {
+        try await running {
+            var options = try flags.options()
+            guard options != BackupTargetOptions() || newHostKey else {
+                throw GD2Error(.invalid, "pass an option to change, such as --credentials")
+            }
+            options.newHostKey = newHostKey
+            try await BackupTargetCommand.apply(
+                API.backupTargetEdit(name, body: options), "changed", common, change)
+        }
+    }
+}
+
+struct BackupTargetRemove: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "remove", abstract: "Remove a target, but not its backups.",
+        discussion: "Example: glustercli backup target remove offsite", aliases: ["delete"])
+
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "The target's name.", completion: .backupTargets) var name: String
+
+    func run() async throws {
+        try await running {
+            try await common.apply(
+                API.backupTargetRemove(name), change,
+                confirming: "Remove backup target \(name)? Its backups are kept, but can be read "
+                    + "only with your own copy of the password.",
+                outcome: "backup target \(name) removed")
+        }
+    }
+}

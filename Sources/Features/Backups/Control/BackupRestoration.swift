@@ -1,0 +1,176 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import FoundationEssentials
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// A validated request to restore.
+struct BackupRestoration {
+    private var run: BackupRun
+    private var notes: [String]
+    /// The volume that receives the files, or the request that creates it. Neither for the store.
+    private var volume: Volume?
+    private var creation: VolCreateReq?
+    private let core: any VolumeCore
+
+    init(_ request: BackupRestoreReq, from name: String, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        self.core = core
+        let records = try await BackupRecords(core)
+        let target = try records.target(name)
+        try BackupRoutes.requireOneSubject(request.volume, store: request.store == true)
+        let text = request.path ?? "/"
+        guard request.path?.isEmpty != true else {
+            throw GD2Error(.invalid, "--path must not be empty; omit it to restore all files")
+        }
+        let path = try VolumePath(validating: text.hasPrefix("/") ? text : "/" + text)
+        let (limit, moment) = (try BackupRun.valid(limit: request.limit), try Self.moment(request))
+        let local = try await Self.find(request.volume, core)
+        let entries = try await BackupNodes(target: target, core: core)
+            .list(host: request.volume ?? BackupReport.storeHost, of: local)
+        let entry = try Self.choose(among: entries, request, until: moment, of: local, in: target)
+        let subject = request.volume.map { "volume \($0)" } ?? "the store"
+        run = BackupRun(
+            .restore, target: target.name, volume: nil,
+            action: "restore \(subject) from \(target.name)")
+        (run.backup, run.limit) = (entry.id, limit)
+        notes = ["using backup \(entry.id.prefix(8)) from \(entry.seconds.utcText)"]
+        if entry.receipt == nil {
+            notes.append("that backup is incomplete: some files are missing")
+        }
+        do throws(GD2Error) {
+            if let source = request.volume {
+                try await chooseVolume(request.to ?? source, path, request, entry)
+            } else if request.to != nil || request.path != nil || request.bricks != nil {
+                throw GD2Error(.invalid, "--to, --path and --bricks apply only to volumes")
+            }
+        } catch { throw GD2Error(error.code, "cannot \(run.action): \(error.message)") }
+        if creation == nil { try records.requireRoom(for: run) }
+    }
+
+    var plan: DryRunInfo {
+        guard let name = volume?.name.description ?? creation?.name, let restore = run.restore
+        else {
+            let text = "the store snapshot would be added to those of a voter"
+            return DryRunInfo(changes: [PendingChange(.create, "cluster", text)], notes: notes)
+        }
+        let create = PendingChange(.create, "volume/\(name)", "volume \(name) would be created")
+        let write =
+            restore.overwrites && creation == nil
+            ? PendingChange.loss(
+                in: name, "\(restore.path) would be restored over the files in volume \(name)")
+            : PendingChange(
+                .create, "volume/\(name)", "\(restore.path) would be restored into volume \(name)")
+        return DryRunInfo(
+            changes: (creation == nil ? [] : [create]) + [write],
+            notes: notes + ["a dry run checks neither the path, the free space nor new bricks"])
+    }
+
+    mutating func start(for call: RouteCall) async throws(GD2Error) -> BackupJobInfo {
+        if let creation {
+            do { volume = try await core.create(creation, for: call) } catch {
+                let hint = creation.size == nil ? "" : "; to use directories instead, pass --bricks"
+                throw GD2Error(error.code, error.message + hint)
+            }
+            run.volume = volume?.id
+            notes.append(
+                "volume \(creation.name) was created; if the restore fails, repeat it with "
+                    + "--with-options instead of --bricks or --size")
+        }
+        let job = try await BackupRecords.update(core) { [run, volume, core] in
+            try await $0.begin(run, of: volume, core, for: call, now: .unixSeconds)
+        }
+        return BackupJobInfo(job: job, notes: notes)
+    }
+
+    private mutating func chooseVolume(
+        _ name: String, _ path: VolumePath, _ request: BackupRestoreReq, _ entry: BackupReport.Entry
+    ) async throws(GD2Error) {
+        let time = entry.seconds.utcText.filter { $0 != "-" && $0 != ":" }
+        var restore = BackupRun.Restore(path: path, label: "restored-\(time)")
+        restore.overwrites = request.overwrite == true
+        restore.skipsSpaceCheck = request.skipSpaceCheck == true
+        volume = try await Self.find(name, core)
+        restore.appliesDefinition = volume == nil || request.withOptions == true
+        restore.isPrepared = !restore.appliesDefinition
+        (run.restore, run.volume) = (restore, volume?.id)
+        guard let volume else {
+            guard let shape = BackupShape(tags: entry.tags) else {
+                throw GD2Error(.conflict, "the backup's layout is unknown; create the volume first")
+            }
+            creation = try shape.request("\(try Snapshot.name(name, of: "volume"))", request)
+            return
+        }
+        guard request.bricks?.isEmpty != false, request.size == nil else {
+            throw GD2Error(
+                .conflict,
+                "volume \(name) already exists; choose a new name with --to, or omit --bricks and "
+                    + "--size to restore into it")
+        }
+        guard volume.head.snapshot == nil, volume.options["features.read-only"] != "on" else {
+            throw GD2Error(.conflict, "volume \(name) is read-only; choose another with --to")
+        }
+        if !restore.appliesDefinition { _ = try await core.startedVolume(name) }
+    }
+
+    /// Returns the last complete backup up to `moment`, or the one with the requested ID.
+    static func choose(
+        among entries: [BackupReport.Entry], _ request: BackupRestoreReq, until moment: Int64?,
+        of local: Volume?, in target: BackupTarget
+    ) throws(GD2Error) -> BackupReport.Entry {
+        let subject = request.volume.map { "volume \($0.prefix(220))" } ?? "the store"
+        let see = "see glustercli backup list \(target.name)"
+        if let id = request.id?.lowercased() {
+            let found = entries.filter { id.count >= 4 && $0.id.hasPrefix(id) }
+            guard found.count == 1 else {
+                throw GD2Error(
+                    .notFound, "\(target.name) has no backup of \(subject) with that ID; \(see)")
+            }
+            return found[0]
+        }
+        let fitting = entries.filter { $0.receipt != nil && $0.seconds <= moment ?? .max }
+        let own = fitting.filter { $0.tags["origin"] == local?.id.description }
+        let candidates = own.isEmpty ? fitting : own
+        guard let newest = candidates.max(by: { $0.seconds < $1.seconds }) else {
+            let time = moment.map { " up to \($0.utcText)" } ?? ""
+            throw GD2Error(
+                .notFound, "\(target.name) has no complete backup of \(subject)\(time); \(see)")
+        }
+        guard candidates.allSatisfy({ $0.tags["origin"] == newest.tags["origin"] }) else {
+            throw GD2Error(
+                .conflict,
+                "\(target.name) has backups of \(subject) from several origins, such as other "
+                    + "clusters; choose one with --id (\(see))")
+        }
+        return newest
+    }
+
+    /// A date without a time includes that whole day.
+    static func moment(_ request: BackupRestoreReq) throws(GD2Error) -> Int64? {
+        guard let text = request.at else { return nil }
+        guard request.id == nil else { throw GD2Error(.invalid, "pass --at or --id, not both") }
+        let whole = text.count == 10 ? text + "T23:59:59Z" : text
+        // The parser would turn February 31 into a day in March.
+        let day = (try? Date(text.prefix(10) + "T00:00:00Z", strategy: .iso8601))?.formatted(
+            .iso8601)
+        guard let date = try? Date(whole, strategy: .iso8601), day?.prefix(10) == text.prefix(10)
+        else {
+            throw GD2Error(
+                .invalid,
+                "invalid time \(String(text.prefix(50)).debugDescription): expected a value such "
+                    + "as 2026-03-01 or 2026-03-01T14:30:00Z")
+        }
+        return Int64(date.timeIntervalSince1970)
+    }
+
+    static func find(_ name: String?, _ core: any VolumeCore) async throws(GD2Error) -> Volume? {
+        guard let name else { return nil }
+        do { return try await core.volume(name) } catch {
+            guard error.code == .notFound else { throw error }
+            return nil
+        }
+    }
+}

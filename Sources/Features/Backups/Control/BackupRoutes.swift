@@ -1,0 +1,208 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// The routes for the backups of a volume or of the store.
+enum BackupRoutes {
+    static let all: [FeatureRoute] = [
+        API.backupStatusList.read { _, core in try await statuses(core) },
+        API.volumeBackupStatus.read { call, core in
+            let name = try await core.volume(call.volume).name.description
+            return try await statuses(core).filter { $0.volume == name }
+        },
+        list, schedule, unschedule,
+        starting(API.volumeBackupCreate, .backup), starting(API.volumeBackupDrill, .drill),
+        starting(API.storeBackupCreate, .backup), starting(API.storeBackupDrill, .drill),
+    ]
+
+    static func current(_ core: any VolumeCore) async throws(GD2Error) -> BackupRecords {
+        try await core.require(.backups)
+        return try await BackupRecords(core)
+    }
+
+    static func requireOneSubject(_ volume: String?, store: Bool) throws(GD2Error) {
+        guard (volume != nil) != store else {
+            throw GD2Error(.invalid, "name a volume or pass --store, but not both")
+        }
+    }
+
+    private static let list = API.volumeBackupList.read { call, core in
+        let (volume, records) = (try await core.volume(call.volume), try await current(core))
+        let used = records.plans.values.filter { $0.volume == volume.id }.map(\.target)
+        let names = call.query["target"].map { [$0] } ?? used
+        let lists = await names.gather { name -> [Result<[BackupInfo], GD2Error>] in
+            do throws(GD2Error) {
+                let target = try records.target(name)
+                let entries = try await BackupNodes(target: target, core: core)
+                    .list(host: nil, of: volume)
+                return [.success(entries.map { $0.info(in: target) })]
+            } catch { return [.failure(error)] }
+        }
+        return try lists.flatMap { try $0.get() }.sorted { ($0.time, $0.id) < ($1.time, $1.id) }
+    }
+
+    private static let schedule = API.backupScheduleSet.change(
+        plan: { body, _, core in
+            var records = try await BackupRecords(core)
+            let old = records.plans
+            let (plan, volume) = try await scheduling(body, &records, core)
+            guard old[plan.key]?.schedule?.spec != plan.schedule?.spec else {
+                return DryRunInfo(changes: [])
+            }
+            let text =
+                "\(volume.backupSubject) would be backed up to \(plan.target) every "
+                + (plan.schedule?.spec.every ?? "")
+            return DryRunInfo(changes: [PendingChange(.set, object(volume), text)])
+        },
+        answer: { body, _, core in
+            try await BackupRecords.update(core) { records in
+                let (plan, volume) = try await scheduling(body, &records, core)
+                return plan.status(of: volume, records, now: .unixSeconds)
+            }
+        })
+
+    private static let unschedule = API.backupScheduleDelete.change(
+        plan: { call, core in
+            let (plan, volume) = try await unscheduling(call, BackupRecords(core), core)
+            let text = "\(volume.backupSubject) would no longer be backed up to \(plan.target)"
+            return DryRunInfo(changes: [PendingChange(.delete, object(volume), text)])
+        },
+        answer: { call, core in
+            try await BackupRecords.update(core) { records in
+                records.plans[try await unscheduling(call, records, core).0.key] = nil
+            }
+        })
+
+    private static func starting<Path>(
+        _ route: APIRoute<Path, BackupStartReq, BackupJobInfo>, _ operation: BackupRun.Operation
+    ) -> FeatureRoute {
+        route.change(
+            plan: { body, call, core in
+                let (run, volume, notes) = try await prepare(operation, body, call, core)
+                let change = PendingChange(.start, object(volume), "a job would \(run.action)")
+                return DryRunInfo(changes: [change], notes: notes)
+            },
+            answer: { body, call, core in
+                let (run, volume, notes) = try await prepare(operation, body, call, core)
+                let job = try await BackupRecords.update(core) {
+                    try await $0.begin(run, of: volume, core, for: call, now: .unixSeconds)
+                }
+                return BackupJobInfo(job: job, notes: notes)
+            })
+    }
+
+    private static func prepare(
+        _ operation: BackupRun.Operation, _ request: BackupStartReq, _ call: RouteCall,
+        _ core: any VolumeCore
+    ) async throws(GD2Error) -> (BackupRun, Volume?, notes: [String]) {
+        let volume = try await subject(call.parameters["volume"], core)
+        let records = try await BackupRecords(core)
+        let target = try records.target(request.target, for: volume)
+        let plan = records[volume?.id, target.name]
+        var run = BackupRun(operation, plan, of: volume)
+        run.limit = try BackupRun.valid(limit: request.limit) ?? run.limit
+        run.isThorough = true
+        try records.requireRoom(for: run)
+        do throws(GD2Error) {
+            guard operation == .backup || plan.good != nil else {
+                throw GD2Error(.conflict, "there is no good backup; run glustercli backup create")
+            }
+            _ = try await BackupNodes(target: target, core: core).choose(near: volume)
+            guard operation == .backup, let volume else { return (run, volume, []) }
+            return (run, volume, try await sourceNotes(of: volume, core))
+        } catch { throw GD2Error(error.code, "cannot \(run.action): \(error.message)") }
+    }
+
+    private static func sourceNotes(of volume: Volume, _ core: any VolumeCore)
+        async throws(GD2Error) -> [String]
+    {
+        do { _ = try await core.copyOffers(of: volume, or: "") } catch {
+            guard error.code == .invalid else { return [] }
+            _ = try await core.startedVolume("\(volume.id)")
+            return ["\(BackupStep.noSnapshots), so files that change meanwhile may be inconsistent"]
+        }
+        return []
+    }
+
+    private static func scheduling(
+        _ request: BackupScheduleReq, _ records: inout BackupRecords, _ core: any VolumeCore
+    ) async throws(GD2Error) -> (BackupPlan, Volume?) {
+        try requireOneSubject(request.volume, store: request.store == true)
+        var schedule = try BackupPlan.Schedule(request.schedule, now: .unixSeconds)
+        let volume = try await subject(request.volume, core)
+        var plan = records[volume?.id, try records.target(request.target, for: volume).name]
+        // Repeating the command must neither start a backup nor hide that one is overdue.
+        if let old = plan.schedule {
+            schedule.sinceSeconds = min(old.sinceSeconds, schedule.sinceSeconds)
+        }
+        plan.schedule = schedule
+        // The plans of deleted volumes are ignored, and removed only here.
+        let existing = Set(try await records.existingPlans(core).map(\.0.key))
+        records.remove { !existing.contains($0.key) }
+        records.plans[plan.key] = plan
+        return (plan, volume)
+    }
+
+    private static func unscheduling(
+        _ call: RouteCall, _ records: BackupRecords, _ core: any VolumeCore
+    ) async throws(GD2Error) -> (BackupPlan, Volume?) {
+        try requireOneSubject(call.query["volume"], store: call.query["store"] == "true")
+        let volume = try await subject(call.query["volume"], core)
+        let target = try records.target(call.target)
+        guard let plan = records.plans[records[volume?.id, target.name].key] else {
+            throw GD2Error(
+                .notFound,
+                "\(volume.backupSubject) is not backed up to \(target.name); see glustercli "
+                    + "backup status")
+        }
+        return (plan, volume)
+    }
+
+    private static func statuses(_ core: any VolumeCore) async throws(GD2Error) -> [BackupStatus] {
+        // Until the gate opens, there are no backups.
+        do { try await core.require(.backups) } catch {
+            guard error.code == .conflict else { throw error }
+            return []
+        }
+        let records = try await BackupRecords(core)
+        return try await records.existingPlans(core).map {
+            $0.status(of: $1, records, now: .unixSeconds)
+        }.sorted { ($0.volume ?? "", $0.target) < ($1.volume ?? "", $1.target) }
+    }
+
+    private static func subject(_ name: String?, _ core: any VolumeCore) async throws(GD2Error)
+        -> Volume?
+    {
+        guard let name else { return nil }
+        let volume = try await core.volume(name)
+        guard volume.head.snapshot == nil else {
+            throw GD2Error(.invalid, "volume \(name) only serves a snapshot; name its origin")
+        }
+        return volume
+    }
+
+    private static func object(_ volume: Volume?) -> String {
+        volume.map { "volume/\($0.name)" } ?? "cluster"
+    }
+}
+
+extension BackupRecords {
+    /// The plans of the store and of the volumes that still exist.
+    func existingPlans(_ core: any VolumeCore) async throws(GD2Error) -> [(BackupPlan, Volume?)] {
+        guard !plans.isEmpty else { return [] }
+        let volumes = Dictionary(try await core.volumes().map { ($0.id, $0) }) { $1 }
+        return plans.values.sorted { $0.key < $1.key }.compactMap { plan in
+            guard targets[plan.target] != nil else { return nil }
+            guard let id = plan.volume else { return (plan, nil) }
+            return volumes[id].map { (plan, $0) }
+        }
+    }
+
+    /// One transaction of the store has room for 128 changes. Plans that remain are ignored.
+    mutating func remove(plansWhere isObsolete: (BackupPlan) -> Bool) {
+        for plan in plans.values.filter(isObsolete).prefix(100) { plans[plan.key] = nil }
+    }
+}

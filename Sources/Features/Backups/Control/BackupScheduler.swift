@@ -1,0 +1,96 @@
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+import Synchronization
+
+/// Starts the backups, drills and prunes that are due. One node checks every 15 s, and two more
+/// every two minutes, in case gd2-rest is not running on the first.
+final class BackupScheduler: Sendable {
+    private static let nodes = 3
+    private static let passesPerStandbyCheck = 8
+    private static let hour: Int64 = 3_600
+    private static let day: Int64 = 86_400
+
+    private let passes = Atomic(0)
+
+    var reconciler: ControlReconciler {
+        .periodic("backups", summary: "Starts the backups, drills and prunes that are due.") {
+            node, core in
+            let pass = self.passes.wrappingAdd(1, ordering: .relaxed).oldValue
+            let peers = Set(try await core.peers().values.filter { !$0.isWitness }.map(\.id))
+            let place = try await core.workers(Self.nodes, among: peers).firstIndex(of: node)
+            guard let place, place == 0 || pass.isMultiple(of: Self.passesPerStandbyCheck),
+                (try? await core.require(.backups)) != nil
+            else { return }
+            try await Self.startDue(core, now: .unixSeconds)
+        }
+    }
+
+    static func startDue(_ core: any VolumeCore, now: Int64) async throws(GD2Error) {
+        guard try await BackupPlan.all(core).values.contains(where: { $0.schedule != nil }) else {
+            return
+        }
+        let volumes = Dictionary(try await core.volumes().map { ($0.id, $0) }) { $1 }
+        let call = RouteCall(caller: "backup schedule", parameters: [:])
+        var records = try await BackupRecords(core)
+        // The lock is a write to the store, so it is taken only if something is due.
+        for _ in 0..<BackupLimits.runs where next(records, volumes, now: now) != nil {
+            records = try await BackupRecords.update(core) { records in
+                guard let run = next(records, volumes, now: now) else { return records }
+                let volume = run.volume.flatMap { volumes[$0] }
+                try await records.begin(run, of: volume, core, for: call, now: now)
+                return records
+            }
+        }
+    }
+
+    /// Returns a run that is due and for which its target has room.
+    static func next(_ records: BackupRecords, _ volumes: [VolumeID: Volume], now: Int64)
+        -> BackupRun?
+    {
+        // Half of the runs are reserved for users.
+        guard records.runs.count < BackupLimits.runs / 2 else { return nil }
+        let plans = records.plans.values.filter { $0.volume.map { volumes[$0] != nil } ?? true }
+        let byTarget = Dictionary(grouping: plans, by: \.target)
+        return records.targets.values.sorted { $0.name < $1.name }.lazy.compactMap { target in
+            next(of: target, byTarget[target.name] ?? [], records, volumes, now: now)
+        }.first
+    }
+
+    private static func next(
+        of target: BackupTarget, _ plans: [BackupPlan], _ records: BackupRecords,
+        _ volumes: [VolumeID: Volume], now: Int64
+    ) -> BackupRun? {
+        let runs = records.runs.values.filter { $0.target == target.name }
+        guard runs.count < BackupLimits.runsPerTarget,
+            !runs.contains(where: { $0.operation == .prune })
+        else { return nil }
+        var due: [(seconds: Int64, run: BackupRun)] = []
+        for plan in plans where !runs.contains(where: { $0.volume == plan.volume }) {
+            let times: [(BackupRun.Operation, Int64?)] = [
+                (.backup, plan.backupDue(at: now)), (.drill, plan.drillDue(at: now)),
+            ]
+            for case (let operation, let seconds?) in times where seconds <= now {
+                var run = BackupRun(operation, plan, of: plan.volume.flatMap { volumes[$0] })
+                // The volumes of a target share one check a day.
+                run.isThorough =
+                    plan.drillFailure != nil || now - (target.checkedSeconds ?? 0) >= day
+                due.append((seconds, run))
+            }
+        }
+        let first = due.min { $0.seconds < $1.seconds }?.run
+        guard let since = target.pruneDueSeconds, since <= now,
+            !records.policies(of: target.name).isEmpty
+        else { return first }
+        // A prune needs the target to itself. Once it is late, it goes first, unless that would
+        // make all backups wait for a long run.
+        let isLate =
+            now - since > hour && runs.allSatisfy { now - ($0.admittedSeconds ?? now) < hour }
+        if let first, !isLate { return first }
+        guard runs.isEmpty else { return nil }
+        var prune = BackupRun(pruning: target)
+        prune.isThorough = now - (target.freedSeconds ?? 0) >= day
+        return prune
+    }
+}

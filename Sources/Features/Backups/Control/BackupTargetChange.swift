@@ -1,0 +1,205 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// A validated request to add or change a target.
+struct BackupTargetChange {
+    private(set) var target: BackupTarget
+    private(set) var notes: [String] = []
+    private let location: BackupLocation
+    private let isNew: Bool
+    private var allowsRootDir = false
+    private let core: any VolumeCore
+
+    init(adding request: BackupTargetAddReq, _ core: any VolumeCore) async throws(GD2Error) {
+        let name = request.name.lowercased()
+        guard name.wholeMatch(of: /[a-z0-9][a-z0-9_-]{0,31}/) != nil, name.allSatisfy(\.isASCII)
+        else {
+            throw GD2Error(
+                .invalid, "invalid target name: expected up to 32 letters, digits, - and _")
+        }
+        location = try BackupLocation(request.url)
+        (target, isNew, self.core) = (BackupTarget(name: name, url: location.url), true, core)
+        allowsRootDir = request.allowRootDir == true
+        try requireRoom(in: await BackupRecords(core))
+        var options = request.options
+        if location.kind == .directory, options.nodes == nil { options.nodes = ["localhost"] }
+        try await take(options)
+    }
+
+    init(editing name: String, _ options: BackupTargetOptions, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        target = try await BackupRecords(core).target(name)
+        (location, isNew, self.core) = (try BackupLocation(target.url), false, core)
+        try await take(options)
+    }
+
+    var plan: DryRunInfo {
+        let text = "backup target \(target.name) would be \(isNew ? "added" : "changed")"
+        return DryRunInfo(
+            changes: [PendingChange(isNew ? .create : .set, "backup-target/\(target.name)", text)],
+            notes: notes)
+    }
+
+    /// Opens the repository from each of the target's nodes, or from one if any node may use it.
+    mutating func open(isDryRun: Bool) async throws(GD2Error) {
+        do throws(GD2Error) {
+            let nodes = BackupNodes(target: target, core: core)
+            var spec = BackupSpec(.open, target)
+            if isNew { spec.creation = isDryRun ? "dry-run" : "create" }
+            spec.allowsRootDir = allowsRootDir
+            var first = target.nodes.first
+            if first == nil { first = try await nodes.choose() }
+            guard let first else { return }
+            let report = try await nodes.call(spec, on: first)
+            if isNew { describe(report, on: first, isDryRun: isDryRun) }
+            if target.hostKeys == nil, let fingerprint = report.fingerprint {
+                notes.append("the server's SSH host key is \(fingerprint); verify it")
+            }
+            guard let repository = report.repository else { return }
+            guard isNew || repository == target.repository else { throw other(on: first) }
+            (target.repository, target.hostKeys) = (repository, report.hostKeys)
+            try await openOnOtherNodes()
+        } catch { throw GD2Error(error.code, "\(refusal): \(error.message)") }
+    }
+
+    func store() async throws(GD2Error) -> BackupTargetInfo {
+        try await BackupRecords.update(core) { records in
+            if isNew { try requireRoom(in: records) }
+            var stored = isNew ? target : try records.target(target.name)
+            (stored.secrets, stored.region) = (target.secrets, target.region)
+            (stored.caCertificates, stored.hostKeys) = (target.caCertificates, target.hostKeys)
+            stored.nodes = target.nodes
+            records.targets[target.name] = stored
+        }
+        var info = target.info(core)
+        info.notes = notes.isEmpty ? nil : notes
+        return info
+    }
+
+    private var refusal: String { "cannot \(isNew ? "add" : "change") target \(target.name)" }
+
+    private func openOnOtherNodes() async throws(GD2Error) {
+        let (nodes, spec) = (BackupNodes(target: target, core: core), BackupSpec(.open, target))
+        let errors = await Array(target.nodes.dropFirst()).gather { [self] node -> [GD2Error] in
+            do throws(GD2Error) {
+                let report = try await nodes.call(spec, on: node)
+                return report.repository == target.repository ? [] : [other(on: node)]
+            } catch { return [error] }
+        }
+        if let error = errors.min(by: { $0.message < $1.message }) { throw error }
+    }
+
+    private func other(on node: PeerID) -> GD2Error {
+        GD2Error(
+            .conflict,
+            "on \(core.peerName(node)), \(target.url) is a different repository; all nodes of a "
+                + "target must share one")
+    }
+
+    private mutating func describe(_ report: BackupReport, on node: PeerID, isDryRun: Bool) {
+        let verb = isDryRun ? "would be" : "was"
+        notes.append(
+            report.isNew == true
+                ? "\(target.url) had no backups, so a new repository \(verb) created"
+                : "\(target.url) already has a repository; see glustercli backup list \(target.name)"
+        )
+        if location.kind == .directory, target.nodes.count == 1 {
+            notes.append("only \(core.peerName(node)) uses this directory; see --nodes")
+        }
+        notes.append(
+            "KEEP A COPY OF THE PASSWORD OUTSIDE THIS CLUSTER. Without it, no backup can be "
+                + "restored after the cluster is lost, and gd2 never shows it")
+    }
+
+    private func requireRoom(in records: BackupRecords) throws(GD2Error) {
+        guard records.targets[target.name] == nil else {
+            throw GD2Error(.conflict, "backup target \(target.name) already exists")
+        }
+        // Two nodes can have different directories with the same path.
+        let twin = records.targets.values.first {
+            $0.url == target.url && $0.repository == target.repository
+        }
+        if let twin {
+            throw GD2Error(.conflict, "\(refusal): target \(twin.name) has the same repository")
+        }
+        guard records.targets.count < BackupLimits.targets else {
+            throw GD2Error(.conflict, "\(refusal): the limit is \(BackupLimits.targets) targets")
+        }
+    }
+
+    private mutating func take(_ options: BackupTargetOptions) async throws(GD2Error) {
+        let (given, old) = (options.secrets ?? BackupSecrets(), target.secrets)
+        target.secrets.password = given.password ?? old.password
+        // One credentials file can serve several kinds of target.
+        if location.kind == .s3 {
+            target.secrets.accessKeyID = given.accessKeyID ?? old.accessKeyID
+            target.secrets.secretAccessKey = given.secretAccessKey ?? old.secretAccessKey
+            target.region = options.region ?? target.region
+        }
+        // ssh rejects a key with CRLF, or without a final newline.
+        target.secrets.sshKey =
+            given.sshKey.map { $0.replacing("\r\n", with: "\n") + "\n" } ?? old.sshKey
+        target.caCertificates = options.caCertificates ?? target.caCertificates
+        if options.newHostKey == true { target.hostKeys = nil }
+        if let names = options.nodes {
+            target.nodes = []
+            for name in names {
+                let peer = try await core.peer(name)
+                try require(!peer.isWitness, "\(peer.name) is a witness")
+                if !target.nodes.contains(peer.id) { target.nodes.append(peer.id) }
+            }
+        }
+        try validate()
+    }
+
+    private func validate() throws(GD2Error) {
+        let secrets = target.secrets
+        try require(
+            secrets.password?.isEmpty == false,
+            "the credentials file needs a line RESTIC_PASSWORD=..., with a password that you "
+                + "choose to encrypt the backups")
+        try require(
+            location.kind != .s3
+                || secrets.accessKeyID?.isEmpty == false
+                    && secrets.secretAccessKey?.isEmpty == false,
+            "the credentials file needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
+        if location.kind == .sftp {
+            try require(
+                secrets.sshKey?.contains("PRIVATE KEY") == true,
+                "SFTP needs --ssh-key with the file of a private key")
+        } else {
+            try require(secrets.sshKey == nil, "--ssh-key applies only to SFTP")
+        }
+        if let certificates = target.caCertificates {
+            try require(
+                location.kind == .s3 && certificates.contains("BEGIN CERTIFICATE")
+                    && certificates.utf8.count <= BackupLimits.certificatesBytes,
+                "--ca-cert applies only to S3, and needs up to 64 KiB of PEM certificates")
+        }
+        let values = [
+            secrets.password, secrets.accessKeyID, secrets.secretAccessKey, secrets.sshKey,
+            target.region,
+        ].compactMap(\.self)
+        try require(
+            values.allSatisfy { $0.utf8.count <= BackupLimits.secretBytes && !$0.utf8.contains(0) },
+            "a secret can have up to 16 KiB, without NUL bytes")
+        try require(
+            location.kind != .directory || !target.nodes.isEmpty,
+            "a directory needs at least one node")
+    }
+
+    private func require(_ condition: Bool, _ cause: String) throws(GD2Error) {
+        guard condition else { throw GD2Error(.invalid, "\(refusal): \(cause)") }
+    }
+}
+
+extension BackupTarget {
+    func info(_ core: any VolumeCore) -> BackupTargetInfo {
+        BackupTargetInfo(name: name, url: url, nodes: nodes.map(core.peerName))
+    }
+}

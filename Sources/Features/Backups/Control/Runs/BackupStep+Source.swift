@@ -1,0 +1,97 @@
+import BrickFormat
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+
+/// What a worker reads and writes.
+extension BackupStep {
+    /// The run's own snapshot, if it exists.
+    func snapshot() async throws(GD2Error) -> SnapshotChange? {
+        let name = try Snapshot.name(run.snapshotName)
+        do {
+            return SnapshotChange(try await SnapshotCatalog(core: core).snapshot(name), name, core)
+        } catch {
+            guard error.code == .notFound else { throw error }
+            return nil
+        }
+    }
+
+    /// Returns nil to try again. A backup without a snapshot is better than none, above all while a
+    /// node is down.
+    func chooseSource(of volume: Volume) async -> BackupRun.Source? {
+        do throws(GD2Error) {
+            if try await snapshot() == nil {
+                let request = SnapCreateReq(
+                    volume: "\(volume.id)", name: run.snapshotName,
+                    description: "Temporary, for job \(run.job)")
+                try await SnapshotCreation(request, core).take(for: call)
+            }
+            guard let change = try await snapshot() else {
+                throw GD2Error(.conflict, "snapshot \(run.snapshotName) was deleted")
+            }
+            try await change.activate(for: call)
+            let serving = try await core.volume(change.snapshot.servingName)
+            return .snapshot(serving: serving.id, takenSeconds: change.snapshot.takenMs / 1_000)
+        } catch {
+            if error.code == .invalid { return .live(reason: Self.noSnapshots) }
+            guard runner.hasWaited(.snapshot, of: run.key, for: BackupLimits.snapshotWait) else {
+                return nil
+            }
+            return .live(reason: "no snapshot was possible (\(error.message.prefix(250)))")
+        }
+    }
+
+    static let noSnapshots = "the volume does not support snapshots"
+
+    /// Throws `notFound` if something that the run needs is gone.
+    func workerSpec() async throws(GD2Error) -> BackupSpec {
+        let (records, volume) = (try await BackupRecords(core), try await volume())
+        var spec = BackupSpec(.backup, try records.target(run.target))
+        (spec.run, spec.limit, spec.isThorough) = (run.worker, run.limit, run.isThorough)
+        guard run.volume == nil || volume != nil || run.operation == .drill else {
+            throw GD2Error(.notFound, "the volume was deleted")
+        }
+        spec.mount = volume.map { BackupSpec.Mount($0, of: $0) }
+        switch run.operation {
+        case .backup:
+            (spec.host, spec.tags) = (BackupReport.storeHost, ["source": "snapshot"])
+            if let volume { try await describe(volume, in: &spec) }
+        case .restore:
+            spec.operation = run.restore?.isPrepared == false ? .inspect : .restore
+            (spec.backup, spec.restore) = (run.backup, run.restore)
+        case .drill:
+            guard let good = records[run.volume, run.target].good else {
+                throw GD2Error(.notFound, "its schedule was removed")
+            }
+            (spec.operation, spec.backup) = (.drill, good.run)
+        case .prune: (spec.operation, spec.policies) = (.prune, records.policies(of: run.target))
+        }
+        return spec
+    }
+
+    private func describe(_ volume: Volume, in spec: inout BackupSpec) async throws(GD2Error) {
+        (spec.host, spec.origin) = ("\(volume.name)", "\(volume.id)")
+        spec.tags = BackupShape(of: volume).tags.merging(["source": "live"]) { $1 }
+        if case .snapshot(let id, let seconds) = run.source {
+            guard let serving = try? await core.volume("\(id)") else {
+                throw GD2Error(.notFound, "snapshot \(run.snapshotName) is no longer active")
+            }
+            (spec.mount, spec.takenSeconds) = (BackupSpec.Mount(serving, of: volume), seconds)
+            spec.tags["source"] = "snapshot"
+        }
+        spec.definition = VolumeDefinition(
+            volume, bricks: volume.topology.allBricks.map(core.name(of:)),
+            quota: try await quota(of: volume))
+    }
+
+    private func quota(of volume: Volume) async throws(GD2Error) -> [QuotaLimits] {
+        guard QuotaOption.isOn(volume) else { return [] }
+        let list = LimitList(volume, core)
+        var limits = try await list.records().filter { !$1.isEmpty }
+        // A record has the path from when its limit was set. Only the quota daemon knows renames.
+        for usage in (try? await list.all()) ?? [] { limits[usage.gfid]?.path = usage.path }
+        return limits.values.sorted { $0.path < $1.path }
+    }
+}

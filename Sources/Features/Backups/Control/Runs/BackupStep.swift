@@ -1,0 +1,211 @@
+import Feature
+import FeatureModel
+import Formats
+import GD2Error
+import GlusterModel
+
+/// One transition of a ``BackupRun``. Each can be repeated, and is stored only if the run has not
+/// changed meanwhile.
+struct BackupStep {
+    let run: BackupRun
+    let runner: BackupRunner
+    let core: any VolumeCore
+
+    var call: RouteCall { RouteCall(caller: "job \(run.job)", parameters: [:]) }
+
+    /// Returns the job's progress, or nil if the next step can follow immediately.
+    func take() async throws(GD2Error) -> Workflow.State? {
+        if let outcome = run.outcome { return try await finish(outcome) }
+        if run.isWithdrawn { return try await awaitLease() }
+        if run.node == nil, let stop = run.stop { return try await end(stop) }
+        if run.stop == nil, let cause = try await volumeProblem() {
+            let stop = failure(cause)
+            return try await update { run, _ in run.stop = stop }
+        }
+        if let node = run.node { return try await poll(node) }
+        guard run.admittedSeconds != nil else { return try await admit() }
+        return try await assign()
+    }
+
+    /// Nil for the store, and if the volume is gone.
+    func volume() async throws(GD2Error) -> Volume? {
+        guard let id = run.volume else { return nil }
+        do { return try await core.volume("\(id)") } catch {
+            guard error.code == .notFound else { throw error }
+            return nil
+        }
+    }
+
+    func update(_ change: (inout BackupRun, inout BackupRecords) -> Void) async throws(GD2Error)
+        -> Workflow.State?
+    {
+        try await BackupRecords.update(core) { records in
+            guard var current = records.runs[run.key], current == run else { return }
+            change(&current, &records)
+            records.runs[run.key] = current
+        }
+        return nil
+    }
+
+    func failure(_ cause: String, next: String? = nil) -> BackupOutcome {
+        BackupOutcome(.failed, cause, next: next, at: runner.now)
+    }
+
+    func end(_ outcome: BackupOutcome) async throws(GD2Error) -> Workflow.State? {
+        try await update { run, _ in (run.outcome, run.node) = (outcome, nil) }
+    }
+
+    private func waiting(_ text: String) -> Workflow.State { .running(left: 100, text) }
+
+    private func volumeProblem() async throws(GD2Error) -> String? {
+        guard run.volume != nil, run.operation != .drill else { return nil }
+        guard let volume = try await volume() else { return "the volume was deleted" }
+        guard volume.head.state != .started else { return nil }
+        if case .live = run.source { return "the volume is stopped" }
+        return run.restore?.isPrepared == true ? "the volume was stopped" : nil
+    }
+
+    private func admit() async throws(GD2Error) -> Workflow.State? {
+        if let other = BackupRecords.blocker(of: run, among: try await BackupRun.all(core)) {
+            return waiting("waiting for job \(other.job)")
+        }
+        let now = runner.now
+        return try await update { run, records in
+            if records.canAdmit(run) { run.admittedSeconds = now }
+        }
+    }
+
+    private func assign() async throws(GD2Error) -> Workflow.State? {
+        let (target, volume) = (
+            try await BackupRecords(core).target(run.target), try await volume()
+        )
+        let isForStore = run.volume == nil && [.backup, .restore].contains(run.operation)
+        let node: PeerID
+        do {
+            node = try await BackupNodes(target: target, core: core)
+                .choose(near: volume, isForStore: isForStore)
+        } catch {
+            if run.losses > 0, !runner.hasWaited(.node, of: run.key, for: BackupLimits.nodeWait) {
+                return waiting("waiting for a node: \(error.message)")
+            }
+            return try await end(failure(error.message))
+        }
+        runner.endWait(.node, of: run.key)
+        var source = run.source
+        if run.operation == .backup, source == nil, let volume {
+            source = await chooseSource(of: volume)
+            guard source != nil else { return waiting("taking a snapshot") }
+        }
+        runner.endWait(.unreachable, of: run.key)
+        return try await update { run, _ in
+            (run.node, run.source, run.isWorkerStarted) = (node, source, false)
+            run.attempt += 1
+        }
+    }
+
+    private func poll(_ node: PeerID) async throws(GD2Error) -> Workflow.State? {
+        let name = core.peerName(node)
+        guard
+            case .success(let found) = await core.perform(BackupCalls.poll, run.worker, on: [node])[
+                node]
+        else { return try await awaitNode(name) }
+        guard found != nil || run.isWorkerStarted else { return try await start(on: node) }
+        runner.endWait(.unreachable, of: run.key)
+        let report = found ?? BackupReport(.dead)
+        switch report.state {
+        case .running:
+            guard run.stop == nil else { return .running(left: 100 - report.percent, "stopping") }
+            return .running(left: 100 - report.percent, "\(report.text) (on \(name))")
+        case .dead: return try await update(loseWorker)
+        case .done, .failed: return try await collect(report, on: name)
+        }
+    }
+
+    private func start(on node: PeerID) async throws(GD2Error) -> Workflow.State? {
+        if let stop = run.stop { return try await end(stop) }
+        let spec: BackupSpec
+        do { spec = try await workerSpec() } catch {
+            guard error.code == .notFound else { throw error }
+            return try await end(failure(error.message))
+        }
+        let name = core.peerName(node)
+        switch await core.perform(BackupCalls.start, spec, on: [node])[node] {
+        case .success: return try await update { run, _ in run.isWorkerStarted = true }
+        case .failure(let error) where ![.unavailable, .timedOut].contains(error.code):
+            return try await end(failure("on \(name), \(error.message)"))
+        case .failure, nil: return try await awaitNode(name)
+        }
+    }
+
+    private func awaitNode(_ name: String) async throws(GD2Error) -> Workflow.State? {
+        guard runner.hasWaited(.unreachable, of: run.key, for: BackupLimits.unreachableWait) else {
+            return waiting("\(name) is not responding")
+        }
+        runner.endWait(.lease, of: run.key)
+        return try await update { run, _ in (run.node, run.isWithdrawn) = (nil, true) }
+    }
+
+    /// The node can no longer confirm its run in the store, so its worker pauses by itself.
+    private func awaitLease() async throws(GD2Error) -> Workflow.State? {
+        guard runner.hasWaited(.lease, of: run.key, for: BackupLimits.takeoverWait) else {
+            return waiting("waiting for the lease of the unreachable node to expire")
+        }
+        runner.endWait(.lease, of: run.key)
+        return try await update(loseWorker)
+    }
+
+    private func loseWorker(_ run: inout BackupRun, _ records: inout BackupRecords) {
+        records.bury(workerOf: run)
+        (run.node, run.isWithdrawn) = (nil, false)
+        run.losses += 1
+        guard run.losses >= BackupLimits.losses, run.stop == nil else { return }
+        run.outcome = failure(
+            "the job lost its worker \(run.losses) times",
+            next: "check the nodes' memory and network")
+    }
+
+    private func collect(_ report: BackupReport, on name: String) async throws(GD2Error)
+        -> Workflow.State?
+    {
+        var outcome = BackupOutcome(.done, report.text, at: runner.now)
+        outcome.good = report.good
+        if report.state == .failed {
+            outcome = run.stop ?? failure("on \(name), \(report.text)", next: report.next)
+        } else if let restore = run.restore, restore.appliesDefinition {
+            guard restore.isPrepared else { return try await prepareVolume(report.definition) }
+            outcome = await completeVolume(report.definition, outcome)
+        } else if case .live(let reason) = run.source {
+            outcome.text += "; its files are not from one moment, because \(reason)"
+        } else if run.volume == nil, run.operation == .restore {
+            outcome.text += " on \(name)"
+        }
+        return try await update { run, records in
+            records.targets[run.target]?.deadWorkers.removeAll(where: report.unlocked.contains)
+            // restic cannot remove its lock from a target that has disappeared.
+            if report.state == .failed { records.bury(workerOf: run) }
+            (run.outcome, run.node) = (outcome, nil)
+        }
+    }
+
+    private func finish(_ outcome: BackupOutcome) async throws(GD2Error) -> Workflow.State? {
+        if run.operation == .backup, run.volume != nil {
+            do { try await snapshot()?.delete(for: call) } catch {
+                return .running(
+                    left: 1, "cannot delete snapshot \(run.snapshotName) yet: \(error.message)")
+            }
+        }
+        let (results, now) = (try await FinishedBackupRun.all(core), runner.now)
+        let isFirst = try await BackupRecords.update(core) { records in
+            guard records.runs[run.key] != nil else { return false }
+            records.finish(run, outcome, results: results, now: now)
+            return true
+        }
+        // Failed and cancelled jobs have their own events.
+        if isFirst, outcome.state == .done {
+            let data = ["operation": "\(run.operation)", "target": run.target, "job.id": run.job]
+            try? await core.emit(
+                [FeatureEvent("backup.succeeded", gluster: nil, data: data)], of: volume())
+        }
+        return nil
+    }
+}

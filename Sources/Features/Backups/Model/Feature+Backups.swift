@@ -1,0 +1,36 @@
+package import Feature
+package import StoreSchema
+
+extension Feature {
+    /// Backs up volumes and the store to restic repositories, and tests that they restore.
+    package static let backups = Feature(name: "backups", gate: .backups)
+}
+
+extension FeatureGate {
+    /// An older gd2-rest would take over a backup's job and never finish it.
+    package static let backups = FeatureGate("backups", schema: 4)
+}
+
+package enum BackupLimits {
+    package static let targets = 64
+    /// Each unfinished run reads all runs from the store every two seconds.
+    package static let runs = 64
+    package static let runsPerTarget = 4
+    /// How many workers of one run may die.
+    package static let losses = 3
+    package static let deadWorkers = 16
+    package static let secretBytes = 16_384
+    package static let certificatesBytes = 65_536
+    package static let keepMax = 100_000
+    /// For a request that reads a target. A request may need two, and times out after 60 s.
+    package static let callSeconds = 22
+    /// How long a node may be unreachable before its run is withdrawn.
+    package static let unreachableWait = Duration.seconds(20)
+    /// How long a withdrawn worker may go on: `LEASE_SECONDS` in job.py, and one store read.
+    package static let takeoverWait = Duration.seconds(50)
+    /// How long an interrupted run waits for a node, which may be rebooting.
+    package static let nodeWait = Duration.seconds(600)
+    /// How long a backup tries to take a snapshot before it reads the volume itself.
+    package static let snapshotWait = Duration.seconds(30)
+    package static let resultsKeptSeconds: Int64 = 3_600
+}

@@ -1,0 +1,122 @@
+"""The backups in a repository, and their retention.
+
+restic saves a snapshot even if it could not read some files, and does not record that in it. Changing its tags needs an
+exclusive lock. So a complete backup is followed by a receipt: a second, tiny snapshot with the same `run=` tag.
+"""
+import datetime
+import json
+import re
+import time
+
+from job import Failure, Job, Json, counted
+from restic import Restic, ResticFailure
+
+# No volume can have these names.
+RECEIPT_HOST, STORE_HOST = "gd2.receipts", "gd2.store"
+LISTED_MAX = 10_000
+PERIODS = {"hourly": "%Y-%m-%d %H", "daily": "%Y-%m-%d", "weekly": "%G-%V", "monthly": "%Y-%m", "yearly": "%Y"}
+
+
+def read(restic: Restic) -> tuple[list[Json], list[Json]]:
+    """Returns gd2's backups, oldest first, and the receipts whose backups are gone."""
+    parts: list[bytes] = []
+    errors: list[str] = []
+    restic.run(["snapshots", "--json", "--no-lock", "--tag=gd2"], parts.append, errors.append)
+    # restic skips a snapshot that it cannot load, and still succeeds (cmd/restic/find.go).
+    if any(re.search(r"could not load snapshot|Ignoring ", line) for line in errors):
+        raise ResticFailure(errors, restic.target["name"], "a snapshot in the repository is unreadable")
+    return pair(json.loads(b"".join(parts)) or [])
+
+
+def pair(snapshots: list[Json]) -> tuple[list[Json], list[Json]]:
+    backups, receipts = [], {}
+    for snapshot in snapshots:
+        tags = dict(tag.split("=", 1) for tag in snapshot.get("tags", []) if "=" in tag)
+        if "run" not in tags or "origin" not in tags:
+            continue
+        moment = datetime.datetime.strptime(re.sub(r"\.\d+", "", snapshot["time"]), "%Y-%m-%dT%H:%M:%S%z")
+        entry = {"id": snapshot["id"], "host": snapshot.get("hostname", ""), "seconds": int(moment.timestamp()),
+                 "tags": tags}
+        if entry["host"] == RECEIPT_HOST:
+            receipts[tags["run"]] = entry
+        else:
+            backups.append(entry)
+    for backup in backups:
+        receipt = receipts.get(backup["tags"]["run"])
+        if receipt:
+            backup.update(receipt=receipt["id"], tags={**receipt["tags"], **backup["tags"]})
+    runs = {backup["tags"]["run"] for backup in backups}
+    backups.sort(key=lambda backup: (backup["seconds"], backup["id"]))
+    return backups, [receipt for run, receipt in receipts.items() if run not in runs]
+
+
+def list_backups(job: Job) -> Json:
+    host, origin = job.spec.get("host"), job.spec.get("origin")
+    backups = [backup for backup in read(Restic(job))[0]
+               if not (host or origin) or backup["host"] == host or backup["tags"]["origin"] == origin]
+    if len(backups) > LISTED_MAX:
+        raise Failure(f"there are more than {LISTED_MAX:,} backups", "name a volume, or use restic snapshots")
+    return {"backups": backups}
+
+
+def selected(backups: list[Json], keep: dict[str, int]) -> set[str]:
+    """The IDs that the counts select, as in `restic forget`. The newest backup is always among them."""
+    newest_first = backups[::-1]
+    kept = {backup["id"] for backup in newest_first[:max(1, keep.get("last", 0))]}
+    for period, form in PERIODS.items():
+        newest: dict[str, str] = {}
+        for backup in newest_first:
+            newest.setdefault(time.strftime(form, time.gmtime(backup["seconds"])), backup["id"])
+        kept.update(list(newest.values())[:keep.get(period, 0)])
+    return kept
+
+
+def expired(backups: list[Json], policy: Json, seconds: float) -> list[Json]:
+    """Returns the backups of the policy's volume that it does not keep.
+
+    An incomplete backup never displaces a complete one. Neither does a backup from the future, whose clock was wrong.
+    """
+    own = [backup for backup in backups if backup["tags"]["origin"] == policy["origin"] and backup["seconds"] <= seconds]
+    complete = [backup for backup in own if "receipt" in backup]
+    later = [backup for backup in own if "receipt" not in backup
+             and (not complete or backup["seconds"] >= complete[-1]["seconds"])]
+    kept = selected(complete, policy["keep"]) | selected(later, policy["keep"])
+    return [backup for backup in own if backup["id"] not in kept and backup["tags"]["run"] != policy.get("lastGood")]
+
+
+def prune(job: Job) -> Json:
+    restic = Restic(job)
+    restic.remove_dead_locks()
+    job.progress("deleting old backups")
+    backups, orphans = read(restic)
+    policies = job.spec["policies"]
+    old = [backup for policy in policies for backup in expired(backups, policy, time.time() + 300)]
+    origins = {policy["origin"] for policy in policies}
+    # Each receipt follows its backup, so an interruption leaves no kept backup without a receipt.
+    ids = [backup["id"] for backup in old] + [backup["receipt"] for backup in old if "receipt" in backup]
+    ids += [receipt["id"] for receipt in orphans if receipt["tags"]["origin"] in origins]
+    for start in range(0, len(ids), 1000):
+        restic.run(["forget"] + ids[start:start + 1000], lock_wait=60)
+    text = f"deleted {counted(len(old), 'backup')}"
+    if not job.spec.get("isThorough"):
+        return {"text": text}
+    job.progress("freeing space", 50)
+    try:
+        output = prune_data(restic, [])
+    except ResticFailure as failure:
+        if failure.kind != "full":
+            raise
+        # Repacking needs free space.
+        output = prune_data(restic, ["--max-repack-size=0"])
+    freed = re.search(r"total prune:.* / (.*)", output)
+    return {"text": text + (f" and freed {freed[1].strip()}" if freed else "")}
+
+
+def prune_data(restic: Restic, options: list[str]) -> str:
+    lines = bytearray()
+
+    def on_data(data: bytes) -> None:
+        lines.extend(data if len(lines) < 1 << 20 else b"")
+
+    restic.run(["prune"] + options, on_data, lock_wait=60)
+    return lines.decode("utf-8", "replace")

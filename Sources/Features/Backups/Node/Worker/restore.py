@@ -1,0 +1,222 @@
+"""Restores into a hidden directory of the volume, and then moves the files into place.
+
+restic overwrites files and follows symbolic links in its target, so it only ever gets a new directory.
+"""
+import ctypes
+import errno
+import json
+import os
+import re
+import shutil
+import stat
+
+import store
+from backup import STAGING_PREFIX
+from job import OPEN_DIRECTORY, Failure, Job, Json, bind, checked, counted, libc, size_text, unmount
+from placement import Placement, check_parents
+from restic import Restic, ResticFailure, literal
+from volume import Mount
+
+BLOCK_BYTES = 64 << 10
+PUNCH_HOLE = 3  # FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE
+
+
+def inspect(job: Job) -> Json:
+    job.progress("reading the volume's definition")
+    return {"definition": definition(Restic(job))}
+
+
+def definition(restic: Restic) -> Json:
+    return json.loads(restic.output("dump", "--no-lock", restic.job.spec["backup"], "/volume.json"))
+
+
+def measure(restic: Restic, path: str) -> list[int]:
+    """Returns the number of files at or below `path`, and their size."""
+    totals, found = [0, 0], []
+
+    def on_node(node: Json) -> None:
+        restic.note_activity()
+        if "type" in node:
+            found[:] = [node]
+            totals[0] += node["type"] == "file"
+            totals[1] += node.get("size", 0)
+
+    restic.messages(["ls", "--no-lock", "--recursive", restic.job.spec["backup"], path], on_node)
+    if not found:
+        raise Failure(f"backup {restic.job.spec['backup'][:8]} does not contain {path[len('/files'):]}",
+                      "give the path from the volume's root, or choose another backup with --at")
+    return totals
+
+
+def restore(job: Job) -> Json:
+    job.progress("reading the list of files")
+    restic = Restic(job)
+    restic.remove_dead_locks()
+    if "mount" not in job.spec:
+        return restore_store(job, restic)
+    request = job.spec["restore"]
+    parts = [part for part in request["path"].split("/") if part]
+    source = "/".join(["/files"] + parts)
+    saved = definition(restic)
+    count, size = measure(restic, source)
+    with Mount(job, job.private + "/volume", is_writable=True) as mount:
+        job.aliases += [(job.private + "/staging/files", ""), (mount.path, "")]
+        root = os.open(mount.path, OPEN_DIRECTORY)
+        remove_staging(mount.path)
+        check_parents(root, parts)
+        if not request["skipsSpaceCheck"]:
+            check_space(restic, mount.path, size, saved["usedBytes"])
+        staging = STAGING_PREFIX + job.spec["run"]
+        placement = Placement(job.check, request["overwrites"], request["label"])
+        try:
+            extract(job, restic, mount, make_staging(job, root, staging), source, size)
+            job.can_stop = False
+            job.progress("moving the files into place", 99)
+            placement.publish(root, staging, parts)
+            mount.check()
+        except OSError as error:
+            mount.check()
+            raise Failure(f"{error.filename or 'the volume'}: {error.strerror}",
+                          None if job.can_stop else "some files are already in place") from error
+        finally:
+            # A large tree takes long to delete.
+            job.can_stop = False
+            unmount(job.private + "/staging")
+            if not job.is_paused:
+                shutil.rmtree(f"{mount.path}/{staging}", ignore_errors=True)
+        placement.finish(root)
+    return {"text": f"restored {counted(count, 'file')} ({size_text(size)}) {placement.summary}", "definition": saved}
+
+
+def remove_staging(root: str) -> None:
+    """Removes what dead workers have left. Only one restore at a time writes to a volume."""
+    for name in os.listdir(root):
+        if re.fullmatch(re.escape(STAGING_PREFIX) + r"gd2-[0-9a-f-]+", name):
+            status = os.lstat(f"{root}/{name}")
+            if stat.S_ISDIR(status.st_mode) and status.st_uid == 0:
+                shutil.rmtree(f"{root}/{name}", ignore_errors=True)
+
+
+def check_space(restic: Restic, root: str, size: int, used: int) -> None:
+    space = os.statvfs(root)
+    free, is_sparse = space.f_bavail * space.f_frsize, restic.version >= (0, 15)
+    needed = min(size, used) if is_sparse else size
+    if needed > free:
+        raise Failure(
+            f"the files need up to {size_text(needed)}, but the volume has {size_text(free)} free",
+            "grow the volume, or add --skip-space-check"
+            + ("" if is_sparse or size <= used else "; restic 0.15 or newer needs no space for the holes in files"))
+
+
+def make_staging(job: Job, root: int, name: str) -> str:
+    """Returns a path that stays valid if a client renames the directory."""
+    os.mkdir(name, 0o700, dir_fd=root)
+    descriptor = os.open(name, OPEN_DIRECTORY, dir_fd=root)
+    if os.fstat(descriptor).st_uid != 0:
+        raise Failure(f"a client has replaced /{name}", "try again")
+    # The restored files must not inherit anything from the volume's root.
+    for attribute in os.listxattr(descriptor):
+        if attribute.startswith("system.posix_acl_"):
+            os.removexattr(descriptor, attribute)
+    os.chmod(descriptor, 0o700)
+    path = job.private + "/staging"
+    os.mkdir(path)
+    bind(descriptor, path)
+    os.close(descriptor)
+    return path
+
+
+class CannotLock(Exception):
+    pass
+
+
+def extract(job: Job, restic: Restic, mount: Mount, staging: str, source: str, size: int) -> None:
+    command = ["restore", job.spec["backup"], "--target=" + staging, "--include=" + literal(source)]
+    command += ["--sparse"] if restic.version >= (0, 15) else []
+    command += ["--exclude-xattr=trusted.*", "--exclude-xattr=glusterfs.*"] if restic.version >= (0, 18) else []
+
+    def on_error(line: str) -> None:
+        if "Save(<lock/" in line:
+            raise CannotLock
+        # restic would go on with the next file.
+        if line.startswith("ignoring error") and re.search("no space left|quota exceeded", line, re.IGNORECASE):
+            raise Failure("the volume is full", "grow the volume or raise its quota")
+
+    def on_tick() -> None:
+        mount.check()
+        done = min(restic.written, size)
+        job.progress("writing", 95 * done // max(size, 1), lambda: f"{size_text(done)} of {size_text(size)}")
+
+    try:
+        try:
+            restic.run(command, None, on_error, on_tick)
+        except ResticFailure as failure:
+            if failure.kind != "locked" and any("unable to create lock" in line for line in failure.lines):
+                raise CannotLock from failure
+            raise
+    except CannotLock:
+        # The target is full or read-only.
+        restic.run(command + ["--no-lock"], None, on_error, on_tick)
+    if restic.version < (0, 18):
+        job.progress("finishing the files", 95)
+        finish_tree(job, staging + "/files", punches=restic.version < (0, 15))
+    mount.check()
+
+
+def finish_tree(job: Job, path: str, punches: bool) -> None:
+    """Does what older versions of restic cannot: omits GlusterFS's namespaces of attributes, and keeps holes."""
+    job.check()
+    status = os.lstat(path)
+    if not (stat.S_ISDIR(status.st_mode) or stat.S_ISREG(status.st_mode)):
+        return
+    for name in os.listxattr(path):
+        if name.startswith(("trusted.", "glusterfs.")):
+            os.removexattr(path, name)
+    if stat.S_ISDIR(status.st_mode):
+        for name in os.listdir(path):
+            finish_tree(job, f"{path}/{name}", punches)
+    elif punches and status.st_size >= BLOCK_BYTES and punch_holes(job, path):
+        os.chmod(path, stat.S_IMODE(status.st_mode))
+        os.utime(path, ns=(status.st_atime_ns, status.st_mtime_ns))
+
+
+def punch_holes(job: Job, path: str) -> bool:
+    """Turns each run of blocks with only zeros into a hole. Returns False if there is none."""
+    zeros, start, offset, has_holes = bytes(BLOCK_BYTES), 0, 0, False
+    with open(path, "r+b", buffering=16 * BLOCK_BYTES) as file:
+        while True:
+            job.check()
+            block = file.read(BLOCK_BYTES)
+            if block != zeros:
+                if offset > start:
+                    try:
+                        checked(libc.fallocate(file.fileno(), PUNCH_HOLE, ctypes.c_int64(start),
+                                               ctypes.c_int64(offset - start)), path)
+                    except OSError as error:
+                        # The bricks' file system has no holes.
+                        if error.errno != errno.EOPNOTSUPP:
+                            raise
+                    has_holes = True
+                start = offset + len(block)
+            offset += len(block)
+            if not block:
+                return has_holes
+
+
+def restore_store(job: Job, restic: Restic) -> Json:
+    place = job.scratch + "/restored"
+    restic.run(["restore", "--no-lock", job.spec["backup"], "--target=" + place])
+    names = [name for name in os.listdir(place + "/files") if re.fullmatch(r"\d+-\d+-\d+\.db", name)]
+    if len(names) != 1:
+        raise Failure("the backup contains no store snapshot")
+    name, (directory, path) = names[0], store.open_snapshots()
+    if not os.path.lexists(f"{path}/{name}"):
+        owner = os.fstat(directory)
+        with open(os.open(".", os.O_TMPFILE | os.O_WRONLY, 0o600, dir_fd=directory), "wb") as copy, \
+                open(os.open(f"{place}/files/{name}", os.O_RDONLY | os.O_NOFOLLOW), "rb") as original:
+            shutil.copyfileobj(original, copy)
+            copy.flush()
+            os.fchown(copy.fileno(), owner.st_uid, owner.st_gid)
+            os.fsync(copy.fileno())
+            os.link(f"/proc/self/fd/{copy.fileno()}", name, dst_dir_fd=directory, follow_symlinks=True)
+    return {"text": f"restored {path}/{name}"}
