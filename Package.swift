@@ -309,7 +309,7 @@ let package = Package(
             "RESTControl", at: "gd2-rest/Control",
             ["BrickAPI", "Daemon", "FeatureControl", "PmapAPI", "StoreMirror", "XlatorTables", jwt]),
         .target(name: "COpenAPI", path: "Sources/gd2-rest/COpenAPI"),
-        .target(name: "CWebPage", path: "Sources/gd2-rest/Web", exclude: ["Page"]),
+        .target(name: "CWebPage", path: "Sources/gd2-rest/Web", exclude: ["Page", "eslint.json"]),
         service(
             "RESTGateway", at: "gd2-rest/Gateway",
             [

@@ -7,29 +7,170 @@
 
 // Lists every file in Page, which `make lint` checks.
 static const gd2_web_file files[] = {
-    {"api.js", TEXT {
-#embed "Page/api.js"
+    {"activity/activity.js", TEXT {
+#embed "Page/activity/activity.js"
+    , 0}},
+    {"activity/feeds.js", TEXT {
+#embed "Page/activity/feeds.js"
+    , 0}},
+    {"activity/sentences.js", TEXT {
+#embed "Page/activity/sentences.js"
     , 0}},
     {"app.js", TEXT {
 #embed "Page/app.js"
     , 0}},
-    {"change.js", TEXT {
-#embed "Page/change.js"
+    {"frame/frame.js", TEXT {
+#embed "Page/frame/frame.js"
     , 0}},
-    {"cluster.js", TEXT {
-#embed "Page/cluster.js"
+    {"frame/sign-in.js", TEXT {
+#embed "Page/frame/sign-in.js"
     , 0}},
-    {"dom.js", TEXT {
-#embed "Page/dom.js"
+    {"icon.svg", TEXT {
+#embed "Page/icon.svg"
     , 0}},
     {"index.html", TEXT {
 #embed "Page/index.html"
     , 0}},
-    {"style.css", TEXT {
-#embed "Page/style.css"
+    {"lib/api.js", TEXT {
+#embed "Page/lib/api.js"
     , 0}},
-    {"volume.js", TEXT {
-#embed "Page/volume.js"
+    {"lib/dom.js", TEXT {
+#embed "Page/lib/dom.js"
+    , 0}},
+    {"lib/format.js", TEXT {
+#embed "Page/lib/format.js"
+    , 0}},
+    {"lib/input.js", TEXT {
+#embed "Page/lib/input.js"
+    , 0}},
+    {"lib/resources.js", TEXT {
+#embed "Page/lib/resources.js"
+    , 0}},
+    {"lib/router.js", TEXT {
+#embed "Page/lib/router.js"
+    , 0}},
+    {"lib/session.js", TEXT {
+#embed "Page/lib/session.js"
+    , 0}},
+    {"nodes/changes.js", TEXT {
+#embed "Page/nodes/changes.js"
+    , 0}},
+    {"nodes/device-changes.js", TEXT {
+#embed "Page/nodes/device-changes.js"
+    , 0}},
+    {"nodes/devices.js", TEXT {
+#embed "Page/nodes/devices.js"
+    , 0}},
+    {"nodes/gateways.js", TEXT {
+#embed "Page/nodes/gateways.js"
+    , 0}},
+    {"nodes/list.js", TEXT {
+#embed "Page/nodes/list.js"
+    , 0}},
+    {"nodes/node.js", TEXT {
+#embed "Page/nodes/node.js"
+    , 0}},
+    {"nodes/state.js", TEXT {
+#embed "Page/nodes/state.js"
+    , 0}},
+    {"nodes/what-if.js", TEXT {
+#embed "Page/nodes/what-if.js"
+    , 0}},
+    {"overview/overview.js", TEXT {
+#embed "Page/overview/overview.js"
+    , 0}},
+    {"overview/problems.js", TEXT {
+#embed "Page/overview/problems.js"
+    , 0}},
+    {"style/base.css", TEXT {
+#embed "Page/style/base.css"
+    , 0}},
+    {"style/dialog.css", TEXT {
+#embed "Page/style/dialog.css"
+    , 0}},
+    {"style/frame.css", TEXT {
+#embed "Page/style/frame.css"
+    , 0}},
+    {"style/views.css", TEXT {
+#embed "Page/style/views.css"
+    , 0}},
+    {"style/widgets.css", TEXT {
+#embed "Page/style/widgets.css"
+    , 0}},
+    {"users/users.js", TEXT {
+#embed "Page/users/users.js"
+    , 0}},
+    {"volumes/brick-fields.js", TEXT {
+#embed "Page/volumes/brick-fields.js"
+    , 0}},
+    {"volumes/bricks.js", TEXT {
+#embed "Page/volumes/bricks.js"
+    , 0}},
+    {"volumes/changes.js", TEXT {
+#embed "Page/volumes/changes.js"
+    , 0}},
+    {"volumes/create.js", TEXT {
+#embed "Page/volumes/create.js"
+    , 0}},
+    {"volumes/health.js", TEXT {
+#embed "Page/volumes/health.js"
+    , 0}},
+    {"volumes/list.js", TEXT {
+#embed "Page/volumes/list.js"
+    , 0}},
+    {"volumes/picture.js", TEXT {
+#embed "Page/volumes/picture.js"
+    , 0}},
+    {"volumes/tabs/backups.js", TEXT {
+#embed "Page/volumes/tabs/backups.js"
+    , 0}},
+    {"volumes/tabs/clients.js", TEXT {
+#embed "Page/volumes/tabs/clients.js"
+    , 0}},
+    {"volumes/tabs/exports.js", TEXT {
+#embed "Page/volumes/tabs/exports.js"
+    , 0}},
+    {"volumes/tabs/geo-replication.js", TEXT {
+#embed "Page/volumes/tabs/geo-replication.js"
+    , 0}},
+    {"volumes/tabs/heal.js", TEXT {
+#embed "Page/volumes/tabs/heal.js"
+    , 0}},
+    {"volumes/tabs/options.js", TEXT {
+#embed "Page/volumes/tabs/options.js"
+    , 0}},
+    {"volumes/tabs/quota.js", TEXT {
+#embed "Page/volumes/tabs/quota.js"
+    , 0}},
+    {"volumes/tabs/snapshots.js", TEXT {
+#embed "Page/volumes/tabs/snapshots.js"
+    , 0}},
+    {"volumes/tabs/summary.js", TEXT {
+#embed "Page/volumes/tabs/summary.js"
+    , 0}},
+    {"volumes/volume.js", TEXT {
+#embed "Page/volumes/volume.js"
+    , 0}},
+    {"widgets/basics.js", TEXT {
+#embed "Page/widgets/basics.js"
+    , 0}},
+    {"widgets/change.js", TEXT {
+#embed "Page/widgets/change.js"
+    , 0}},
+    {"widgets/charts.js", TEXT {
+#embed "Page/widgets/charts.js"
+    , 0}},
+    {"widgets/dialog.js", TEXT {
+#embed "Page/widgets/dialog.js"
+    , 0}},
+    {"widgets/fields.js", TEXT {
+#embed "Page/widgets/fields.js"
+    , 0}},
+    {"widgets/icons.js", TEXT {
+#embed "Page/widgets/icons.js"
+    , 0}},
+    {"widgets/table.js", TEXT {
+#embed "Page/widgets/table.js"
     , 0}},
     {"dygraph.js", TEXT {
 #if __has_embed("dygraph.min.js")
@@ -37,7 +178,7 @@ static const gd2_web_file files[] = {
 #elif __has_embed("/usr/share/javascript/dygraphs/dygraph.min.js")
 #embed "/usr/share/javascript/dygraphs/dygraph.min.js"
 #else
-#error "install libjs-dygraphs, or copy dygraph.min.js from dygraphs 2.2 to Sources/gd2-rest/Web"
+#error "install libjs-dygraphs, or copy dygraph.min.js and LICENSE.txt of dygraphs 2.2 to this directory"
 #endif
     , 0}},
 };

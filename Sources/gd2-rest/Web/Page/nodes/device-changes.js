@@ -1,0 +1,160 @@
+// Changes to devices. Replacing one adds the new device, marks the old one if it has failed, and moves its bricks.
+import { at, get } from "../lib/api.js";
+import { command, parseList } from "../lib/input.js";
+import { fenceField } from "../volumes/brick-fields.js";
+import { open } from "../widgets/change.js";
+
+const pathOf = device =>
+  at`devices/${device["peer-name"]}` + device.device.split("/").map(encodeURIComponent).join("/");
+const wordsOf = device => [device["peer-name"], device.device];
+const isDisk = path => /^\/+dev\//.test(path.trim());
+
+const pathField = label => ({
+  name: "device",
+  label,
+  placeholder: "/dev/sdb",
+  hint: "A disk, which is formatted, or a directory on a mounted file system, which keeps its contents.",
+});
+const wipeField = {
+  name: "wipe",
+  label: "Erase the disk even if it has data",
+  type: "check",
+  hint: "--wipe",
+  when: values => isDisk(values.device),
+};
+
+function addition(node, { device, wipe }, tags, overcommit) {
+  const options = { wipe: wipe ? device : undefined, overcommit: overcommit === 1 ? undefined : overcommit };
+  return {
+    method: "POST",
+    path: at`devices/${node}`,
+    body: { device, tags, ...options },
+    danger: isDisk(device) && device,
+    command: command("device add", [node, device], { tags: tags.join(","), ...options }),
+    done: `Device ${device} is added.`,
+  };
+}
+
+export function addDevice(node) {
+  open({
+    title: `Add a device to ${node}`,
+    verb: "Add device",
+    fields: [
+      pathField("Path"),
+      { name: "tags", label: "Tags", isOptional: true, placeholder: "ssd, rack1" },
+      wipeField,
+    ],
+    request: values => addition(node, values, parseList(values.tags)),
+  });
+}
+
+function edit(device, body) {
+  return {
+    method: "POST",
+    path: pathOf(device),
+    body,
+    danger: body.state === "failed" && device.device,
+    done: "The device is saved.",
+    command: command("device edit", wordsOf(device), { ...body, tags: body.tags && (body.tags.join(",") || ",") }),
+  };
+}
+
+export function editDevice(device) {
+  const options = {
+    enabled: "Enabled",
+    disabled: "Disabled: gets no new bricks",
+    failed: "Failed: its bricks are abandoned",
+  };
+  open({
+    title: `Edit device ${device.device}`,
+    verb: "Save",
+    fields: [
+      { name: "state", label: "State", type: "radio", options, value: device.state },
+      { name: "tags", label: "Tags", isOptional: true, value: device.tags.join(", ") },
+    ],
+    request: ({ state, tags }) =>
+      edit(device, { state, ...(parseList(tags).join() !== device.tags.join() && { tags: parseList(tags) }) }),
+  });
+}
+
+export async function replaceDevice(old) {
+  const node = old["peer-name"],
+    known = await get(at`devices/${node}`).catch(() => []);
+  open({
+    title: `Replace device ${old.device}`,
+    verb: "Continue",
+    intro: "gd2 adds the new device, then rebuilds each brick on it. Each step shows its own dry run.",
+    fields: [
+      { ...pathField("New device"), suggestions: known.map(each => each.device).filter(path => path !== old.device) },
+      wipeField,
+      old.state !== "failed" && {
+        name: "isFailed",
+        label: "The old device has failed",
+        type: "check",
+        hint: "Data that exists only there is lost.",
+      },
+    ],
+    request: values => {
+      const path = values.device.replace(/(.)\/+$/, "$1"),
+        isNew = !known.some(each => each.device === path);
+      const steps = [
+        isNew && ["Add device", addition(node, { ...values, device: path }, old.tags, old.overcommit)],
+        values.isFailed && ["Mark as failed", edit(old, { state: "failed" })],
+        [
+          "Move bricks",
+          {
+            method: "POST",
+            path: "device-moves",
+            body: { peer: node, device: old.device, to: path },
+            danger: old.device,
+            command: command("device replace", [...wordsOf(old), path]),
+            done: `The bricks are moving. When ${old.device} has none left, remove it on this page.`,
+          },
+        ],
+      ];
+      return chain(`Replace device ${old.device}`, steps.filter(Boolean));
+    },
+  });
+}
+
+// Returns the first request, which offers the rest in turn.
+function chain(title, [[, request], ...rest]) {
+  if (!rest.length) return request;
+  const [[verb]] = rest;
+  return {
+    ...request,
+    next: { label: `${verb}…`, open: () => open({ title, verb, request: () => chain(title, rest) }) },
+  };
+}
+
+export function evacuate(device) {
+  open({
+    title: `Evacuate device ${device.device}`,
+    verb: "Move bricks",
+    fields: [fenceField],
+    intro: "The device is disabled, and its bricks are rebuilt on other devices. Snapshots are not moved.",
+    request: values => ({
+      method: "POST",
+      path: "device-moves",
+      body: { peer: device["peer-name"], device: device.device, fence: parseList(values.fence) },
+      command: command("device evacuate", wordsOf(device), { fence: parseList(values.fence) }),
+      danger: device.device,
+      done: "The bricks are moving.",
+    }),
+  });
+}
+
+export function removeDevice(device) {
+  open({
+    title: `Remove device ${device.device}`,
+    verb: "Remove device",
+    intro: "Bricks in the device's trash are deleted with their files.",
+    request: () => ({
+      method: "DELETE",
+      path: pathOf(device),
+      command: command("device remove", wordsOf(device)),
+      danger: device.device,
+      done: "The device is removed.",
+    }),
+  });
+}

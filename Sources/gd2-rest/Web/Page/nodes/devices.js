@@ -1,0 +1,63 @@
+import { h } from "../lib/dom.js";
+import { bytes, count, isKnown } from "../lib/format.js";
+import { use } from "../lib/resources.js";
+import { may } from "../lib/session.js";
+import { action, badge, card, link, meter, quiet, twoLines } from "../widgets/basics.js";
+import { table } from "../widgets/table.js";
+import { editDevice, evacuate, removeDevice, replaceDevice } from "./device-changes.js";
+
+function stateBadge({ state, problem }) {
+  if (state === "failed") return badge("bad", state);
+  return problem ? badge("warn", "problem") : badge(state === "enabled" ? "good" : "quiet", state);
+}
+
+export function deviceTable(devices, { showsNode, ifEmpty }) {
+  return table(
+    "Devices",
+    devices,
+    {
+      Device: device => twoLines(h("code", device.device), [device.provisioner, ...device.tags].join(" · ")),
+      ...(showsNode && { Node: device => link(device["peer-name"], "nodes", device["peer-name"]) }),
+      State: device => twoLines(stateBadge(device), device.problem),
+      Allocated: device =>
+        twoLines(
+          `${bytes(device["used-size"])} of ${bytes(device["total-size"])}`,
+          count(device.bricks.length, "brick"),
+        ),
+      Used: ({ "full-percent": percent }) =>
+        isKnown(percent)
+          ? h(".usage", meter(percent / 100, "Used space"), h(".detail", `${percent}% full`))
+          : quiet("Unknown"),
+      Actions: device => !showsNode && actions(device),
+    },
+    { key: device => device["peer-id"] + device.device, ifEmpty },
+  );
+}
+
+function actions(device) {
+  const about = device.device,
+    hasBricks = device.bricks.length > 0;
+  return [
+    action("DeviceEdit", "Edit", () => editDevice(device), { about }),
+    hasBricks && action("DeviceMoveStart", "Replace", () => replaceDevice(device), { about }),
+    hasBricks && action("DeviceMoveStart", "Evacuate", () => evacuate(device), { about }),
+    !hasBricks && action("DeviceDelete", "Remove", () => removeDevice(device), { about, style: "risky" }),
+  ];
+}
+
+export function movesCard(node = "") {
+  const all = (may("DeviceMoveList") && use("device-moves", { every: 20 }).data) || [];
+  const moves = all.filter(move => !node || [move.from, move.to].some(place => place?.startsWith(`${node}:`)));
+  return (
+    moves.length > 0 &&
+    card(
+      "Pending brick moves",
+      null,
+      table("Brick moves", moves, {
+        Volume: move => twoLines(link(move.volume, "volumes", move.volume), bytes(move.size)),
+        From: move => h("code", move.from),
+        To: move => twoLines(move.to && h("code", move.to), move.obstacle),
+      }),
+    )
+  );
+}

@@ -1,0 +1,98 @@
+// The gateways that serve NFS and SMB exports, and their users.
+import { get } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { command, parseList } from "../lib/input.js";
+import { action, badge, card, loaded, twoLines } from "../widgets/basics.js";
+import { open } from "../widgets/change.js";
+import { table } from "../widgets/table.js";
+
+export function gatewayCard(resource) {
+  const node = ({ name, state }) => [
+    badge({ active: "good", standby: "quiet" }[state] ?? "warn", `${state}: ${name}`),
+    " ",
+  ];
+  return card(
+    "Gateways",
+    action("GatewayCreate", "Create gateway", () => createGateway()),
+    loaded(resource, all =>
+      table(
+        "Gateways",
+        all,
+        {
+          Name: gateway => h("b", gateway.name),
+          Address: gateway => h("code", gateway.address),
+          Nodes: ({ nodes }) =>
+            twoLines(
+              nodes.map(node),
+              nodes
+                .filter(each => each.problem)
+                .map(each => `${each.name}: ${each.problem}`)
+                .join("; "),
+            ),
+          Exports: gateway => gateway.exports.join(", "),
+        },
+        { key: gateway => gateway.name, ifEmpty: "There are no gateways. Exports need one." },
+      ),
+    ),
+  );
+}
+
+// `next` returns the change to offer afterwards, given the gateway's name.
+export async function createGateway(next) {
+  const peers = await get("peers").catch(() => []);
+  const candidates = peers
+    .filter(peer => peer.metadata._witness !== "true")
+    .map(peer => peer.name)
+    .sort()
+    .slice(0, 3);
+  open({
+    title: "Create a gateway",
+    verb: "Create gateway",
+    intro: "Exports are served by a gateway: a floating address that another node takes over after a failure.",
+    fields: [
+      { name: "name", label: "Name", placeholder: "office" },
+      {
+        name: "address",
+        label: "Address",
+        placeholder: "192.168.7.50/24",
+        hint: "An unused address in the nodes' subnet, with its prefix length.",
+      },
+      {
+        name: "nodes",
+        label: "Nodes",
+        value: candidates.join(", "),
+        hint: "They need keepalived, NFS-Ganesha and Samba.",
+      },
+    ],
+    request: ({ name, address, nodes }) => ({
+      method: "POST",
+      path: "gateways",
+      body: { name, address, nodes: parseList(nodes) },
+      command: command("gateway create", [name], { address, nodes: parseList(nodes).join(",") }),
+      done: `Gateway ${name} is created.`,
+      next: next?.(name),
+    }),
+  });
+}
+
+export function createSMBUser() {
+  open({
+    title: "Add an SMB user",
+    verb: "Add user",
+    fields: [
+      { name: "name", label: "Name" },
+      { name: "password", label: "Password", type: "password", hint: "glustercli reads it from standard input." },
+      { name: "repeated", label: "Password again", type: "password" },
+    ],
+    request: ({ name, password, repeated }) => {
+      if (password !== repeated) throw new Error("the passwords differ");
+      return {
+        method: "POST",
+        path: "smb-users",
+        body: { name, password },
+        command: command("smb-user create", [name]),
+        done: `SMB user ${name} is created.`,
+      };
+    },
+  });
+}

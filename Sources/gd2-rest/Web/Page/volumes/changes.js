@@ -1,0 +1,116 @@
+// Changes to a volume as a whole.
+import { at } from "../lib/api.js";
+import { command } from "../lib/input.js";
+import { go } from "../lib/router.js";
+import { open } from "../widgets/change.js";
+
+export function startVolume(name, isForced = false) {
+  open({
+    title: isForced ? `Start the offline bricks of ${name}` : `Start volume ${name}`,
+    verb: "Start",
+    request: () => ({
+      method: "POST",
+      path: at`volumes/${name}/start`,
+      body: { "force-start-bricks": isForced },
+      command: command("volume start", [name], { force: isForced }),
+      done: `Volume ${name} is started.`,
+    }),
+  });
+}
+
+// `next` is the change that needs the volume to be stopped, and `why` explains that.
+export function stopVolume(name, { next, why = "" } = {}) {
+  open({
+    title: `Stop volume ${name}`,
+    verb: "Stop volume",
+    intro: `${why} Clients lose access until the volume is started again.`,
+    request: () => ({
+      method: "POST",
+      path: at`volumes/${name}/stop`,
+      command: command("volume stop", [name]),
+      danger: name,
+      done: `Volume ${name} is stopped.`,
+      next,
+    }),
+  });
+}
+
+export function deleteVolume(name, isStarted) {
+  if (isStarted) {
+    const next = { label: "Delete volume…", open: () => deleteVolume(name, false) };
+    return stopVolume(name, { next, why: "A volume must be stopped before it is deleted." });
+  }
+  return open({
+    title: `Delete volume ${name}`,
+    verb: "Delete volume",
+    request: () => ({
+      method: "DELETE",
+      path: at`volumes/${name}`,
+      command: command("volume delete", [name]),
+      danger: name,
+      done: `Volume ${name} is deleted.`,
+      closed: () => go("volumes"),
+    }),
+  });
+}
+
+export function rebalance(name) {
+  const options = {
+    start: "Migrate files to even out the sets",
+    "fix-layout": "Use all sets for new files, but migrate none",
+    force: "Migrate files, even to bricks with less free space",
+  };
+  const words = { start: ["start"], "fix-layout": ["fix-layout", "start"], force: ["start", "force"] };
+  open({
+    title: `Rebalance volume ${name}`,
+    verb: "Start rebalance",
+    fields: [{ name: "mode", label: "Mode", type: "radio", options }],
+    request: ({ mode }) => ({
+      method: "POST",
+      path: at`volumes/${name}/rebalance/start`,
+      body: { option: mode === "start" ? "" : mode },
+      command: command("volume rebalance", [name, ...words[mode]]),
+      done: "The rebalance has started. The volume's summary shows its progress.",
+    }),
+  });
+}
+
+export function stopRebalance(name) {
+  open({
+    title: `Stop the rebalance of ${name}`,
+    verb: "Stop rebalance",
+    request: () => ({
+      method: "POST",
+      path: at`volumes/${name}/rebalance/stop`,
+      command: command("volume rebalance", [name, "stop"]),
+      done: "The rebalance is stopped.",
+    }),
+  });
+}
+
+export function heal(name) {
+  open({
+    title: `Heal volume ${name} now`,
+    verb: "Start healing",
+    request: () => ({
+      method: "POST",
+      path: at`volumes/${name}/heal`,
+      command: command("volume heal", [name]),
+      done: "Healing has started.",
+    }),
+  });
+}
+
+export function restartBricks(name) {
+  open({
+    title: `Restart the bricks of ${name}`,
+    verb: "Restart bricks",
+    request: () => ({
+      method: "POST",
+      path: at`volumes/${name}/restart-bricks`,
+      command: command("volume restart-bricks", [name]),
+      danger: name,
+      done: "The restart has been requested.",
+    }),
+  });
+}

@@ -1,0 +1,145 @@
+import { runningJobs } from "../../activity/feeds.js";
+import { at } from "../../lib/api.js";
+import { h } from "../../lib/dom.js";
+import { bytes, count, isKnown, moment, sentence } from "../../lib/format.js";
+import { command } from "../../lib/input.js";
+import { use } from "../../lib/resources.js";
+import { may } from "../../lib/session.js";
+import { action, badge, card, copyable, empty, loaded, notice, quiet, twoLines, when } from "../../widgets/basics.js";
+import { open } from "../../widgets/change.js";
+import { table } from "../../widgets/table.js";
+
+export function backupsTab({ name }) {
+  const start = (target = "") => startBackup(name, target);
+  return loaded(use(at`volumes/${name}/backup-status`), targets => {
+    if (!targets.length) {
+      return card(
+        "Backups",
+        action("VolumeBackupCreate", "Back up now", () => start(), { style: "primary" }),
+        empty(
+          "This volume has no backups. A backup needs a target; to add one, see:",
+          copyable("glustercli backup target add --help"),
+        ),
+      );
+    }
+    const result = last => (last ? twoLines(when(last.time), last.text) : quiet("Never"));
+    return [
+      may("JobList") && runningJobs(`volume/${name}`),
+      card(
+        "Targets",
+        null,
+        targets.flatMap(({ target, failures }) =>
+          failures.map(failure =>
+            notice("bad", sentence(`the last ${failure.operation} to ${target} failed: ${failure.text}`)),
+          ),
+        ),
+        table(
+          "Targets",
+          targets,
+          {
+            Target: each => [h("b", each.target), " ", each.job && badge("info", "running")],
+            Schedule: each =>
+              each.schedule
+                ? twoLines(`Every ${each.schedule.every}`, each.next && `Next: ${moment(each.next)}`)
+                : "Manual",
+            "Last good backup": each => result(each["last-good"]),
+            "Last drill": each => result(each["last-drill"]),
+            Actions: ({ target: about, "last-good": good }) => [
+              action("VolumeBackupCreate", "Back up now", () => start(about), { about }),
+              good && action("VolumeBackupDrill", "Run drill", () => drill(name, about), { about }),
+            ],
+          },
+          { key: each => each.target },
+        ),
+      ),
+      backupList(name, targets),
+    ];
+  });
+}
+
+// Listing reads the remote targets, so it repeats only after another backup.
+function backupList(name, targets) {
+  const version = targets.map(each => each["last-good"]?.time).join();
+  const backups = use(at`volumes/${name}/backups`, { every: 3600, isQuiet: true, version, timeout: 70 });
+  return card(
+    "Backups",
+    null,
+    loaded(backups, all =>
+      table(
+        "Backups",
+        [...all].reverse(),
+        {
+          Taken: backup => twoLines(moment(backup.time), `${backup.id} in ${backup.target}`),
+          State: backup => (backup.complete ? badge("good", "complete") : badge("warn", "incomplete")),
+          Source: backup => (backup["from-snapshot"] ? "Snapshot" : "Live volume"),
+          Contents: backup => isKnown(backup.files) && `${count(backup.files, "file")}, ${bytes(backup.size)}`,
+          Actions: backup => action("BackupRestore", "Restore", () => restore(name, backup), { about: backup.id }),
+        },
+        { key: backup => backup.target + backup.id, ifEmpty: "The targets have no backups of this volume." },
+      ),
+    ),
+  );
+}
+
+function startBackup(name, initial) {
+  open({
+    title: `Back up ${name}`,
+    verb: "Start backup",
+    fields: [
+      {
+        name: "target",
+        label: "Target",
+        value: initial,
+        isOptional: true,
+        hint: "Required if the cluster has several.",
+      },
+    ],
+    request: ({ target }) => ({
+      method: "POST",
+      path: at`volumes/${name}/backups`,
+      body: { target: target || undefined },
+      command: command("backup create", [name], { target }),
+      done: "The backup has started as a job.",
+    }),
+  });
+}
+
+function restore(name, { id, target, time, volume }) {
+  open({
+    title: `Restore the backup of ${moment(time)}`,
+    verb: "Start restore",
+    intro: "Existing files are kept, and the restored ones get another name beside them.",
+    fields: [
+      { name: "path", label: "File or directory", value: "/", hint: "From the volume's root." },
+      {
+        name: "to",
+        label: "Into volume",
+        value: name,
+        hint: "A volume that does not exist is created on the devices.",
+      },
+      { name: "overwrite", label: "Replace existing files instead", type: "check", hint: "--overwrite" },
+    ],
+    request: ({ path, to, overwrite }) => ({
+      method: "POST",
+      path: at`backup-targets/${target}/restore`,
+      body: { volume, id, path, to, overwrite },
+      command: command("backup restore", [target, volume], { id, path, to, overwrite }),
+      danger: overwrite && to,
+      done: "The restore has started as a job.",
+    }),
+  });
+}
+
+function drill(name, target) {
+  open({
+    title: `Test the last backup of ${name}`,
+    verb: "Start drill",
+    request: () => ({
+      method: "POST",
+      path: at`volumes/${name}/backup-drills`,
+      body: { target },
+      command: command("backup drill", [name], { target }),
+      done: "The drill has started as a job.",
+    }),
+  });
+}

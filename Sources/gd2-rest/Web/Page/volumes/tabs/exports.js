@@ -1,0 +1,141 @@
+import { at } from "../../lib/api.js";
+import { h } from "../../lib/dom.js";
+import { command, parseList } from "../../lib/input.js";
+import { use } from "../../lib/resources.js";
+import { createGateway, createSMBUser, gatewayCard } from "../../nodes/gateways.js";
+import { action, card, copyable, loaded, twoLines } from "../../widgets/basics.js";
+import { open } from "../../widgets/change.js";
+import { table } from "../../widgets/table.js";
+
+export function exportsTab({ name }) {
+  const gateways = use("gateways", { every: 30 });
+  const create = () =>
+    gateways.data.length
+      ? createExport(
+          name,
+          gateways.data.map(gateway => gateway.name),
+        )
+      : createGateway(gateway => ({ label: "Create export…", open: () => createExport(name, [gateway]) }));
+  const tools = [
+    action("SMBUserCreate", "Add SMB user", createSMBUser),
+    gateways.data && action("ExportCreate", "Create export", create, { style: "primary" }),
+  ];
+  return [
+    card(
+      "NFS and SMB exports",
+      tools,
+      loaded(use("exports", { every: 60 }), all =>
+        table(
+          "Exports",
+          all.filter(each => each.volume === name),
+          {
+            Name: each => twoLines(h("b", each.name), `${each.path} through ${each.gateway}`),
+            Address: addresses,
+            Access: ({ options, smb }) =>
+              twoLines(
+                options["read-only"] ? "Read-only" : "Read and write",
+                [
+                  options.clients?.join(", "),
+                  smb && (options.guest ? "guests" : options.users?.join(", ") || "all SMB users"),
+                ]
+                  .filter(Boolean)
+                  .join("; "),
+              ),
+            Actions: ({ name: about }) =>
+              action("ExportDelete", "Delete", () => deleteExport(about), { about, style: "risky" }),
+          },
+          { key: each => each.name, ifEmpty: "This volume is not exported." },
+        ),
+      ),
+    ),
+    gatewayCard(gateways),
+  ];
+}
+
+function addresses({ name, address, nfs, smb }) {
+  const host = address.includes(":") ? `[${address}]` : address;
+  return [nfs && copyable(`${host}:/${name}`, "NFS address"), smb && copyable(`//${host}/${name}`, "SMB address")];
+}
+
+function createExport(volume, gateways) {
+  open({
+    title: `Export ${volume}`,
+    verb: "Create export",
+    fields: [
+      { name: "protocol", label: "Protocol", type: "radio", options: { nfs: "NFS", smb: "SMB", both: "Both" } },
+      {
+        name: "gateway",
+        label: "Gateway",
+        type: "select",
+        options: Object.fromEntries(gateways.map(name => [name, name])),
+      },
+      {
+        name: "directory",
+        label: "Directory",
+        value: "/",
+        hint: "From the volume's root. It is created if it is missing.",
+      },
+      { name: "name", label: "Name", isOptional: true, hint: "The default is the name of the directory or volume." },
+      {
+        name: "clients",
+        label: "Clients",
+        isOptional: true,
+        placeholder: "192.168.7.0/24",
+        hint: "Addresses or subnets. NFS requires them.",
+      },
+      { name: "read-only", label: "Read-only", type: "check" },
+      {
+        name: "root-squash",
+        label: "Treat root as anonymous",
+        type: "check",
+        when: values => values.protocol !== "smb",
+      },
+      {
+        name: "guest",
+        label: "Allow SMB without a password",
+        type: "check",
+        when: values => values.protocol !== "nfs",
+      },
+    ],
+    request: ({ protocol, gateway, directory, name, clients, ...given }) => {
+      const path = directory.replace(/^\/*/, "/"),
+        served = { nfs: protocol !== "smb", smb: protocol !== "nfs" };
+      const flags = Object.fromEntries(Object.entries(given).filter(([, isSet]) => isSet));
+      return {
+        method: "POST",
+        path: "exports",
+        body: {
+          volume,
+          gateway,
+          path,
+          name: name || undefined,
+          ...served,
+          options: { ...flags, clients: parseList(clients) },
+        },
+        command: command("export create", [volume + (path === "/" ? "" : path)], {
+          gateway,
+          ...served,
+          name,
+          clients: parseList(clients).join(","),
+          ...flags,
+        }),
+        done: made => (made ? ["The export is created. Clients use:", ...addresses(made)] : "The export is created."),
+      };
+    },
+  });
+}
+
+function deleteExport(name) {
+  open({
+    title: `Delete export ${name}`,
+    verb: "Delete export",
+    intro: "Its clients lose access. The files are kept.",
+    request: () => ({
+      method: "DELETE",
+      path: at`exports/${name}`,
+      command: command("export delete", [name]),
+      danger: name,
+      done: "The export is deleted.",
+    }),
+  });
+}
