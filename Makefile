@@ -22,6 +22,9 @@ PACKAGES = acl attr btrfs-progs chrpath curl dbus etcd-client etcd-server g++ gl
 PACKAGES += iptables keepalived libnfs-dev libnfs-utils nfs-ganesha nfs-ganesha-gluster samba samba-vfs-modules smbclient
 # For the tests of gd2-docker and gd2-csi.
 PACKAGES += busybox-static crun docker.io podman protobuf-compiler python3-grpcio python3-protobuf
+# Only for `make lint`. It brings in Node.js, which the build does not need.
+LINT_PACKAGES = eslint
+PACKAGES += $(LINT_PACKAGES)
 # Only for the scripts that `make test` skips.
 MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base locales mmdebstrap nftables prometheus python3-pexpect \
 	python3-selenium python3-xattr python3-yaml rpm zsh
@@ -97,6 +100,7 @@ setup-all:
 build build-tests: .build/standard.pch
 	set -o pipefail; $(BUILD) $(if $(filter build-tests,$@),--build-tests) 2>&1 | sed -u '/whole.module.optimization/d'
 
+demo deb: LINT_PACKAGES =
 demo: setup build
 	BIN=$(BIN) VERBOSE=1 Tests/e2e/run Tests/demo.sh
 
@@ -148,8 +152,9 @@ bench: setup
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/$(if $(KUBERNETES),kubernetes,e2e)/run Tests/bench/claims.sh
 
 NODES ?= 1000
-SCALE ?= nodes volumes side-by-side bricks roles
+SCALE ?= nodes volumes side-by-side bricks roles web
 scale: CONFIGURATION = release
+scale: PACKAGES += chromium chromium-driver python3-selenium
 scale: setup build
 	env -u NODES PEERS=$(NODES) JOBS=1 LIMIT=3600 VERBOSE=1 BIN=$(BIN) Tests/e2e/run $(SCALE:%=Tests/scale/%.sh)
 
@@ -213,6 +218,8 @@ install:
 		status=$$?; rm -rf $$pages; exit $$status
 	for page in README.md CHANGELOG.md LICENSE $$(find docs -type f); do \
 		install -D -m 644 $$page $(DESTDIR)$(DOC)/$$page; done
+	# gd2-rest embeds dygraphs, whose licence must accompany it.
+	install -m 644 $(firstword $(wildcard Sources/gd2-rest/Web/LICENSE.txt) /usr/share/doc/libjs-dygraphs/copyright) $(DESTDIR)$(DOC)/dygraphs.copyright
 	install -D -m 644 -t $(DESTDIR)$(PREFIX)/share/gd2 packaging/monitoring/*
 	for file in $(COMPLETIONS); do install -D -m 644 /dev/null $(DESTDIR)$(PREFIX)/share/$$file && \
 		$(BIN)/glustercli --generate-completion-script $${file%%[-/]*} >$(DESTDIR)$(PREFIX)/share/$$file || exit 1; done
