@@ -20,6 +20,8 @@ PACKAGES = acl attr btrfs-progs chrpath curl dbus etcd-client etcd-server g++ gl
 	libc6-dev libcap-dev libjs-dygraphs libssl-dev libsystemd-dev lvm2 openssh-server openssl pkg-config procps pyflakes3 python3 \
 	rsync shellcheck systemd thin-provisioning-tools user-mode-linux util-linux xfsprogs xxd zlib1g-dev
 PACKAGES += iptables keepalived libnfs-dev libnfs-utils nfs-ganesha nfs-ganesha-gluster samba samba-vfs-modules smbclient
+# For backups.
+PACKAGES += restic
 # For the tests of gd2-docker and gd2-csi.
 PACKAGES += busybox-static crun docker.io podman protobuf-compiler python3-grpcio python3-protobuf
 # Only for `make lint`. It brings in Node.js, which the build does not need.
@@ -150,6 +152,7 @@ bench: setup
 	BIN=$(CURDIR)/.build/release Tests/bench/stalls
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/hosts/run Tests/bench/gateway.sh
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/$(if $(KUBERNETES),kubernetes,e2e)/run Tests/bench/claims.sh
+	BIN=$(CURDIR)/.build/release VERBOSE=1 LIMIT=7200 Tests/e2e/run Tests/bench/backups.sh
 
 NODES ?= 1000
 SCALE ?= nodes volumes side-by-side bricks roles web

@@ -66,3 +66,14 @@ tests:
           - {labels: '{alertname="GlusterNotScraped"}', value: 1}
           - {labels: '{alertname="GlusterProgramDown"}', value: 1}
           - {labels: '{alertname="GlusterQuotaFull"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'gd2_backup_age_seconds{instance="h1", volume="old"}', values: 200000+60x10}
+      - {series: 'gd2_backup_overdue{instance="h1", volume="old"}', values: 1+0x10}
+      - {series: 'gd2_backup_age_seconds{instance="h1", volume="weekly"}', values: 200000+60x10}
+      - {series: 'gd2_backup_overdue{instance="h1", volume="weekly"}', values: 0+0x10}
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="GlusterBackupOld", volume="old"}', value: 1}

@@ -8,6 +8,7 @@ struct FuzzTarget {
 
     static let all: [String: FuzzTarget] = [
         "addresses": FuzzTarget(seeds: AddressTarget.seeds, run: AddressTarget.run),
+        "backups": FuzzTarget(seeds: BackupTarget.seeds, run: BackupTarget.run),
         "claims": FuzzTarget(seeds: ClaimTarget.seeds, run: ClaimTarget.run),
         "dict": FuzzTarget(seeds: DictTarget.seeds, run: DictTarget.run),
         "fetch-log": FuzzTarget(seeds: FetchLogTarget.seeds, run: FetchLogTarget.run),

@@ -149,6 +149,13 @@ gd2 volume start sized
 holds_first sized
 gd2 snapshot delete s1
 
+feature Backups
+check credentials 'echo RESTIC_PASSWORD=sandboxed >/data/credentials'
+gd2 backup target add disk /data/backups --credentials /data/credentials --allow-root-dir
+gd2 backup create sized
+gd2 backup restore disk sized --to dist --path /file
+await "the file is not restored" 'grep first /mnt/dist/file'
+
 say "Bitrot, continued"
 await "the file is not signed" 'getfattr -n trusted.bit-rot.signature /data/rep1/signed'
 check damage 'printf X | dd of=/data/rep1/signed conv=notrunc status=none'

@@ -95,6 +95,14 @@ groups:
         annotations:
           summary: "Files in volume {{ $labels.volume }} are not being healed"
           description: "See glustercli volume heal {{ $labels.volume }} info"
+      # A failed backup, and one that has never succeeded, raise GlusterError.
+      - alert: GlusterBackupOld
+        expr: min without (instance) (gd2_backup_age_seconds and gd2_backup_overdue == 1)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last good {{ $labels.operation }} of {{ or $labels.volume \"the store\" }} in {{ $labels.target }} is {{ humanizeDuration $value }} old"
+          description: "See glustercli backup status"
       - alert: GlusterQuotaFull
         expr: max by (job, volume, path) (gd2_quota_used_bytes / gd2_quota_limit_bytes) > 0.9
         for: 10m

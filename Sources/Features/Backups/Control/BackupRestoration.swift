@@ -31,7 +31,9 @@ struct BackupRestoration {
         let local = try await Self.find(request.volume, core)
         let entries = try await BackupNodes(target: target, core: core)
             .list(host: request.volume ?? BackupReport.storeHost, of: local)
-        let entry = try Self.choose(among: entries, request, until: moment, of: local, in: target)
+        let own =
+            request.volume == nil ? records[nil, target.name].good?.origin : local?.id.description
+        let entry = try Self.choose(among: entries, request, until: moment, own: own, in: target)
         let subject = request.volume.map { "volume \($0)" } ?? "the store"
         run = BackupRun(
             .restore, target: target.name, volume: nil,
@@ -116,10 +118,11 @@ struct BackupRestoration {
         if !restore.appliesDefinition { _ = try await core.startedVolume(name) }
     }
 
-    /// Returns the last complete backup up to `moment`, or the one with the requested ID.
+    /// Returns the last complete backup up to `moment`, or the one with the requested ID. The
+    /// backups of this cluster's own volume or store take precedence.
     static func choose(
         among entries: [BackupReport.Entry], _ request: BackupRestoreReq, until moment: Int64?,
-        of local: Volume?, in target: BackupTarget
+        own origin: String?, in target: BackupTarget
     ) throws(GD2Error) -> BackupReport.Entry {
         let subject = request.volume.map { "volume \($0.prefix(220))" } ?? "the store"
         let see = "see glustercli backup list \(target.name)"
@@ -132,7 +135,7 @@ struct BackupRestoration {
             return found[0]
         }
         let fitting = entries.filter { $0.receipt != nil && $0.seconds <= moment ?? .max }
-        let own = fitting.filter { $0.tags["origin"] == local?.id.description }
+        let own = fitting.filter { $0.tags["origin"] == origin }
         let candidates = own.isEmpty ? fitting : own
         guard let newest = candidates.max(by: { $0.seconds < $1.seconds }) else {
             let time = moment.map { " up to \($0.utcText)" } ?? ""

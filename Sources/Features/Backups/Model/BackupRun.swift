@@ -28,7 +28,6 @@ package struct BackupRun: BackupRecord {
         package var appliesDefinition = false
         /// True once the options that must precede the files are set.
         package var isPrepared = false
-        package var notes: [String] = []
 
         package init(path: VolumePath, label: String) { (self.path, self.label) = (path, label) }
     }

@@ -22,6 +22,8 @@ package enum BackupLimits {
     package static let secretBytes = 16_384
     package static let certificatesBytes = 65_536
     package static let keepMax = 100_000
+    /// Requests that read a target, on one node. Each restic needs 100 MB to derive its key.
+    package static let calls = 8
     /// For a request that reads a target. A request may need two, and times out after 60 s.
     package static let callSeconds = 22
     /// How long a node may be unreachable before its run is withdrawn.

@@ -75,7 +75,10 @@ struct BackupWorkers {
         let name = Self.callPrefix + UUID().uuidString.lowercased()
         defer { remove(name) }
         let arguments = try await Self.lock.run(for: base) { () throws(GD2Error) in
-            try await prepare(spec, as: name)
+            guard names.count(where: { $0.hasPrefix(Self.callPrefix) }) < BackupLimits.calls else {
+                throw GD2Error(.tooManyRequests, "too many requests are reading targets; try again")
+            }
+            return try await prepare(spec, as: name)
         }
         _ = try await node.runChecked(
             Self.python, arguments, within: .seconds(BackupLimits.callSeconds + 6))

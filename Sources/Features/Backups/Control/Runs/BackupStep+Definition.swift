@@ -15,9 +15,8 @@ extension BackupStep {
 
     /// Sharding, for example, must be on before the files are written.
     func prepareVolume(_ definition: VolumeDefinition?) async throws(GD2Error) -> Workflow.State? {
-        var notes: [String] = []
         do throws(GD2Error) {
-            notes = try await setOptions(of: definition, areLate: false)
+            _ = try await setOptions(of: definition, hasFiles: false)
             let volume = try await existingVolume()
             if volume.head.state != .started { try await core.setStarted(true, volume, for: call) }
         } catch {
@@ -27,17 +26,16 @@ extension BackupStep {
         return try await update { run, _ in
             run.node = nil
             run.restore?.isPrepared = true
-            run.restore?.notes = notes
         }
     }
 
     func completeVolume(_ definition: VolumeDefinition?, _ restored: BackupOutcome) async
         -> BackupOutcome
     {
-        var (outcome, notes) = (restored, run.restore?.notes ?? [])
+        var (outcome, notes) = (restored, [String]())
         do throws(GD2Error) {
             notes += try await setQuota(of: definition)
-            notes += try await setOptions(of: definition, areLate: true)
+            notes += try await setOptions(of: definition, hasFiles: true)
         } catch {
             return failure(
                 "the files are restored, but not all settings (\(error.message))",
@@ -54,14 +52,14 @@ extension BackupStep {
         return volume
     }
 
-    /// Returns the options that were left out.
-    private func setOptions(of definition: VolumeDefinition?, areLate: Bool) async throws(GD2Error)
+    /// Returns the options that were left out. Some can be set only once quota is enabled.
+    private func setOptions(of definition: VolumeDefinition?, hasFiles: Bool) async throws(GD2Error)
         -> [String]
     {
         let volume = try await existingVolume()
         let reserved = Features.all.flatMap(\.options).filter(\.values.isEmpty).map(\.key)
         let options = (definition?.options ?? [:]).filter { key, _ in
-            Self.lateOptions.contains(where: key.hasPrefix) == areLate
+            (hasFiles || !Self.lateOptions.contains(where: key.hasPrefix))
                 && ![QuotaOption.enabled, QuotaOption.objects].contains(key)
         }
         let lost = options.keys.filter { key in

@@ -46,6 +46,10 @@ class Backup:
     def save(self, excluded: list[str], mount: Optional[Mount] = None) -> None:
         command = self._command(self.job.spec["host"], self.seconds, self.job.spec["tags"])
         command += [f"--exclude={literal(self.files + prefix)}*" for prefix in excluded]
+        # A write beyond the first shard changes that shard's times, and not the file's (features/shard, shard.c,
+        # `shard_update_file_size`). So only reading a sharded file shows whether it has changed.
+        if self.job.spec.get("definition", {}).get("options", {}).get("features.shard", "off") != "off":
+            command.append("--force")
         # Status 3 means that the snapshot was saved without some files.
         status = self.restic.messages(
             command + ["--cleanup-cache"] + sorted(os.listdir(".")), self._on_message, self._on_error,
@@ -120,9 +124,9 @@ class Backup:
         self.job.progress("saving the receipt", 99)
         with open(self.job.private + "/sample.json", "w", encoding="ascii") as file:
             json.dump(sample.files, file)
-        definitions = int(os.path.exists("volume.json"))
-        counts = {"files": self.summary["total_files_processed"] - definitions,
-                  "size": self.summary["total_bytes_processed"], "added": self.summary["data_added"]}
+        own = [os.path.getsize(name) for name in os.listdir(".") if name != "files"]
+        counts = {"files": self.summary["total_files_processed"] - len(own),
+                  "size": self.summary["total_bytes_processed"] - sum(own), "added": self.summary["data_added"]}
         # The receipt is a second older, so that restic's `latest` is the backup.
         self.restic.run(self._command(RECEIPT_HOST, self.seconds - 1, counts)
                         + ["--stdin", "--stdin-filename=sample.json"], stdin=file.name)

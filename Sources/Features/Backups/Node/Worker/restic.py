@@ -101,7 +101,7 @@ class Restic:
         self.version = (int(found[1]), int(found[2])) if found else (0, 0)
         if self.version < (0, 14):
             raise Failure(f"{self.program} is too old ({text.strip()[:40]})", "install restic 0.14 or newer")
-        self.cache = f"{job.node['cache']}/{self.target['name']}"
+        self.cache = job.node["cache"]
         self.deadline = now() + job.spec["seconds"] if job.spec.get("seconds") else None
         self.known_hosts = job.private + "/known_hosts"
         # Bytes that the running restic has written to files.

@@ -10,6 +10,7 @@ import re
 import shutil
 import stat
 
+import catalog
 import store
 from backup import STAGING_PREFIX
 from job import OPEN_DIRECTORY, Failure, Job, Json, bind, checked, counted, libc, size_text, unmount
@@ -55,7 +56,7 @@ def restore(job: Job) -> Json:
     if "mount" not in job.spec:
         return restore_store(job, restic)
     request = job.spec["restore"]
-    parts = [part for part in request["path"].split("/") if part]
+    parts = [part for part in request["path"]["description"].split("/") if part]
     source = "/".join(["/files"] + parts)
     saved = definition(restic)
     count, size = measure(restic, source)
@@ -204,6 +205,10 @@ def punch_holes(job: Job, path: str) -> bool:
 
 
 def restore_store(job: Job, restic: Restic) -> Json:
+    origins = [backup["tags"]["origin"] for backup in catalog.read(restic)[0] if backup["id"] == job.spec["backup"]]
+    # A store recovered from that snapshot would have no records of this cluster.
+    if origins != [store.cluster()["id"]]:
+        raise Failure("the backup is of another cluster's store", "restore that cluster's volumes instead")
     place = job.scratch + "/restored"
     restic.run(["restore", "--no-lock", job.spec["backup"], "--target=" + place])
     names = [name for name in os.listdir(place + "/files") if re.fullmatch(r"\d+-\d+-\d+\.db", name)]

@@ -11,7 +11,7 @@ from job import Json
 FILES, LARGE_FILES = 24, 2
 # Only this much of a large file is compared.
 HEAD_BYTES = 4 << 20
-ENTRIES_LISTED = 1000
+ENTRIES_LISTED, DIRECTORIES_LISTED = 1000, 500
 
 
 def attributes(path: str) -> Json:
@@ -54,6 +54,8 @@ class Sample:
 
     def _descend(self, directory: str) -> Optional[str]:
         if directory not in self._listings:
+            if len(self._listings) >= DIRECTORIES_LISTED:
+                return None
             with os.scandir(directory) as entries:
                 self._listings[directory] = [
                     entry for entry in itertools.islice(entries, ENTRIES_LISTED)

@@ -1,0 +1,83 @@
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+import Testing
+
+@testable import FeatureControl
+
+@Suite struct BackupRestoreTests {
+    private func entry(
+        _ id: String, _ seconds: Int64, origin: String = "old", isComplete: Bool = true
+    )
+        -> BackupReport.Entry
+    {
+        var entry = BackupReport.Entry(
+            id: id, host: "gv0", seconds: seconds, tags: ["origin": origin])
+        entry.receipt = isComplete ? "receipt" : nil
+        return entry
+    }
+
+    private func choice(
+        _ entries: [BackupReport.Entry], id: String? = nil, until: Int64? = nil,
+        local: Volume? = nil
+    ) -> String? {
+        var request = BackupRestoreReq()
+        (request.volume, request.id) = ("gv0", id)
+        let target = BackupTarget(name: "offsite", url: "/b")
+        return try? BackupRestoration.choose(
+            among: entries, request, until: until, own: local?.id.description, in: target
+        ).id
+    }
+
+    @Test func anIncompleteBackupIsUsedOnlyByItsID() {
+        let entries = [entry("aaaa", 1), entry("bbbb", 2), entry("cccc", 3, isComplete: false)]
+        #expect(choice(entries) == "bbbb")
+        #expect(choice(entries, until: 1) == "aaaa")
+        #expect(choice(entries, until: 0) == nil)
+        #expect(choice(entries, id: "CCCC") == "cccc")
+        #expect(choice(Array(entries.prefix(1)), id: "") == nil)
+    }
+
+    @Test func volumesWithTheSameNameAreNotConfused() {
+        let volume = BackupSite.volume
+        let entries = [
+            entry("mine", 2, origin: "\(volume.id)"), entry("else", 3), entry("past", 1),
+        ]
+        #expect(choice(entries) == nil)
+        #expect(choice(entries, local: volume) == "mine")
+        #expect(choice(entries, until: 1, local: volume) == "past")
+    }
+
+    @Test(
+        arguments: [
+            ("2026-03-15", 1_773_619_199), ("2026-03-15T13:00:00+01:00", 1_773_576_000),
+            ("2026-02-31", nil), ("15.03.2026", nil), ("", nil),
+        ] as [(String, Int64?)])
+    func aDateIncludesItsWholeDay(text: String, seconds: Int64?) {
+        var request = BackupRestoreReq()
+        request.at = text
+        #expect((try? BackupRestoration.moment(request)) == seconds)
+    }
+
+    @Test(arguments: [
+        SubvolumeLayout.distribute, .replicate(copies: 2, arbiter: true),
+        .disperse(bricks: 6, redundancy: 2),
+    ])
+    func theTagsDescribeTheLayout(layout: SubvolumeLayout) throws {
+        var volume = BackupSite.volume
+        volume.topology.layout = layout
+        let shape = try #require(BackupShape(tags: BackupShape(of: volume).tags))
+        #expect(shape.layout == layout)
+        var request = BackupRestoreReq()
+        #expect(throws: GD2Error.self) { try shape.request("new", request) }
+        request.bricks = (0..<6).map { BrickReq(peerid: "h1", path: "/\($0)") }
+        #expect(try shape.request("new", request).subvols?.count == 6 / layout.bricksCount)
+    }
+
+    @Test(arguments: ["", "replica-0-0", "disperse-3", "stripe-2-0", "replica-999-0"])
+    func anUnknownLayoutIsNotGuessed(text: String) {
+        #expect(BackupShape(tags: ["layout": text]) == nil)
+    }
+}

@@ -1,0 +1,130 @@
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+import Synchronization
+import Testing
+
+@testable import FeatureControl
+
+@Suite struct BackupRunTests {
+    private static var success: BackupReport {
+        var report = BackupReport(.done, "backup 1")
+        report.good = GoodBackup(run: "1", origin: "o", seconds: 5)
+        return report
+    }
+
+    @Test func aBackupWithoutASnapshotSaysSo() async throws {
+        let site = try await BackupSite()
+        let (key, runner) = (try await site.begin(), site.runner())
+        #expect(await runner.advance(key, site) == .running(left: 100, "reading (on h1)"))
+        site.state.withLock { $0.report = Self.success }
+        let text = "backup 1; its files are not from one moment, because \(BackupStep.noSnapshots)"
+        #expect(await runner.advance(key, site) == .succeeded(text))
+        // The job may not have been saved.
+        #expect(await site.runner().advance(key, site) == .succeeded(text))
+        #expect(try await site.records.runs.isEmpty)
+        #expect(try await site.records.plans.values.first?.good?.run == "1")
+    }
+
+    @Test func aFailedBackupKeepsTheLastGoodOne() async throws {
+        let site = try await BackupSite()
+        site.state.withLock { $0.report = Self.success }
+        _ = await site.runner().advance(try await site.begin(), site)
+        site.state.withLock { $0.report = BackupReport(.failed, "2 files could not be read") }
+        let message = "cannot back up volume gv0 to offsite: on h1, 2 files could not be read"
+        let state = await site.runner().advance(try await site.begin(), site)
+        #expect(state == .failed(GD2Error(.conflict, message)))
+        let records = try await site.records
+        let plan = try #require(records.plans.values.first)
+        #expect(plan.good?.run == "1")
+        let findings = BackupHealth.findings(of: plan, BackupSite.volume, records, now: 65)
+        #expect(findings.map(\.code) == ["BACKUP_FAILED"])
+        #expect(findings.first?.why.contains("the last good backup is 1 min old") == true)
+    }
+
+    @Test func anotherNodeTakesOverOnlyAfterTheLeaseHasExpired() async throws {
+        let site = try await BackupSite()
+        let key = try await site.begin()
+        var runner = site.runner()
+        _ = await runner.advance(key, site)
+        site.state.withLock { $0.down = [1] }
+        _ = await runner.advance(key, site)
+        site.pass(BackupLimits.unreachableWait)
+        _ = await runner.advance(key, site)
+        #expect(try await site.records.runs[key]?.node == nil)
+        // A new owner cannot know how long the old one has waited.
+        site.pass(BackupLimits.takeoverWait)
+        runner = site.runner()
+        _ = await runner.advance(key, site)
+        site.pass(BackupLimits.takeoverWait - .seconds(1))
+        _ = await runner.advance(key, site)
+        #expect(site.nodes == [1])
+        site.pass(.seconds(1))
+        _ = await runner.advance(key, site)
+        #expect(site.nodes == [1, 2])
+        let specs = site.state.withLock { $0.started.map(\.spec) }
+        #expect(specs.last?.target.deadWorkers == specs.prefix(1).compactMap(\.run))
+    }
+
+    @Test func aBriefOutageStartsNoSecondWorker() async throws {
+        let site = try await BackupSite()
+        let (key, runner) = (try await site.begin(), site.runner())
+        for isDown in [false, true, false, true, true] {
+            site.state.withLock { $0.down = isDown ? [1] : [] }
+            _ = await runner.advance(key, site)
+            site.pass(BackupLimits.unreachableWait - .seconds(1))
+        }
+        #expect(try await site.records.runs[key]?.node == ExportSite.id(1))
+    }
+
+    @Test func aWorkerThatKeepsDyingFailsTheJob() async throws {
+        let site = try await BackupSite()
+        site.state.withLock { $0.report = BackupReport(.dead) }
+        let (key, runner) = (try await site.begin(), site.runner())
+        for _ in 0..<5 { _ = await runner.advance(key, site) }
+        #expect(site.nodes.count == BackupLimits.losses)
+        #expect(try await site.records.plans.values.first?.backupFailure != nil)
+    }
+
+    @Test func aCancelledBackupWaitsForItsWorkerAndIsNoFailure() async throws {
+        let site = try await BackupSite()
+        let (key, runner) = (try await site.begin(), site.runner())
+        _ = await runner.advance(key, site)
+        try await runner.workflow(.backup).cancel?(key, site)
+        #expect(await runner.advance(key, site) == .running(left: 100, "stopping"))
+        site.state.withLock { $0.report = BackupReport(.failed, "the job was stopped") }
+        #expect(await runner.advance(key, site) == .stopped)
+        #expect(try await site.records.plans.values.first?.backupFailure == nil)
+    }
+
+    @Test func deletingTheVolumeStopsItsBackup() async throws {
+        let site = try await BackupSite()
+        let (key, runner) = (try await site.begin(), site.runner())
+        _ = await runner.advance(key, site)
+        site.state.withLock { $0.volumes = [] }
+        _ = await runner.advance(key, site)
+        #expect(try await site.records.runs[key]?.stop?.text == "the volume was deleted")
+    }
+
+    @Test func aPruneWaitsForRunningBackups() async throws {
+        let site = try await BackupSite()
+        let (backup, runner) = (try await site.begin(), site.runner())
+        let prune = try await site.begin(.prune)
+        _ = await runner.advance(prune, site)
+        #expect(site.nodes.isEmpty)
+        await #expect(throws: GD2Error.self) { try await site.begin() }
+        site.state.withLock { $0.report = Self.success }
+        _ = await runner.advance(backup, site)
+        _ = await runner.advance(prune, site)
+        #expect(site.state.withLock { $0.started.map(\.spec.operation) } == [.backup, .prune])
+    }
+
+    @Test func aJobWithoutARunFails() async throws {
+        let site = try await BackupSite()
+        guard case .failed = await site.runner().advance("unknown", site) else {
+            Issue.record("the job did not fail")
+            return
+        }
+    }
+}

@@ -1,0 +1,51 @@
+# Times the second backup of FILES files (100,000) of which 1% changed, beside restic on an ordinary mount. Fails if it sends
+# more than 3% of the first backup, or is slower.
+# Runs alone
+. Tests/e2e/node.sh
+COUNT=${FILES:-100000}
+. Tests/e2e/cases
+. Tests/e2e/backup-tools
+node_start
+V=gv0 B=/run/bricks/disk M=/run/mnt/gv0
+disk btrfs 8G $B
+mkdir -p $M
+btrfs -q subvolume create $B/gv0
+# Writing to the brick is 20 times as fast as to a mount. GlusterFS adopts the files when it first looks them up.
+python3 - $B/gv0 "$COUNT" <<'PY'
+import os, sys
+for n in range(int(sys.argv[2])):
+    os.makedirs(f"{sys.argv[1]}/{n // 100}", exist_ok=True)
+    with open(f"{sys.argv[1]}/{n // 100}/{n}", "wb") as file:
+        file.write(os.urandom(16384))
+PY
+create localhost:$B/gv0
+must volume start gv0
+# A fresh mount has empty caches, like gd2's.
+mounted() { ! mountpoint -q $M || umount $M; mount -t glusterfs -o acl 127.0.0.1:/gv0 $M || fail "cannot mount"; }
+mounted
+python3 -c 'import os, sys
+for n in range(int(sys.argv[2])): os.stat(f"{sys.argv[1]}/{n // 100}/{n}")' $M "$COUNT"
+export RESTIC_REPOSITORY=$E2E_DISK/by-hand
+restic init -q >/dev/null
+must backup target add disk "$E2E_DISK/by-gd2" --credentials "$CREDENTIALS" --allow-root-dir 2>/dev/null
+
+# Sets $ms and $sent, in KiB.
+measure() { # REPOSITORY COMMAND...
+    local before began
+    before=$(du -sk --apparent-size "$1" | cut -f 1) began=$(milliseconds)
+    "${@:2}" >/dev/null || fail "${*:2}"
+    ms=$(($(milliseconds) - began)) sent=$(($(du -sk --apparent-size "$1" | cut -f 1) - before))
+}
+row() { printf '%-22s %8.1f s %10s KiB  load %s\n' "$1" "${ms}e-3" "$sent" "$(cut -d ' ' -f 1 /proc/loadavg)"; }
+by_hand() { mounted; measure "$RESTIC_REPOSITORY" restic backup -q $M; row "restic, $1"; }
+by_gd2() { measure "$E2E_DISK/by-gd2" cli backup create gv0; row "gd2, $1"; }
+
+by_hand first; by_gd2 first; whole=$sent
+# One file in each directory, which is the worst case for restic's trees.
+python3 -c 'import os, sys
+for n in range(0, int(sys.argv[2]), 100): open(f"{sys.argv[1]}/{n // 100}/{n}", "wb").write(os.urandom(16384))' $M "$COUNT"
+by_hand "1% changed"; limit=$ms; by_gd2 "1% changed"
+say "$COUNT files: the second backup sent $((sent * 10000 / whole / 100)).$(printf %02d $((sent * 10000 / whole % 100)))% of the first"
+[ $((sent * 100)) -le $((whole * 3)) ] || fail "the second backup sent too much"
+# Taking and deleting the snapshot takes seconds, whatever the size.
+[ "$COUNT" -lt 100000 ] || [ "$ms" -le "$limit" ] || fail "gd2 is slower than restic by hand"

@@ -1,0 +1,124 @@
+"""Unit tests of the backup worker's logic. backups.sh runs them."""
+import calendar
+import os
+import random
+import sys
+import tempfile
+import unittest
+
+sys.path.insert(0, "Sources/Features/Backups/Node/Worker")
+import catalog
+import restic
+from placement import Placement
+
+DAY = 86_400
+NOW = calendar.timegm((2026, 3, 15, 12, 0, 0))
+
+
+def backup(name, days_ago, is_complete=True, origin="own"):
+    entry = {"id": name, "seconds": NOW - int(days_ago * DAY), "tags": {"origin": origin, "run": name}}
+    return {**entry, "receipt": "r" + name} if is_complete else entry
+
+
+def expired(backups, last_good=None, **keep):
+    ordered = sorted(backups, key=lambda entry: entry["seconds"])
+    policy = {"origin": "own", "keep": keep, "lastGood": last_good}
+    return {entry["id"] for entry in catalog.expired(ordered, policy, NOW)}
+
+
+class Retention(unittest.TestCase):
+    def test_periods_without_a_backup_do_not_count(self):
+        backups = [backup(str(days), days) for days in (0, 0.1, 5, 6, 20, 21, 50, 90)]
+        self.assertEqual(expired(backups, daily=2, monthly=3), {"0.1", "6", "21", "90"})
+
+    def test_incomplete_backups_do_not_displace_the_last_good_one(self):
+        backups = [backup("older", 9, False), backup("good", 8)] + [backup(str(n), n, False) for n in (1, 2, 3)]
+        self.assertEqual(expired(backups, last=2), {"older", "3"})
+
+    def test_a_backup_from_the_future_displaces_none(self):
+        self.assertEqual(expired([backup("real", 1), backup("future", -400)], last=1), set())
+
+    def test_random_histories_keep_the_last_good_backup_and_those_of_others(self):
+        for seed in range(300):
+            dice = random.Random(seed)
+            backups = [backup(str(n), dice.uniform(0, 500), dice.random() < 0.6, dice.choice(["own", "other"]))
+                       for n in range(dice.randint(1, 40))]
+            keep = {period: dice.randint(1, 4) for period in dice.sample(["last", *catalog.PERIODS], 2)}
+            pinned = dice.choice(backups)["id"]
+            gone = expired(backups, pinned, **keep)
+            good = [entry for entry in backups if "receipt" in entry and entry["tags"]["origin"] == "own"]
+            safe = [entry for entry in backups if entry["tags"]["origin"] == "other"]
+            safe += sorted(good, key=lambda entry: entry["seconds"])[-1:]
+            self.assertFalse(gone & ({entry["id"] for entry in safe} | {pinned}), seed)
+            self.assertFalse(expired([entry for entry in backups if entry["id"] not in gone], pinned, **keep), seed)
+
+    def test_only_a_receipt_makes_a_backup_complete(self):
+        def snapshot(name, host, run):
+            return {"id": name, "hostname": host, "time": "2026-03-15T13:00:00.123456789+01:00",
+                    "tags": ["gd2", "origin=own", "run=" + run]}
+
+        backups, orphans = catalog.pair([
+            snapshot("a", "gv0", "1"), snapshot("b", "gv0", "2"), snapshot("c", catalog.RECEIPT_HOST, "2"),
+            snapshot("d", catalog.RECEIPT_HOST, "3"), {"id": "foreign", "tags": ["gd2"]}])
+        self.assertEqual([(entry["id"], entry.get("receipt"), entry["seconds"]) for entry in backups],
+                         [("a", None, NOW), ("b", "c", NOW)])
+        self.assertEqual([entry["id"] for entry in orphans], ["d"])
+
+
+class Output(unittest.TestCase):
+    def test_lines_do_not_depend_on_the_chunks(self):
+        for seed in range(100):
+            dice, found = random.Random(seed), []
+            data = bytes(dice.choices(b"ab\n", k=40))
+            lines, cut = restic.Lines(found.append), dice.randint(1, 39)
+            for chunk in (data[:cut], data[cut:], b""):
+                lines.add(chunk)
+            self.assertEqual(found, data.split(), seed)
+
+    def test_an_unknown_error_keeps_its_text(self):
+        failure = restic.ResticFailure(["noise", '{"message_type":"exit_error","message":"Fatal: odd"}'], "t", "failed")
+        self.assertEqual(failure.cause, "failed (odd)")
+
+
+class Placing(unittest.TestCase):
+    def place(self, existing, restored, path, overwrites):
+        """Returns the files afterwards. A value that starts with @ is a symbolic link."""
+        with tempfile.TemporaryDirectory() as root:
+            for prefix, files in (("", existing), ("staging/files/", restored)):
+                for name, text in files.items():
+                    place = f"{root}/{prefix}{name}"
+                    os.makedirs(os.path.dirname(place), exist_ok=True)
+                    if text.startswith("@"):
+                        os.symlink(text[1:], place)
+                    else:
+                        with open(place, "w") as file:
+                            file.write(text)
+            descriptor = os.open(root, os.O_RDONLY)
+            Placement(lambda: None, overwrites, "old").publish(descriptor, "staging", path)
+            os.close(descriptor)
+            found = {}
+            for directory, _, names in os.walk(root):
+                for place in (f"{directory}/{name}" for name in names):
+                    with open(place) as file:
+                        found[place[len(root) + 1:]] = file.read()
+            return found
+
+    def test_a_second_restore_keeps_the_first(self):
+        self.assertEqual(self.place({"d/f": "1", "d/f.old": "2"}, {"d/f": "3"}, ["d", "f"], False),
+                         {"d/f": "1", "d/f.old": "2", "d/f.old-2": "3"})
+        self.assertEqual(self.place({"old/f": "1"}, {"f": "2"}, [], False), {"old/f": "1", "old-2/f": "2"})
+
+    def test_the_longest_name_gets_its_suffix(self):
+        name = "n" * 255
+        self.assertEqual(self.place({name: "1"}, {name: "2"}, [name], False), {name: "1", name[:251] + ".old": "2"})
+
+    def test_overwriting_replaces_a_link_and_not_what_it_points_to(self):
+        self.assertEqual(self.place({"real": "1", "f": "@real"}, {"f": "2"}, [], True), {"real": "1", "f": "2"})
+        self.assertEqual(self.place({"real/f": "1", "d": "@real"}, {"d/f": "2"}, ["d", "f"], True),
+                         {"real/f": "1", "d.old/f": "2"})
+
+    def test_overwriting_deletes_no_directory(self):
+        self.assertEqual(self.place({"d/f": "1"}, {"d": "2"}, [], True), {"d/f": "1", "d.old": "2"})
+
+
+unittest.main()

@@ -1,0 +1,74 @@
+# A backup to a directory keeps all metadata and the volume's definition. A restore overwrites nothing and follows no
+# symbolic link, and retention keeps the last good backup. backup-targets.sh and backup-nodes.sh test the faults.
+. Tests/e2e/node.sh
+. Tests/e2e/cases
+. Tests/e2e/backup-tools
+python3 -B Tests/e2e/backup-worker.py || fail "the worker's unit tests"
+node_start
+V=gv0 B=/run/bricks/disk M=/run/mnt/gv0 R=$E2E_DISK/repository
+disk btrfs 1G $B
+mounted() { mkdir -p "/run/mnt/$1" && mount -t glusterfs -o acl "127.0.0.1:/$1" "/run/mnt/$1" || fail "cannot mount $1"; }
+create localhost:$B/gv0
+must volume set gv0 performance.cache-size 48MB
+must volume start gv0
+mounted gv0
+files make $M
+must volume quota gv0 enable
+must volume quota gv0 limit-usage /home/ann 1GB
+files describe $M >/run/expected
+
+say "backup"
+prints "KEEP A COPY" cli backup target add disk "$R" --credentials "$CREDENTIALS" --allow-root-dir
+prints "has 11 files" cli backup create gv0
+equal "snapshots left" 0 "$(cli snapshot list -o json | jq length)"
+
+say "restore into a new volume"
+omits "not restored" cli backup restore disk gv0 --to gv1 --bricks localhost:$B/gv1 --create-brick-dir
+mounted gv1
+files describe /run/mnt/gv1 | diff /run/expected - || fail "the restored volume differs"
+[ "$(du -k $B/gv1/sparse | cut -f 1)" -lt 10000 ] || fail "the holes are filled: $(du -k $B/gv1/sparse)"
+prints 48MB cli volume get gv1 performance.cache-size
+prints "^/home/ann .*1.0 \?G" cli volume quota gv1 list
+umount /run/mnt/gv1; must volume stop gv1 --yes
+
+say "restore beside and over the existing files"
+echo newer >$M/home/ann/notes; echo added >$M/home/ann/added
+prints "notes.restored-.*exists" cli backup restore disk gv0 --path home/ann/notes
+equal "the existing file" newer "$(cat $M/home/ann/notes)"
+eventually 10 cmp $M/home/ann/notes.restored-* $B/gv1/home/ann/notes
+mkdir /run/outside; rm -r $M/home/bob; ln -s /run/outside $M/home/bob
+prints "/home/bob.restored-" cli backup restore disk gv0 --path /home --overwrite --yes
+eventually 10 cmp $M/home/ann/notes $B/gv1/home/ann/notes
+equal "a file that is not in the backup" added "$(cat $M/home/ann/added)"
+equal "files behind the link" "" "$(ls /run/outside)"
+equal "staging directories" "" "$(find $B/gv0 -maxdepth 1 -name '.gd2-*')"
+end_if_short
+
+say "a schedule backs up, drills and prunes"
+must backup schedule gv0 --every 1d --keep-last 1
+is_pruned() { cli task run backups && cli job list -o json | jq -e 'any(.operation == "backup-prune" and .state == "done")'; }
+wait_for 40 prune is_pruned || fail "no prune: $(cli job list)"
+prints "backup of gv0 to disk: last good .* ago, last drill .* ago" cli status
+equal "the backups" "$(cli backup status -o json | jq -r '.[0]."last-good".text' | cut -d ' ' -f 2) true true" \
+    "$(cli backup list disk -o json | jq -r '.[] | "\(.id) \(.complete) \(."from-snapshot")"')"
+
+say "plain restic"
+restic -r "$R" restore -q latest --host gv0 --target /run/bricks/plain || fail "restic restore"
+diff <(files describe $M) <(files describe /run/bricks/plain/files) || fail "restic restored other files"
+prints 48MB jq -r '.options."performance.cache-size"' /run/bricks/plain/volume.json
+
+say "names that are patterns, paths that do not exist, and a whole backup beside the files"
+rm $M/home/bob; mv $M/home/bob.restored-* $M/home/bob; must backup create gv0; rm -r ${M:?}/home
+prints "restored 1 file " cli backup restore disk gv0 --path '/home/bob/[a]*?\ $x'
+equal "the restored files" '[a]*?\ $x' "$(ls $M/home/bob)"
+refused "does not contain /home/carl" cli backup restore disk gv0 --path /home/carl
+ln -s /run/outside $M/home/ann
+refused "/home/ann is now a file or a symbolic link" cli backup restore disk gv0 --path /home/ann/notes --overwrite --yes
+prints "to /restored-" cli backup restore disk gv0
+refused "no complete backup .* up to 2020-03-01T23:59:59Z" cli backup restore disk gv0 --at 2020-03-01
+refused "already exists" cli backup restore disk gv0 --to gv1 --bricks localhost:$B/other
+
+say "a change that keeps the size and the modification time"
+touch -r $M/large /run/time; printf X | dd of=$M/large conv=notrunc status=none; touch -r /run/time $M/large
+must backup create gv0
+cmp <(restic -r "$R" dump latest --host gv0 /files/large) $M/large || fail "the backup has the old contents"
