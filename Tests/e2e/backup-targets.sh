@@ -125,7 +125,7 @@ test_offline() {
     kill -9 "$(pgrep -f "brick-name $B/0")"
     node_release gd2-brickd
     ended failed "bricks of the volume went offline"
-    must volume reset-brick "$V" "$H/1" start --yes --discard-data
+    must volume reset-brick "$V" "$H/1" start force --yes
     refused "on offline bricks" backup
     equal "complete backups" 0 "$(cli backup list "$V" -o json | jq 'map(select(.complete)) | length')"
 }
@@ -162,7 +162,7 @@ test_stopped() {
     must volume stop "$V" --yes
     ended failed "is stopped\|went offline"
     refused "is not started" backup
-    must volume start "$V"; remount; slow_backup 500K
+    umount -l "$M"; start; slow_backup 500K
     must volume stop "$V" --yes; must volume delete "$V" --yes
     ended failed "is stopped\|went offline\|was deleted"
     nothing_left

@@ -104,6 +104,8 @@ class Job:
         self.can_stop = True
         self.is_paused = False
         self.unlocked: list[str] = []
+        # Runs before the worker exits, also after a stop.
+        self.clean_up: Callable[[], None] = lambda: None
         self._began = self._reported = now()
         self._phase = ""
 

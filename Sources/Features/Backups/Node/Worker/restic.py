@@ -176,6 +176,14 @@ class Restic:
             # A restore must work with read-only credentials.
             pass
 
+    def _remove_own_lock(self) -> None:
+        """If this fails, the next worker removes the lock."""
+        self.job.can_stop, self.deadline = False, now() + 20
+        try:
+            self._unlock(self.job.spec["run"])
+        except (Failure, OSError):
+            pass
+
     def _unlock(self, name: str) -> None:
         self._execute(["unlock"], ignore, None, None, (0,), name, ["unshare", "--pid", "--fork", "--kill-child"])
 
@@ -237,6 +245,8 @@ class Restic:
             return 0
         finally:
             end(process)
+            if process.returncode == -signal.SIGKILL and host_name and not wrapper:
+                self.job.clean_up = self._remove_own_lock
         self.job.check()
         raise ResticFailure(
             errors, self.target["name"], problem or f"restic {arguments[0]} exited with status {process.returncode}")
@@ -262,7 +272,7 @@ class Restic:
                     break
                 self.job.check()
                 if self.deadline and now() > self.deadline:
-                    return f"the target did not respond within {self.job.spec['seconds']} s"
+                    return "the target did not respond in time"
                 if now() - ticked < 1:
                     continue
                 ticked = now()
@@ -296,7 +306,7 @@ def transferred(pid: int) -> tuple[int, int]:
 
 
 def end(process: "subprocess.Popen[bytes]") -> None:
-    """restic removes its lock on SIGINT. Version 0.14 does not handle SIGTERM (cmd/restic/cleanup.go)."""
+    """restic removes its lock on SIGINT (cmd/restic/cleanup.go), but that can wait behind slow uploads."""
     process.send_signal(signal.SIGINT)
     process.send_signal(signal.SIGCONT)
     try:

@@ -41,6 +41,7 @@ def main(directory: str) -> None:
         place = traceback.extract_tb(error.__traceback__)[-1]
         result = {"state": "failed", "text": f"{type(error).__name__} in {place.name}, line {place.lineno}",
                   "next": "report this as a bug in gd2"}
+    job.clean_up()
     shutil.rmtree(job.scratch, ignore_errors=True)
     job.report(result)
 
