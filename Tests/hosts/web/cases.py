@@ -163,7 +163,7 @@ def mistakes():
     shows("h1", "photos")
     push("Grow")
     refused({"Size to add": "1,5T"}, "Invalid size")
-    refused({"Size to add": "900P"}, "photos")
+    refused({"Size to add": "900P"}, "at most")
     refused({"From bricks": True, "Bricks": "h1/srv/x"}, "expected NODE:/PATH")
     refused({"Bricks": "h{7..9}:/srv/x"}, "h7")
     press(Keys.ESCAPE)

@@ -74,7 +74,7 @@ function events() {
 }
 
 function changes() {
-  const endpoints = use("../endpoints", { every: 3600, isQuiet: true }).data ?? [];
+  const endpoints = use("../endpoints", { every: 3600, events: null }).data ?? [];
   const summaries = new Map(endpoints.map(endpoint => [endpoint.name, endpoint.description]));
   const records = use(withQuery("audit", { limit: PAGE, continue: cursors.at(-1) }), { every: 30, atLatest: 600 });
   const text = record =>

@@ -74,6 +74,10 @@ function special(name, data) {
     .filter(([key]) => key !== "volume.name")
     .map(([key, value]) => `${key} was set to ${value}`);
   const verb = name.split(".").at(-1);
+  // An active snapshot runs as a hidden volume, which is named after the snapshot's ID.
+  if (name.startsWith("brick.") && /^[0-9a-f]{32}$/.test(data["volume.name"])) {
+    return `A snapshot's brick on ${data["peer.name"]} ${verb === "connected" ? "came online" : "went offline"}`;
+  }
   if (name === "volume.options.set") return `In ${place(data)}, ${list(options)}`;
   if (name === "volume.options.reset")
     return `Options of ${place(data)} were reset${data.options ? `: ${data.options}` : ""}`;

@@ -14,13 +14,13 @@ export const connection = { lostAt: null, isStale: false, onRejected: null };
 //   every, atLatest   the shortest and longest time between reads, in seconds
 //   slot              keeps the previous data while a new path loads, as when typing a search
 //   version           reads again when this value changes
-//   isQuiet           ignores the cluster's events
+//   events            a pattern for the names of the events that cause a read, or null for none
 //   timeout           in seconds; after that, the node counts as unreachable
-export function use(path, { every = 15, atLatest = 60, slot = path, version, isQuiet = false, timeout = 25 } = {}) {
+export function use(path, { every = 15, atLatest = 60, slot = path, version, events = /./, timeout = 25 } = {}) {
   if (!resources.has(slot)) resources.set(slot, { loadedAt: 0, took: 0, eventRuns: 0 });
   const resource = resources.get(slot);
   if (resource.path !== path || (resource.version ?? version) !== version) resource.isDue = true;
-  return Object.assign(resource, { path, every, atLatest, version, isQuiet, timeout, isUsed: true });
+  return Object.assign(resource, { path, every, atLatest, version, events, timeout, isUsed: true });
 }
 
 export function refresh() {
@@ -43,12 +43,14 @@ export function finishRender() {
   schedule();
 }
 
-function dueAt({ isDue, loadedAt, took, every, atLatest, hasEvent, eventRuns, error }) {
-  if (isDue) return 0;
-  if (error?.status === 0) return loadedAt + 5000;
+function pause({ took, every, atLatest, hasEvent, eventRuns }) {
   const period = Math.min(Math.max(took * REST_FACTOR, every * 1000), Math.max(atLatest, every) * 1000);
   // The pause doubles while events keep coming, until it reaches the usual period.
-  return loadedAt + (hasEvent ? Math.min(Math.max(500, 2 * took) * 2 ** eventRuns, period) : period);
+  return hasEvent ? Math.min(Math.max(500, 2 * took) * 2 ** eventRuns, period) : period;
+}
+
+function dueAt(resource) {
+  return resource.isDue ? 0 : resource.loadedAt + (resource.error?.status === 0 ? 5000 : pause(resource));
 }
 
 function schedule() {
@@ -66,7 +68,7 @@ function schedule() {
 async function load(resource) {
   const began = performance.now(),
     token = credentials.token;
-  const isBurst = resource.hasEvent && began - resource.loadedAt < 1000 * 2 ** resource.eventRuns + 4 * resource.took;
+  const isBurst = resource.hasEvent && began - resource.loadedAt < 2 * pause(resource);
   const eventRuns = isBurst ? resource.eventRuns + 1 : 0;
   Object.assign(resource, { isLoading: true, isDue: false, hasEvent: false, eventRuns });
   try {
@@ -98,7 +100,10 @@ async function follow() {
   try {
     const reader = (await send("GET", "events/stream", { signal: own.signal })).body.getReader();
     for (let part = await reader.read(); !part.done; part = await reader.read()) {
-      if (decoder.decode(part.value).includes("data:")) noteEvent();
+      const text = decoder.decode(part.value);
+      // An event that is split between two parts only waits for the periodic read.
+      const names = [...text.matchAll(/"name":"([\w.-]+)"/g)].map(match => match[1]);
+      if (names.length) noteEvents(names);
     }
   } catch (error) {
     // A role that may not follow events relies on the periodic reads.
@@ -106,11 +111,14 @@ async function follow() {
   }
   if (stream !== own) return;
   stream = null;
-  noteEvent();
+  // The node may be down, or the token revoked.
+  noteEvents(["peer.disconnected"]);
 }
 
-function noteEvent() {
-  for (const resource of resources.values()) resource.hasEvent = !resource.isQuiet;
+function noteEvents(names) {
+  for (const resource of resources.values()) {
+    if (names.some(name => resource.events?.test(name))) resource.hasEvent = true;
+  }
   schedule();
 }
 

@@ -10,7 +10,7 @@ let allowed = new Set(),
 
 // Returns the resource with the user's name and role.
 export function usePermissions() {
-  const permissions = use("permissions", { every: 60, isQuiet: true });
+  const permissions = use("permissions", { every: 60, events: null });
   if (permissions.data && permissions.data !== allowedBy) {
     allowedBy = permissions.data;
     allowed = new Set(allowedBy.actions.filter(action => action.allowed).map(action => action.name));

@@ -17,9 +17,12 @@ const createVolume = async () => (await import("../volumes/create.js")).createVo
 export function view() {
   const summary = use("health/summary"),
     peers = use("peers", { every: 20 });
-  const version = summary.data && peers.data && JSON.stringify([summary.data.conditions, peers.data.map(isUp)]);
+  const version =
+    summary.data &&
+    peers.data &&
+    JSON.stringify([{ ...summary.data.conditions, healthy: undefined }, peers.data.map(isUp)]);
   const doctor = may("Doctor") && useProblems(version),
-    samples = may("Samples") && useSamples("samples");
+    samples = may("Samples") && useSamples("samples", version);
   return [
     pageTitle("Overview", { actions: action("VolumeCreate", "Create volume", createVolume, { style: "primary" }) }),
     h(".tiles", doctor && healthTile(doctor), nodeTile(peers), volumeTile(summary), samples && capacityTile(samples)),
@@ -38,7 +41,7 @@ export function view() {
       card(
         "Recent events",
         link("All events", "activity", "events"),
-        loaded(use("events?limit=7", { every: 60 }), eventList),
+        loaded(use("events?limit=6", { every: 60 }), eventList),
       ),
     ),
   ];

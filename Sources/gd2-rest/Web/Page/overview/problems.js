@@ -83,7 +83,8 @@ const TABS = {
 
 // The check is the page's most expensive read, so in a large cluster it repeats mainly when `version` changes.
 export function useProblems(version) {
-  const doctor = use("doctor?findings-only", { every: 45, atLatest: hasErrors ? 120 : 900, version });
+  const events = /health|^(peer|brick)\.|repair|split_brain/;
+  const doctor = use("doctor?findings-only", { every: 45, atLatest: hasErrors ? 120 : 900, version, events });
   hasErrors = Boolean(doctor.error || doctor.data?.findings.some(finding => finding.severity === "error"));
   return doctor;
 }

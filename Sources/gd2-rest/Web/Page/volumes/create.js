@@ -18,7 +18,8 @@ const isBySize = values => values.source === "size",
 const isDispersed = values => values.layout === "disperse";
 
 export async function createVolume() {
-  const devices = await get("devices").catch(() => []);
+  // If this read fails, the dry run reports why.
+  const hasDevices = (await get("devices").catch(() => null))?.length !== 0;
   open({
     title: "Create a volume",
     verb: "Create volume",
@@ -39,8 +40,8 @@ export async function createVolume() {
         label: "Storage",
         type: "radio",
         options: { size: "By size", bricks: "From bricks" },
-        value: devices.length ? "size" : "bricks",
-        hint: devices.length ? "" : "To create volumes by size, first add devices on the nodes' pages.",
+        value: hasDevices ? "size" : "bricks",
+        hint: hasDevices ? "" : "To create volumes by size, first add devices on the nodes' pages.",
       },
       {
         name: "size",

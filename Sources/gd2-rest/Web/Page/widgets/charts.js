@@ -22,8 +22,8 @@ let range = "hour",
   library,
   Dygraph;
 
-export const useSamples = path =>
-  use(withQuery(path, { range }), { slot: path, every: 30, atLatest: 120, isQuiet: true });
+export const useSamples = (path, version) =>
+  use(withQuery(path, { range }), { slot: path, every: 30, atLatest: 120, events: null, version });
 
 // Returns the newest sample that has `field`, unless it is too old to be called current.
 export const latest = (info, field) =>
@@ -35,7 +35,7 @@ export const latest = (info, field) =>
 export function trend(info) {
   const known = info.samples.filter(sample => isKnown(sample.used));
   const last = known.at(-1),
-    first = known.find(sample => sample.capacity === last.capacity);
+    first = known[0];
   if (first === last) return "";
   const change = last.used - first.used,
     since = `since ${clock(first.time)}`;
@@ -117,7 +117,7 @@ function plot(chart, info) {
       onblur: () => pointed.delete(chart.title),
       updated: element => update(element, chart, info),
     }),
-    isEmpty && h(".no-samples", "No samples yet"),
+    isEmpty && h(".no-samples", "No samples"),
   );
 }
 
@@ -143,6 +143,11 @@ function update(element, chart, info) {
 // See https://dygraphs.com/options.html.
 function optionsFor({ title, series, format }, rows, color) {
   const highest = Math.max(1024 ** 2, ...rows.flatMap(row => row.slice(1)).filter(Number.isFinite));
+  // A young cluster's graph starts at its first sample, unless that would leave fewer than 20 steps.
+  const first = Math.min(
+    rows.findIndex(row => Number.isFinite(row[1])),
+    rows.length - 20,
+  );
   const point = row => {
     pointed.set(title, row);
     draw();
@@ -156,6 +161,7 @@ function optionsFor({ title, series, format }, rows, color) {
     strokeWidth: 2,
     pointSize: 2,
     valueRange: [0, highest * 1.15],
+    dateWindow: [rows[Math.max(first, 0)][0].getTime(), rows.at(-1)[0].getTime()],
     labelsKMG2: true,
     rightGap: 18,
     gridLineColor: color("--line"),

@@ -60,7 +60,7 @@ export function backupsTab({ name }) {
 // Listing reads the remote targets, so it repeats only after another backup.
 function backupList(name, targets) {
   const version = targets.map(each => each["last-good"]?.time).join();
-  const backups = use(at`volumes/${name}/backups`, { every: 3600, isQuiet: true, version, timeout: 70 });
+  const backups = use(at`volumes/${name}/backups`, { every: 3600, events: null, version, timeout: 70 });
   return card(
     "Backups",
     null,

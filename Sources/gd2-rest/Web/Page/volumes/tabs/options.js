@@ -11,8 +11,8 @@ const query = { search: "", show: "changed" };
 const value = text => (text === "" ? quiet("None") : h("code", text));
 
 export function optionsTab({ name, options: current }) {
-  const resource = use(at`volumes/${name}/options`, { every: 600, isQuiet: true, version: JSON.stringify(current) });
-  const catalogue = (may("OptionCatalogue") && use("options", { every: 3600, isQuiet: true }).data) || [];
+  const resource = use(at`volumes/${name}/options`, { every: 600, events: null, version: JSON.stringify(current) });
+  const catalogue = (may("OptionCatalogue") && use("options", { every: 3600, events: null }).data) || [];
   const descriptions = new Map(catalogue.map(option => [option.name, option]));
   const described = option => ({ ...descriptions.get(option.name), ...option });
   // A search covers all options, because most of them are unchanged.
