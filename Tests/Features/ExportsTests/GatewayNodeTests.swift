@@ -143,8 +143,8 @@ import Testing
         }
     }
 
-    @Test func damagedConfigurationIsNotAnEmptyListOfPorts() async throws {
-        try await TemporaryFolder.with { directory in
+    @Test func damagedConfigurationIsNotAnEmptyListOfPorts() throws {
+        try TemporaryFolder.with { directory in
             let files = GatewayFiles(Node(ExportSite(), in: directory))
             try FileManager.default.createDirectory(
                 atPath: files.directory + "/office", withIntermediateDirectories: true)
