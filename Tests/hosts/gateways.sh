@@ -110,6 +110,12 @@ if long access; then
     ! smb odd 'get hostname -' || fail "a share follows a link out of the volume"
     gd2 export delete odd
 
+    gd2 export create gv0/swapped --gateway office --nfs --smb --clients "$NET.4"
+    check "replace the directory" "mount -t glusterfs h1:/gv0 /mnt && mv /mnt/swapped{,.old} && mkdir /mnt/swapped; umount /mnt"
+    await "doctor misses the new directory" 'glustercli doctor | grep "directory was replaced"'
+    ! smb swapped ls || fail "SMB and NFS serve different directories"
+    gd2 export delete swapped
+
     each sh -c 'mkdir -p /etc/gd2/gateways && echo "server string = Kept by gd2" >/etc/gd2/gateways/office.smb.conf'
     gd2 export create gv0/more --gateway office --smb
     on h4 smbclient -A /data/ann -L "$VIP" | grep "Kept by gd2" || fail "the administrator's settings are not used"

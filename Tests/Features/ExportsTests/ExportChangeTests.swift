@@ -142,6 +142,37 @@ import Testing
         }
     }
 
+    @Test func nestedExportsWarnAboutBypassedRestrictions() async throws {
+        let site = try await ExportSite.withGateway()
+        try await site.add(ExportSite.share("/p/q") { $0.clients = ["10.0.0.0/24"] })
+        let cases: [(ExportCreateReq, String?)] = [
+            (ExportSite.share("/p"), "includes the files of export q"),
+            (ExportSite.share("/p") { $0.clients = ["10.0.0.9/25"] }, nil),
+            (ExportSite.share("/p/q/r") { $0.readOnly = true }, "clients of export q can also"),
+            (ExportSite.share("/p/q/r"), nil), (ExportSite.share("/p/qq") { $0.guest = true }, nil),
+        ]
+        for (request, expected) in cases {
+            let plan = try await ExportChange.plan(site) { try await $0.createExport(request) }
+            let notes = plan.notes.filter { $0.contains("restrictions") }
+            #expect(
+                notes.map { $0.contains(expected ?? "none") } == (expected == nil ? [] : [true]))
+        }
+    }
+
+    @Test(arguments: [true, false])
+    func onlyExportsThatWouldStopWorkingBlockAMove(failsEverywhere: Bool) async throws {
+        let site = try await ExportSite.withGateway()
+        try await site.add(ExportSite.share("/a"))
+        var (active, standby) = (GatewayReport(.active), GatewayReport(.standby))
+        standby.failedExports = ["a": "no directory"]
+        if failsEverywhere { active.failedExports = standby.failedExports }
+        site.state.withLock { [active, standby] in $0.reports = [1: active, 2: standby] }
+        let plan = try? await ExportChange.plan(site) {
+            try await $0.moveGateway("office", GatewayMoveReq(node: "h2"))
+        }
+        #expect((plan != nil) == failsEverywhere)
+    }
+
     @Test func contradictoryExportsAreRejected() async throws {
         let site = try await ExportSite.withGateway()
         func nfs(_ change: (inout ExportOptions) -> Void) -> ExportCreateReq {
@@ -154,6 +185,7 @@ import Testing
         let cases: [(ExportCreateReq, String)] = [
             (nfs { _ in }, "requires a list of allowed clients"),
             (nfs { $0.clients = ["*"] }, "invalid subnet"),
+            (nfs { $0.clients = ["10.0.0.9/3"] }, "would allow all of 0.0.0.0/3"),
             (nfs { $0.clients = ["fd00::/64"] }, "same IP version"),
             (nfs { $0.clients = ["10.0.0.0/8", "fd00::/112"] }, "100 to 127"),
             (nfs { ($0.clients, $0.guest) = (["10.0.0.9"], true) }, "only to SMB"),

@@ -76,6 +76,8 @@ class Volume:
         self._name, self._config = name, config
         self._shares = f"{host.RUN}/{gateway}/shares"
         self._bound: set[int] = set()
+        # The inode that each NFS export's directory had at first. Ganesha keeps serving it after a rename.
+        self._inodes: dict[int, int] = {}
         self._results: tuple[float, dict[int, str]] = (host.now(), {})
         self.mount = Mount(gateway, name, DATA_OPTIONS, fence)
         self.is_finished = False
@@ -124,6 +126,10 @@ class Volume:
                 self._unbind(export["id"])
             return f"cannot open its directory: {error.strerror}"
         try:
+            inode = os.fstat(directory).st_ino
+            if export["nfs"] and self._inodes.setdefault(export["id"], inode) != inode:
+                self._unbind(export["id"])
+                return "its directory was replaced; move the original back, or delete the export and create it again"
             if export["smb"]:
                 self._bind(export["id"], directory)
         finally:

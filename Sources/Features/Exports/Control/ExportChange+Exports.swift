@@ -32,6 +32,7 @@ extension ExportChange {
         }
         try await requireDirectory(of: export, on: node, or: refusal)
         noteSeparateLocks(of: export)
+        noteSharedFiles(of: export)
         if volume.topology.layout == .distribute {
             plan.notes.append(
                 "volume \(volume.name) has no redundancy; "
@@ -59,6 +60,7 @@ extension ExportChange {
             try tune(volume, for: export, on: old.gateway(export.gateway.key), or: refusal)
         }
         describe(.set, "export/\(export.name)", "export \(export.name) would be changed")
+        noteSharedFiles(of: export)
         if export.smb { plan.notes.append("SMB clients of export \(export.name) must reconnect") }
         update(export, event: "changed")
     }
@@ -135,6 +137,40 @@ extension ExportChange {
         }
     }
 
+    /// Neither server applies an export's options to clients that come through a parent directory.
+    private mutating func noteSharedFiles(of export: Export) {
+        let others = old.exports.values.filter { $0.name != export.name && $0.overlaps(export) }
+        let (outer, inner) = (
+            others.filter { $0.contains(export) && $0.permitsMore(than: export) },
+            others.filter { export.contains($0) && export.permitsMore(than: $0) }
+        )
+        if !outer.isEmpty {
+            plan.notes.append(
+                "clients of \(outer.listed) can also access these files, "
+                    + "and this export's restrictions do not apply to them")
+        }
+        if !inner.isEmpty {
+            plan.notes.append(
+                "this export includes the files of \(inner.listed), "
+                    + "whose restrictions do not apply to its clients")
+        }
+    }
+
+    /// Rejects a probable typo, such as 192.168.7.4/2 for /32, which would admit a huge range.
+    private static func clientSubnet(_ text: String) throws(GD2Error) -> Subnet {
+        let subnet: Subnet
+        do { subnet = try Subnet(text) } catch { throw GD2Error(.invalid, "\(error)") }
+        let typed = try? Subnet(String(text.prefix { $0 != "/" }))
+        guard subnet.length >= (subnet.address.isIPv4 ? 8 : 32) || typed?.address == subnet.address
+        else {
+            throw GD2Error(
+                .invalid,
+                "client address \(text.debugDescription) would allow all of \(subnet); "
+                    + "correct the prefix length, or pass \(subnet) if you mean that")
+        }
+        return subnet
+    }
+
     private func set(_ options: ExportOptions, of export: inout Export, or refusal: String)
         throws(GD2Error)
     {
@@ -146,9 +182,7 @@ extension ExportChange {
                 clients.count <= ExportLimits.clients,
                 "--clients accepts at most \(ExportLimits.clients) entries; "
                     + "use subnets instead of individual addresses")
-            do { export.clients = try clients.map(Subnet.init) } catch {
-                throw GD2Error(.invalid, "\(error)")
-            }
+            export.clients = try clients.map(Self.clientSubnet)
         }
         if let users = options.users {
             export.users = try Set(users.map { $0.lowercased() }).sorted().map {
@@ -225,8 +259,7 @@ extension ExportChange {
             throw GD2Error(
                 .conflict,
                 "\(refusal): --previous-versions requires a brick of volume \(volume.name) "
-                    + "on every gateway node, but \(core.peerName(peer)) has none"
-                    + core.peerName(peer))
+                    + "on every gateway node, but \(core.peerName(peer)) has none")
         }
         guard volume.hasDefaultSnapshotDirectory else {
             throw GD2Error(
@@ -254,9 +287,23 @@ extension Volume {
 }
 
 extension Export {
-    func overlaps(_ other: Export) -> Bool {
-        let (one, two) = ((source + "/").utf8, (other.source + "/").utf8)
-        return one.starts(with: two) || two.starts(with: one)
+    func contains(_ other: Export) -> Bool {
+        (other.source + "/").utf8.starts(with: (source + "/").utf8)
+    }
+
+    func overlaps(_ other: Export) -> Bool { contains(other) || other.contains(self) }
+
+    /// Whether this export admits a client, a user or a write that `other` would reject.
+    func permitsMore(than other: Export) -> Bool {
+        let coversClients =
+            !clients.isEmpty
+            && clients.allSatisfy { own in
+                other.clients.contains { $0.length <= own.length && $0.contains(own.address) }
+            }
+        let coversUsers = !nfs && !users.isEmpty && users.allSatisfy(other.users.contains)
+        return (other.readOnly && !readOnly) || (!other.clients.isEmpty && !coversClients)
+            || (!other.users.isEmpty && !coversUsers) || (guest && !other.guest)
+            || (nfs && (!other.nfs || other.rootSquash && !rootSquash))
     }
 
     func info(_ records: ExportRecords) throws(GD2Error) -> ExportInfo {
