@@ -46,7 +46,10 @@ package struct SystemMounts: MountHost {
             try Task.checkCancellation()
             cause = failure
         }
-        throw ClaimError(.unavailable, "cannot mount volume \(source.volume): \(cause)")
+        throw ClaimError(
+            .unavailable,
+            "cannot mount volume \(source.volume): \(cause); "
+                + "check that the volume exists and is started (glustercli volume list)")
     }
 
     package func isRunning(_ client: MountClient) throws -> Bool {
@@ -62,7 +65,15 @@ package struct SystemMounts: MountHost {
     }
 
     package func open(_ point: String, label: String) throws -> Directory {
-        let directory = try Directory(point, label: label)
+        let directory: Directory
+        do { directory = try Directory(point, label: label) } catch let error as FileError
+            where error.code == ENOTCONN
+        {
+            throw ClaimError(
+                .unavailable,
+                "\(label) the volume is stopped, or its bricks are unreachable; "
+                    + "see glustercli volume status")
+        }
         var status = statfs()
         try directory.succeeded(fstatfs(directory.descriptor, &status), "statfs")
         guard status.f_type == Self.fuseType else {

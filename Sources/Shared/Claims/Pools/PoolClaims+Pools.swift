@@ -49,8 +49,7 @@ extension PoolClaims {
             throw ClaimError(
                 .outOfRange,
                 "cannot allocate \(ByteSize.text(claimBytes)): "
-                    + "the total size of pool \(pool.name) is only \(ByteSize.text(total))"
-                    + ByteSize.text(total))
+                    + "the total size of pool \(pool.name) is only \(ByteSize.text(total))")
         }
     }
 

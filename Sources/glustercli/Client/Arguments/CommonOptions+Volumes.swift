@@ -15,11 +15,10 @@ extension CommonOptions {
         }
     }
 
-    /// Whether gd2 created any of the volume's bricks, and so deletes their files with the volume.
-    /// Use this only to word a prompt: with `--yes`, it returns false without a request.
-    package func hasManagedBricks(_ name: String) async throws -> Bool {
-        guard !yes, mode != .script else { return false }
-        return try await client.volume(name).capacity != nil
+    /// Returns the volume, to word a prompt. With `--yes`, it returns nil without a request.
+    package func volumeForPrompt(_ name: String) async throws -> VolumeInfo? {
+        guard !yes, mode != .script else { return nil }
+        return try await client.volume(name)
     }
 }
 

@@ -17,11 +17,15 @@ package enum VolumeOperations {
 
     package static func delete(_ name: String) throws -> ChangeOperation<Void> {
         ChangeOperation(try API.volumeDelete(name)) { common in
+            let volume = try await common.volumeForPrompt(name)
+            // The volume plugins write these keys (Sources/Shared/Claims).
+            let hasClaims = ["claim.pool", "claim.volume"].contains { volume?.metadata[$0] == name }
+            let use = hasClaims ? "Kubernetes or Docker stores its volumes there. " : ""
             let fate =
-                try await common.hasManagedBricks(name)
+                volume?.capacity != nil
                 ? "Its bricks will be moved to the trash, and later deleted with all their files."
                 : "The files on its bricks will be kept."
-            try common.confirm("Delete volume \(name)? \(fate)")
+            try common.confirm("Delete volume \(name)? \(use)\(fate)")
         }
     }
 
