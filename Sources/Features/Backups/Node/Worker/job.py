@@ -103,6 +103,8 @@ class Job:
         # False while a stop would leave more disorder than finishing does.
         self.can_stop = True
         self.is_paused = False
+        # The error that restic is retrying after.
+        self.trouble = ""
         self.unlocked: list[str] = []
         # Runs before the worker exits, also after a stop.
         self.clean_up: Callable[[], None] = lambda: None
@@ -134,6 +136,8 @@ class Job:
     def progress(self, phase: str, percent: int = 0, detail: Optional[Callable[[], str]] = None) -> None:
         """Each new text costs a write to the store, so a long job reports less often."""
         pause = 1 if now() - self._began < 60 else 15
+        if self.trouble:
+            phase, detail = "retrying", lambda: self.trouble
         if phase != self._phase or now() - self._reported >= pause:
             self._phase, self._reported = phase, now()
             self.report({"state": "running", "percent": max(0, min(percent, 99)),

@@ -12,8 +12,8 @@ from job import OPEN_DIRECTORY, Failure, Job, Json, Stopped, bind, now, spawn
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 LOCK_WAIT_SECONDS = 3600
-# restic 0.17 and newer retry a request for 15 minutes.
-STALL_SECONDS = 1200
+# How long restic may make no progress, and how long after an error. It would retry a request for up to 15 minutes.
+STALL_SECONDS, RETRY_SECONDS = 1200, 90
 LINE_BYTES = 64 << 20
 
 # Before 0.17, restic exits with 1 for all of these (cmd/restic/main.go). The first match wins.
@@ -33,7 +33,7 @@ CAUSES = [
     ("full", r"no space left|quota exceeded|storage ?full|minimum free|insufficient storage", "the target is full",
      "add space, or keep fewer backups and run glustercli backup prune {name}"),
     ("unreachable", r"connection (refused|reset|lost|closed|timed out)|no route to host|network is unreachable|"
-     r"no such host|could not resolve|dial tcp|i/o timeout|ssh command exited|broken pipe|not responding",
+     r"no such host|could not resolve|dial tcp|i/o timeout|ssh command exited|start the sftp session|broken pipe|not responding",
      "the target is unreachable", "check the server and the network"),
     ("missing", r"Is there a repository at|repository does not exist|bucket does not exist",
      "the repository is missing", "check that the server's disk is mounted"),
@@ -68,7 +68,7 @@ def plain(line: str) -> str:
 
 
 def brief(line: str) -> str:
-    line = re.sub(r"^(Fatal: |subprocess ssh: )+|^.* returned error, retrying after [\w.]+: ", "", line)
+    line = re.sub(r"^(Fatal: )+|^.* returned error, retrying after [\w.]+: ", "", line)
     return line if len(line) <= 240 else line[:100] + " ... " + line[-135:]
 
 
@@ -104,6 +104,8 @@ class Restic:
         self.cache = job.node["cache"]
         self.deadline = now() + job.spec["seconds"] if job.spec.get("seconds") else None
         self.known_hosts = job.private + "/known_hosts"
+        # restic can exit before it has passed on the errors of ssh.
+        self._ssh_log = job.private + "/ssh.log"
         # Bytes that the running restic has written to files.
         self.written = 0
         self._options: list[str] = []
@@ -145,7 +147,7 @@ class Restic:
             "StrictHostKeyChecking": "yes" if known else "accept-new", "LogLevel": "ERROR",
             "ConnectTimeout": 10, "ServerAliveInterval": 15, "ServerAliveCountMax": 4}
         file = self._private_file("ssh_config", "".join(f"{key} {value}\n" for key, value in settings.items()))
-        self._options.append(f"--option=sftp.command=ssh -F {file} target -s sftp")
+        self._options.append(f"--option=sftp.command=ssh -F {file} -E {self._ssh_log} target -s sftp")
 
     def _use_directory(self) -> None:
         """restic recreates missing directories (internal/backend/local/local.go, `Save`). If the disk were
@@ -224,12 +226,15 @@ class Restic:
                  wrapper: list[str], stdin: str = os.devnull) -> int:
         self.job.check()
         errors: list[str] = []
+        open(self._ssh_log, "wb").close()
 
         def on_error_line(data: bytes) -> None:
             line = data.decode("utf-8", "replace")
             # Keep the first 50 lines and the last 50.
             errors.append(line[:2000])
             del errors[50:-50]
+            if "retrying after" in line:
+                self.job.trouble = brief(plain(line))
             if on_error:
                 on_error(line)
 
@@ -248,6 +253,8 @@ class Restic:
             if process.returncode == -signal.SIGKILL and host_name and not wrapper:
                 self.job.clean_up = self._remove_own_lock
         self.job.check()
+        with open(self._ssh_log, encoding="utf-8", errors="replace") as log:
+            errors += log.readlines()[-50:]
         raise ResticFailure(
             errors, self.target["name"], problem or f"restic {arguments[0]} exited with status {process.returncode}")
 
@@ -278,17 +285,17 @@ class Restic:
                 ticked = now()
                 read, written = transferred(process.pid)
                 self.written = max(0, written - piped)
-                if read + written - piped > traffic + (1 << 18):
+                if read + written - piped > traffic + min(1 << 18, 30 * self.job.spec.get("limit", 1 << 18)):
                     traffic = read + written - piped
                     self.note_activity()
-                if now() - self._active > STALL_SECONDS:
-                    return f"restic made no progress for {STALL_SECONDS // 60} minutes"
+                if now() - self._active > (RETRY_SECONDS if self.job.trouble else STALL_SECONDS):
+                    return f"restic made no progress for {now() - self._active:.0f} s"
                 if on_tick:
                     on_tick()
         return ""
 
     def note_activity(self) -> None:
-        self._active = now()
+        self._active, self.job.trouble = now(), ""
 
 
 def ignore(_: bytes) -> None:
