@@ -53,9 +53,7 @@ with ThreadPoolExecutor(6) as pool:
 for number in range(10):
     API().call("POST", f"/volumes/v{number}/start", {})
 API().call("POST", "/cluster/snapshots")
-# Health checks slow down once three of them have had the same result.
-time.sleep(int(os.environ.get("SETTLE_SECONDS", 240)))
-idle = cost("without a page")
+API().call("GET", "/doctor")
 
 options = webdriver.ChromeOptions()
 for flag in ("headless", "no-sandbox", "disable-gpu", "disable-dev-shm-usage", "no-proxy-server"):
@@ -69,4 +67,7 @@ with webdriver.Chrome(service=Service("/usr/bin/chromedriver"), options=options)
     shown, checked = zip(*(load("https://127.0.0.1:24007/") for _ in range(7)))
     print(f"first view without a cache: median {statistics.median(shown):.0f} ms, slowest {max(shown):.0f} ms; "
           f"health check: median {statistics.median(checked):.0f} ms", flush=True)
-    print(f"an open page adds {cost('with the overview open') - idle:.2f} % of a core to the node")
+    # Health checks slow down once three of them have had the same result.
+    time.sleep(int(os.environ.get("SETTLE_SECONDS", 240)))
+    watched = cost("with the overview open")
+print(f"an open page adds {watched - cost('without a page'):.2f} % of a core to the node")
