@@ -21,9 +21,13 @@ struct VolumeHealthRoute: Sendable {
             .list(API.volumeHealth) { call, page in try await list(call, &page) },
             .read(API.healthSummary) { call in
                 let state = try cluster.current()
-                let all = Self.volumes(of: call, in: state)
-                let started = await health(of: all.filter { $0.head.state == .started }, state)
-                return Self.summary(of: started, among: all.count)
+                let grant = call.caller.grant
+                var (count, started) = (0, [Volume]())
+                for volume in state.volumes.values where Self.isVisible(volume.head, to: grant) {
+                    count += 1
+                    if volume.head.state == .started { started.append(volume) }
+                }
+                return Self.summary(of: await health(of: started, state), among: count)
             },
         ]
     }
@@ -40,43 +44,49 @@ struct VolumeHealthRoute: Sendable {
             worst: worst.prefix(Limits.worstVolumes).map(\.2))
     }
 
-    private static func volumes(of call: APICall, in state: ClusterState) -> [Volume] {
-        let grant = call.caller.grant
-        var found = Array(state.volumes.values)
-        if let name = call.query["volume"] {
-            found = state.volume(named: name).map { "\($0.name)" == name ? [$0] : [] } ?? []
-        }
-        return found.filter {
-            $0.head.snapshot == nil && (grant.volumes == nil || grant.covers("\($0.name)"))
-        }
+    private static func isVisible(_ head: VolumeHead, to grant: Grant) -> Bool {
+        head.snapshot == nil && (grant.volumes == nil || grant.covers("\(head.name)"))
     }
 
+    /// Visits each volume once and sorts only names, because a `Volume` is expensive to copy.
     private func list(_ call: APICall, _ page: inout Page) async throws -> [VolumeHealthInfo] {
-        let state = try cluster.current()
-        var volumes = Self.volumes(of: call, in: state)
-        if let text = call.query["search"]?.lowercased(), !text.isEmpty {
-            volumes.removeAll { !"\($0.name)".lowercased().contains(text) }
-        }
-        if let name = call.query["node"] {
-            try call.caller.grant.require(API.getPeers.description, volume: nil)
-            let peer = try await cluster.local.names.peer(name, in: state).id
-            volumes.removeAll { $0.allBricks(of: peer).isEmpty }
-        }
-        let withBricks = try call.flag("bricks")
-        switch call.query["show"]?.lowercased() {
-        case nil: break
-        case "started": volumes.removeAll { $0.head.state != .started }
-        case "stopped": volumes.removeAll { $0.head.state == .started }
-        case "unhealthy":
-            let started = volumes.filter { $0.head.state == .started }
-            let found = await health(of: started, state, withBricks: withBricks)
-            return page.take(found.filter { $0.condition != "healthy" }, key: \.name)
-        case let other?:
+        let (state, grant) = (try cluster.current(), call.caller.grant)
+        let (show, withBricks) = (call.query["show"]?.lowercased(), try call.flag("bricks"))
+        if let show, !["started", "stopped", "unhealthy"].contains(show) {
             throw GD2Error(
-                .invalid, "invalid show \"\(other)\": expected started, stopped or unhealthy")
+                .invalid, "invalid show \"\(show)\": expected started, stopped or unhealthy")
         }
-        if !page.isWhole { volumes = page.take(volumes.sortedByName()) { "\($0.name)" } }
-        return await health(of: volumes, state, withBricks: withBricks)
+        var peer: PeerID?
+        if let name = call.query["node"] {
+            try grant.require(API.getPeers.description, volume: nil)
+            peer = try await cluster.local.names.peer(name, in: state).id
+        }
+        let search = call.query["search"]?.lowercased() ?? ""
+        let isStarted = show.map { $0 != "stopped" }
+        var matches: [(name: String, id: VolumeID)] = []
+        func visit(_ volume: Volume) {
+            guard Self.isVisible(volume.head, to: grant),
+                isStarted == nil || isStarted == (volume.head.state == .started),
+                peer.map({ volume.allBricks(of: $0).isEmpty }) != true
+            else { return }
+            let name = volume.name.description
+            if search.isEmpty || name.lowercased().contains(search) {
+                matches.append((name, volume.id))
+            }
+        }
+        if let name = call.query["volume"] {
+            if let volume = state.volume(named: name), "\(volume.name)" == name { visit(volume) }
+        } else {
+            for volume in state.volumes.values { visit(volume) }
+        }
+        // The page of unhealthy volumes is known only after all started volumes are examined.
+        if show != "unhealthy", !page.isWhole {
+            matches = page.take(matches.sorted { $0.name < $1.name }, key: \.name)
+        }
+        let volumes = matches.compactMap { state.volumes[$0.id] }
+        let found = await health(of: volumes, state, withBricks: withBricks)
+        guard show == "unhealthy" else { return found }
+        return page.take(found.filter { $0.condition != "healthy" }, key: \.name)
     }
 
     /// Returns the volumes sorted by name.
