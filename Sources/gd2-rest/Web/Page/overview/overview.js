@@ -21,8 +21,10 @@ export function view() {
     summary.data &&
     peers.data &&
     JSON.stringify([{ ...summary.data.conditions, healthy: undefined }, peers.data.map(isUp)]);
-  const doctor = may("Doctor") && useProblems(version),
-    samples = may("Samples") && useSamples("samples", version);
+  // The slower reads wait for these two, so that they do not delay the first view.
+  const isReady = [summary, peers].every(resource => resource.loadedAt);
+  const doctor = may("Doctor") && (isReady ? useProblems(version) : {}),
+    samples = may("Samples") && (isReady ? useSamples("samples", version) : {});
   return [
     pageTitle("Overview", { actions: action("VolumeCreate", "Create volume", createVolume, { style: "primary" }) }),
     h(".tiles", doctor && healthTile(doctor), nodeTile(peers), volumeTile(summary), samples && capacityTile(samples)),
