@@ -6,7 +6,7 @@ COUNT=${FILES:-100000}
 . Tests/e2e/cases
 . Tests/e2e/backup-tools
 node_start
-V=gv0 B=/run/bricks/disk M=/run/mnt/gv0
+V=gv0 B=/run/bricks/disk M=/run/mnt/files
 disk btrfs 8G $B
 mkdir -p $M
 btrfs -q subvolume create $B/gv0
@@ -26,21 +26,23 @@ mounted
 python3 -c 'import os, sys
 for n in range(int(sys.argv[2])): os.stat(f"{sys.argv[1]}/{n // 100}/{n}")' $M "$COUNT"
 export RESTIC_REPOSITORY=$E2E_DISK/by-hand
-restic init -q >/dev/null
 must backup target add disk "$E2E_DISK/by-gd2" --credentials "$CREDENTIALS" --allow-root-dir 2>/dev/null
 
 # Sets $ms and $sent, in KiB.
 measure() { # REPOSITORY COMMAND...
     local before began
     before=$(du -sk --apparent-size "$1" | cut -f 1) began=$(milliseconds)
-    "${@:2}" >/dev/null || fail "${*:2}"
+    "${@:2}" >/run/output || fail "${*:2}"
     ms=$(($(milliseconds) - began)) sent=$(($(du -sk --apparent-size "$1" | cut -f 1) - before))
 }
 row() { printf '%-22s %8.1f s %10s KiB  load %s\n' "$1" "${ms}e-3" "$sent" "$(cut -d ' ' -f 1 /proc/loadavg)"; }
-by_hand() { mounted; measure "$RESTIC_REPOSITORY" restic backup -q $M; row "restic, $1"; }
+by_hand() { mounted; measure "$RESTIC_REPOSITORY" env -C /run/mnt restic backup --parent "$parent" files; row "restic, $1"; grep ^Files: /run/output; }
 by_gd2() { measure "$E2E_DISK/by-gd2" cli backup create gv0; row "gd2, $1"; }
 
-by_hand first; by_gd2 first; whole=$sent
+by_gd2 first; whole=$sent
+# restic continues from a copy of that backup, whose files have the same names. Its cache is warm, too.
+parent=$(cli backup list disk -o name)
+cp -al "$E2E_DISK/by-gd2" "$RESTIC_REPOSITORY"; restic ls "$parent" >/dev/null
 # One file in each directory, which is the worst case for restic's trees.
 python3 -c 'import os, sys
 for n in range(0, int(sys.argv[2]), 100): open(f"{sys.argv[1]}/{n // 100}/{n}", "wb").write(os.urandom(16384))' $M "$COUNT"

@@ -66,7 +66,7 @@ described 1 /run/mnt/snapshot >/run/expected || fail "cannot read the snapshot"
 on 1 umount /run/mnt/snapshot
 must job wait "$JOB"
 on 1 touch /run/enough; wait $writer
-! described 1 $M | cmp -s /run/expected - || fail "the client wrote nothing during the backup"
+[ "$(described 1 $M)" != "$(cat /run/expected)" ] || fail "the client wrote nothing during the backup"
 
 say "the cluster is destroyed, and a new one restores"
 for i in 1 2 3; do kill -9 "${NODES[$i]}"; unset 'NODES[i]'; rm -rf "$E2E_DISK/h$i"; done
