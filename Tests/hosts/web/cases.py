@@ -340,6 +340,10 @@ def outage():
     for view in VIEWS + ["activity/history"]:
         visit(view)
         look(f"broken-{view or 'overview'}")
+    visit("volumes")
+    for show, found in [("Stopped", "No volume matches"), ("Unhealthy", "photos"), ("All", "Degraded")]:
+        push(show)
+        shows(card("All volumes"), found)
     visit("volumes/photos")
     shows(".picture .brick.bad", "Unreachable")
     shows(card("Throughput"), "Excludes h2")
