@@ -12,7 +12,8 @@ struct BackupRestore: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli backup restore offsite gv0 --path /home/ann
-              glustercli backup restore offsite gv0 --at 2026-03-01 --to gv1 --bricks h{1,2,3}:/b/gv1
+              glustercli backup restore offsite gv0 --at 2026-03-01 --to gv1 \
+            --bricks h{1,2,3}:/b/gv1
             A file or directory that exists is kept, and the restored one is named \
             NAME.restored-TIME. A whole backup goes to /restored-TIME unless the volume is empty. \
             A volume that does not exist is created with the saved layout, options and quota. With \

@@ -106,7 +106,8 @@ struct BackupTargetChange {
         notes.append(
             report.isNew == true
                 ? "\(target.url) had no backups, so a new repository \(verb) created"
-                : "\(target.url) already has a repository; see glustercli backup list \(target.name)"
+                : "\(target.url) already has a repository; see "
+                    + "glustercli backup list \(target.name)"
         )
         if location.kind == .directory, target.nodes.count == 1 {
             notes.append("only \(core.peerName(node)) uses this directory; see --nodes")

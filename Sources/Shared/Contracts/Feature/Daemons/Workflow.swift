@@ -1,7 +1,7 @@
 public import GD2Error
 
-/// A feature's long-running work. One gd2-rest at a time owns its job, and reads ``state`` every two
-/// seconds until the work ends.
+/// A feature's long-running work. One gd2-rest at a time owns its job, and reads ``state`` every
+/// two seconds until the work ends.
 public struct Workflow: Sendable {
     public enum State: Equatable, Sendable {
         /// The number of parts left, and a short description of the current activity.
