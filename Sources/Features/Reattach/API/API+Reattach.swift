@@ -7,6 +7,6 @@ extension API {
         defaultBody: AttachReq())
     public static let volumeAbandon = APIRoute<String, AttachReq, Void>(
         "VolumeAbandon", .post, "/v1/former-volumes/{name}/abandon",
-        "After a store restore, discard the changes made to a volume since the store snapshot.",
+        "After the cluster configuration is restored, abandon a volume's newer bricks.",
         defaultBody: AttachReq())
 }
