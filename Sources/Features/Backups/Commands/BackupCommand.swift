@@ -30,7 +30,7 @@ struct BackupCommand: AsyncParsableCommand {
 /// A volume, or the store.
 struct BackupSubject: ParsableArguments {
     @Argument(help: "The volume's name.", completion: .volumes) var volume: String?
-    @Flag(help: "Select the cluster's store instead of a volume.") var store = false
+    @Flag(help: "Select the configuration store instead of a volume.") var store = false
 
     var text: String { volume.map { "volume \($0)" } ?? "the store" }
 
@@ -83,7 +83,7 @@ struct BackupCreate: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var job: BackupJobOptions
     @OptionGroup var subject: BackupSubject
-    @Option(help: "The target, if several are possible.", completion: .backupTargets)
+    @Option(help: "The target (required if there are several).", completion: .backupTargets)
     var target: String?
     @OptionGroup var bandwidth: BackupLimitOption
 
@@ -103,7 +103,7 @@ struct BackupCreate: AsyncParsableCommand {
 
 struct BackupDrill: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "drill", abstract: "Test that the last good backup restores.",
+        commandName: "drill", abstract: "Test that the last good backup can be restored.",
         discussion: """
             Example: glustercli backup drill gv0
             A drill restores up to 24 files, and compares them with checksums and metadata that \
@@ -114,7 +114,7 @@ struct BackupDrill: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var job: BackupJobOptions
     @OptionGroup var subject: BackupSubject
-    @Option(help: "The target, if several are possible.", completion: .backupTargets)
+    @Option(help: "The target (required if there are several).", completion: .backupTargets)
     var target: String?
     @OptionGroup var bandwidth: BackupLimitOption
 

@@ -14,21 +14,21 @@ struct BackupRestore: AsyncParsableCommand {
               glustercli backup restore offsite gv0 --path /home/ann
               glustercli backup restore offsite gv0 --at 2026-03-01 --to gv1 \
             --bricks h{1,2,3}:/b/gv1
-            A file or directory that exists is kept, and the restored one is named \
+            An existing file or directory is kept, and the restored copy is named \
             NAME.restored-TIME. A whole backup goes to /restored-TIME unless the volume is empty. \
             A volume that does not exist is created with the saved layout, options and quota. With \
-            --store, a voter gets the snapshot, for glustercli cluster snapshot restore.
+            --store, the snapshot is copied to a voter for glustercli cluster snapshot restore.
             """)
 
     @OptionGroup var common: CommonOptions
     @OptionGroup var job: BackupJobOptions
     @Argument(help: "The target's name.", completion: .backupTargets) var target: String
     @OptionGroup var subject: BackupSubject
-    @Option(help: "Use the last complete backup up to this UTC date or time, or age such as 2d.")
+    @Option(help: "Use the last complete backup as of this UTC date, time or age (such as 2d).")
     var at: String?
     @Option(help: "Use the backup with this ID, even if it is incomplete.") var id: String?
-    @Option(help: "Restore only this file or directory, from the volume's root.") var path: String?
-    @Option(help: "The volume to restore into (default: the same).", completion: .volumes)
+    @Option(help: "Restore only this path, relative to the volume's root.") var path: String?
+    @Option(help: "The volume to restore into (default: the original).", completion: .volumes)
     var to: String?
     @Flag(help: "Replace existing files. Files that are not in the backup are kept.")
     var overwrite = false
@@ -38,13 +38,13 @@ struct BackupRestore: AsyncParsableCommand {
     @Option(parsing: .upToNextOption, help: "The bricks of a new volume, as HOST:/PATH.")
     var bricks: [String] = []
     @Option(
-        help: "The size of a new volume on devices, such as 100G (default: the saved size).",
+        help: "Create the volume on devices with this size, such as 100G (default: saved size).",
         transform: { try SizeArgument($0).bytes })
     var size: UInt64?
     @Flag(help: "Create brick directories that don't exist.") var createBrickDir = false
     @Flag(help: "Allow bricks on the root file system.") var allowRootDir = false
     @Flag(help: "Allow mount points as bricks.") var allowMountAsBrick = false
-    @Flag(help: "Skip the checks of the new bricks, as in volume create.") var force = false
+    @Flag(help: "Skip the checks on new bricks, as volume create does.") var force = false
     @OptionGroup var bandwidth: BackupLimitOption
 
     func request() throws -> BackupRestoreReq {
@@ -74,7 +74,7 @@ struct BackupRestore: AsyncParsableCommand {
         try await running {
             let prompt =
                 "Replace the files at \(path ?? "/") in volume \(to ?? subject.volume ?? "") with "
-                + "those of the backup? Their current contents will be lost."
+                + "the backed-up versions? Their current contents will be lost."
             try await job.run(
                 API.backupRestore(target, body: request()), common,
                 confirming: overwrite && !subject.store ? prompt : nil)

@@ -7,7 +7,7 @@ import RESTAPI
 struct BackupScheduleCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "schedule",
-        abstract: "Create or replace the schedule of a volume or the store.",
+        abstract: "Create or replace the backup schedule of a volume or the store.",
         discussion: """
             Example: glustercli backup schedule gv0 --target offsite --every 1d --keep-daily 7 \
             --keep-monthly 12
@@ -18,18 +18,18 @@ struct BackupScheduleCommand: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var subject: BackupSubject
-    @Option(help: "The target, if several are possible.", completion: .backupTargets)
+    @Option(help: "The target (required if there are several).", completion: .backupTargets)
     var target: String?
-    @Option(help: "The interval, such as 6h, 1d or 1w.") var every: String
+    @Option(help: "The time between backups, such as 6h, 1d or 1w.") var every: String
     @Option(help: "The time of the day's first backup, as HH:MM in UTC (default: now, then 00:00).")
     var at: String?
-    @Option(help: "The interval between drills, or never (default: 1w).") var drillEvery: String?
+    @Option(help: "Time between test restores, or never (default: 1w).") var drillEvery: String?
     @Option(help: "Keep this many of the newest backups.") var keepLast: Int?
-    @Option(help: "Keep the newest backup of this many hours.") var keepHourly: Int?
-    @Option(help: "Keep the newest backup of this many days.") var keepDaily: Int?
-    @Option(help: "Keep the newest backup of this many weeks.") var keepWeekly: Int?
-    @Option(help: "Keep the newest backup of this many months.") var keepMonthly: Int?
-    @Option(help: "Keep the newest backup of this many years.") var keepYearly: Int?
+    @Option(help: "Keep one backup per hour, for this many hours.") var keepHourly: Int?
+    @Option(help: "Keep one backup per day, for this many days.") var keepDaily: Int?
+    @Option(help: "Keep one backup per week, for this many weeks.") var keepWeekly: Int?
+    @Option(help: "Keep one backup per month, for this many months.") var keepMonthly: Int?
+    @Option(help: "Keep one backup per year, for this many years.") var keepYearly: Int?
     @OptionGroup var bandwidth: BackupLimitOption
 
     var request: BackupScheduleReq {
@@ -62,7 +62,7 @@ struct BackupUnschedule: AsyncParsableCommand {
         commandName: "unschedule", abstract: "Stop backing up a volume or the store to a target.",
         discussion: """
             Example: glustercli backup unschedule gv0 --target offsite
-            The backups are kept and no longer expire. This also clears the findings about them.
+            Existing backups are kept and no longer expire. Their health warnings are cleared.
             """)
 
     @OptionGroup var common: CommonOptions

@@ -30,7 +30,7 @@ struct BackupList: AsyncParsableCommand {
         commandName: "list", abstract: "List the backups in a target.",
         discussion: """
             Example: glustercli backup list offsite gv0
-            ORIGIN distinguishes volumes that have the same name, such as those of two clusters.
+            ORIGIN distinguishes volumes that have the same name, such as in different clusters.
             """)
 
     @OptionGroup var common: CommonOptions

@@ -34,7 +34,7 @@ struct BackupTargetFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "A file with the line RESTIC_PASSWORD=..., and for S3 also AWS_ACCESS_KEY_ID, "
-                + "AWS_SECRET_ACCESS_KEY and optionally AWS_DEFAULT_REGION. - is standard input.",
+                + "AWS_SECRET_ACCESS_KEY and optionally AWS_DEFAULT_REGION. Use - for stdin.",
             valueName: "file"), completion: .file())
     var credentials: String?
     @Option(
@@ -68,7 +68,7 @@ struct BackupTargetFlags: ParsableArguments {
     /// Also reads a pipe. The error omits the path, in case the user passed a secret instead.
     private static func read(_ path: String, _ flag: String) throws(GD2Error) -> String {
         func failure(_ cause: String) -> GD2Error {
-            GD2Error(.invalid, "cannot read the file of \(flag): \(cause)")
+            GD2Error(.invalid, "cannot read the \(flag) file: \(cause)")
         }
         guard let file = path == "-" ? fdopen(dup(STDIN_FILENO), "r") : fopen(path, "r") else {
             throw failure(String(cString: strerror(errno)))
@@ -95,7 +95,7 @@ struct BackupTargetAdd: AsyncParsableCommand {
             --ssh-key KEY
               glustercli backup target add usb /mnt/usb/gluster --credentials FILE
             For another SSH port, write sftp://backup@nas:2222//srv/gluster. The server's host key \
-            is saved, and must not change. The nodes of a directory must all mount the same one.
+            is saved, and must not change. A directory must be shared by all nodes that use it.
             """)
 
     @OptionGroup var common: CommonOptions

@@ -25,7 +25,8 @@ enum BackupHealth {
             // The doctor has its own findings for a store that cannot be read.
             guard error.code == .internal else { return [] }
             return finding(
-                code: "BACKUP_FAILED", isError: true, nil, why: "no backup runs: \(error.message)",
+                code: "BACKUP_FAILED", isError: true, nil,
+                why: "backups cannot run: \(error.message)",
                 next: "repair or delete the record", command: "glustercli backup status")
         }
         // A finding is identified by its code and volume.

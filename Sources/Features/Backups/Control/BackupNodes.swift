@@ -26,7 +26,7 @@ struct BackupNodes {
         guard !voters.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "only a voter has store snapshots, and none uses target \(target.name); add one "
+                "only voters have store snapshots, but none uses target \(target.name); add one "
                     + "with glustercli backup target set \(target.name) --nodes")
         }
         return try await first(of: voters, preferring: [])
@@ -73,7 +73,7 @@ struct BackupNodes {
         throw errors.first
             ?? GD2Error(
                 .unavailable,
-                "all nodes of target \(target.name)\(names.isEmpty ? "" : " (\(names))") are "
+                "all nodes that use target \(target.name)\(names.isEmpty ? "" : " (\(names))") are "
                     + "unreachable or in maintenance")
     }
 }

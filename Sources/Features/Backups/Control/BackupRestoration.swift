@@ -56,7 +56,7 @@ struct BackupRestoration {
     var plan: DryRunInfo {
         guard let name = volume?.name.description ?? creation?.name, let restore = run.restore
         else {
-            let text = "the store snapshot would be added to those of a voter"
+            let text = "the store snapshot would be copied to a voter"
             return DryRunInfo(changes: [PendingChange(.create, "cluster", text)], notes: notes)
         }
         let create = PendingChange(.create, "volume/\(name)", "volume \(name) would be created")
@@ -68,7 +68,7 @@ struct BackupRestoration {
                 .create, "volume/\(name)", "\(restore.path) would be restored into volume \(name)")
         return DryRunInfo(
             changes: (creation == nil ? [] : [create]) + [write],
-            notes: notes + ["a dry run checks neither the path, the free space nor new bricks"])
+            notes: notes + ["a dry run does not check the path, free space or new bricks"])
     }
 
     mutating func start(for call: RouteCall) async throws(GD2Error) -> BackupJobInfo {

@@ -122,7 +122,7 @@ enum BackupRoutes {
         do { _ = try await core.copyOffers(of: volume, or: "") } catch {
             guard error.code == .invalid else { return [] }
             _ = try await core.startedVolume("\(volume.id)")
-            return ["\(BackupStep.noSnapshots), so files that change meanwhile may be inconsistent"]
+            return ["\(BackupStep.noSnapshots), so files being written may be inconsistent"]
         }
         return []
     }
@@ -179,7 +179,7 @@ enum BackupRoutes {
         guard let name else { return nil }
         let volume = try await core.volume(name)
         guard volume.head.snapshot == nil else {
-            throw GD2Error(.invalid, "volume \(name) only serves a snapshot; name its origin")
+            throw GD2Error(.invalid, "volume \(name) is a snapshot; use its origin volume")
         }
         return volume
     }

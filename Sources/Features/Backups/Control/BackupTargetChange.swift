@@ -110,7 +110,7 @@ struct BackupTargetChange {
                     + "glustercli backup list \(target.name)"
         )
         if location.kind == .directory, target.nodes.count == 1 {
-            notes.append("only \(core.peerName(node)) uses this directory; see --nodes")
+            notes.append("only \(core.peerName(node)) uses this directory; --nodes adds more")
         }
         notes.append(
             "KEEP A COPY OF THE PASSWORD OUTSIDE THIS CLUSTER. Without it, no backup can be "
@@ -172,7 +172,7 @@ struct BackupTargetChange {
         if location.kind == .sftp {
             try require(
                 secrets.sshKey?.contains("PRIVATE KEY") == true,
-                "SFTP needs --ssh-key with the file of a private key")
+                "SFTP needs a private key file; pass it with --ssh-key")
         } else {
             try require(secrets.sshKey == nil, "--ssh-key applies only to SFTP")
         }
@@ -191,7 +191,7 @@ struct BackupTargetChange {
             "a secret can have up to 16 KiB, without NUL bytes")
         try require(
             location.kind != .directory || !target.nodes.isEmpty,
-            "a directory needs at least one node")
+            "a directory target needs at least one node")
     }
 
     private func require(_ condition: Bool, _ cause: String) throws(GD2Error) {

@@ -41,8 +41,8 @@ extension BackupRecords {
         guard runs.count < BackupLimits.runs else {
             throw GD2Error(
                 .conflict,
-                "cannot \(run.action): \(runs.count) backup jobs are unfinished; wait for some "
-                    + "(glustercli job list)")
+                "cannot \(run.action): \(runs.count) backup jobs are unfinished; wait for one "
+                    + "to finish (glustercli job list)")
         }
     }
 

@@ -38,8 +38,8 @@ extension BackupStep {
             notes += try await setOptions(of: definition, hasFiles: true)
         } catch {
             return failure(
-                "the files are restored, but not all settings (\(error.message))",
-                next: "set the others manually; restic dump prints them from /volume.json")
+                "the files were restored, but some volume settings were not (\(error.message))",
+                next: "set them manually from the backup's /volume.json (see restic dump)")
         }
         if !notes.isEmpty { outcome.text += "; not restored: " + notes.joined(separator: ", ") }
         return outcome
@@ -90,6 +90,6 @@ extension BackupStep {
                 }
             }
         }
-        return missing == 0 ? [] : ["\(missing.counted("quota limit")) of missing directories"]
+        return missing == 0 ? [] : ["\(missing.counted("quota limit")) on missing directories"]
     }
 }

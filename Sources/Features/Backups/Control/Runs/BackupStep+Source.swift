@@ -39,7 +39,7 @@ extension BackupStep {
             guard runner.hasWaited(.snapshot, of: run.key, for: BackupLimits.snapshotWait) else {
                 return nil
             }
-            return .live(reason: "no snapshot was possible (\(error.message.prefix(250)))")
+            return .live(reason: "taking a snapshot failed (\(error.message.prefix(250)))")
         }
     }
 

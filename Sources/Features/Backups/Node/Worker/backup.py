@@ -120,8 +120,8 @@ class Backup:
             raise Failure(
                 f"{counted(self.errors_count, 'file')} could not be read, so backup {short} is incomplete"
                 + (f": {names}" if names else "") + (", ..." if self.errors_count > 3 else ""),
-                "check those files on a mount")
-        self.job.progress("saving the receipt", 99)
+                "check that a client can read those files")
+        self.job.progress("marking the backup as complete", 99)
         with open(self.job.private + "/sample.json", "w", encoding="ascii") as file:
             json.dump(sample.files, file)
         own = [os.path.getsize(name) for name in os.listdir(".") if name != "files"]

@@ -38,7 +38,7 @@ def check_parents(directory: int, parts: list[str], path: str = "") -> None:
         return
     path += "/" + parts[0]
     if not is_directory(directory, parts[0]):
-        raise Failure(f"{path} is now a file or a symbolic link", f"restore it instead, with --path {path}")
+        raise Failure(f"{path} is now a file or a symbolic link", f"restore the whole directory with --path {path}")
     with opened(directory, parts[0]) as child:
         check_parents(child, parts[1:], path)
 
@@ -74,7 +74,7 @@ class Placement:
         if self._renamed_count == 0:
             return f"to {self._place}"
         if self._renamed.startswith(self._place + "/") or self._place == "/":
-            return (f"to {self._place}; {counted(self._renamed_count, 'item')} could not replace what is there and got "
+            return (f"to {self._place}; {counted(self._renamed_count, 'item')} could not be restored in place and got "
                     f"another name, such as {self._renamed}")
         return f"to {self._renamed}, because {self._place} exists"
 

@@ -159,7 +159,7 @@ def extract(job: Job, restic: Restic, mount: Mount, staging: str, source: str, s
         # The target is full or read-only.
         restic.run(command + ["--no-lock"], None, on_error, on_tick)
     if restic.version < (0, 18):
-        job.progress("finishing the files", 95)
+        job.progress("finalizing the restored files", 95)
         finish_tree(job, staging + "/files", punches=restic.version < (0, 15))
     mount.check()
 
@@ -208,7 +208,7 @@ def restore_store(job: Job, restic: Restic) -> Json:
     origins = [backup["tags"]["origin"] for backup in catalog.read(restic)[0] if backup["id"] == job.spec["backup"]]
     # A store recovered from that snapshot would have no records of this cluster.
     if origins != [store.cluster()["id"]]:
-        raise Failure("the backup is of another cluster's store", "restore that cluster's volumes instead")
+        raise Failure("the backup contains another cluster's store", "restore that cluster's volumes instead")
     place = job.scratch + "/restored"
     restic.run(["restore", "--no-lock", job.spec["backup"], "--target=" + place])
     names = [name for name in os.listdir(place + "/files") if re.fullmatch(r"\d+-\d+-\d+\.db", name)]

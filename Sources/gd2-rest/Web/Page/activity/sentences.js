@@ -26,7 +26,7 @@ export function jobText({ operation, object }) {
 // {KEY} stands for a field of the event's data.
 const EVENTS = {
   "volume.renamed": "Volume {volume.old-name} was renamed to {volume.name}",
-  "volume.expanded": "Volume {volume.name} has grown",
+  "volume.expanded": "Volume {volume.name} was expanded",
   "volume.shrunk": "Bricks were removed from volume {volume.name}",
   "volume.brick.replaced": "A brick of volume {volume.name} was replaced",
   "volume.rebalance.started": "A rebalance of volume {volume.name} started",

@@ -59,7 +59,7 @@ function loadCode(section) {
 
 function content(section, rest) {
   if (section && may(section.needs)) return loaded(section.code, view => view(...rest));
-  const text = section ? "Your role does not include this page." : "This page does not exist.";
+  const text = section ? "Your role does not have access to this page." : "This page does not exist.";
   return [pageTitle(section?.title ?? "Not found"), h(".card", empty(text, link("Go to the volumes", "volumes")))];
 }
 

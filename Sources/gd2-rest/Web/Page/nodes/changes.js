@@ -22,7 +22,7 @@ export function addNode() {
         name: "zone",
         label: "Zone",
         isOptional: true,
-        hint: "Groups nodes that fail together, such as a rack.",
+        hint: "A group of nodes that could fail together, such as a rack.",
         when: hasCode,
       },
     ],
@@ -43,7 +43,7 @@ export function addNode() {
             done: made => [
               "Run this as root on the new node, within an hour:",
               copyable(made.command, "join command"),
-              h("p.detail", "It is shown only once, and works once. Treat it like a password."),
+              h("p.detail", "The command is shown only once, and works once. Treat it like a password."),
             ],
           },
   });
@@ -60,7 +60,7 @@ export function editNode(peer) {
         label: "Zone",
         value: zoneOf(peer),
         isOptional: true,
-        hint: "Groups nodes that fail together, such as a rack.",
+        hint: "A group of nodes that could fail together, such as a rack.",
       },
     ],
     request: ({ name, zone }) => {
@@ -71,7 +71,7 @@ export function editNode(peer) {
         path: at`peers/${peer.id}`,
         body,
         command: command("peer edit", [peer.name], body),
-        done: "The node is saved.",
+        done: "The changes were saved.",
         closed: () => go("nodes", name),
       };
     },
@@ -140,7 +140,7 @@ export function saveStore() {
       method: "POST",
       path: "cluster/snapshots",
       command: command("cluster snapshot save"),
-      done: "The snapshot is saved.",
+      done: "The snapshot was saved.",
     }),
   });
 }

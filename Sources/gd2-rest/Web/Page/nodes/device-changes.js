@@ -13,7 +13,7 @@ const pathField = label => ({
   name: "device",
   label,
   placeholder: "/dev/sdb",
-  hint: "A disk, which is formatted, or a directory on a mounted file system, which keeps its contents.",
+  hint: "A disk (gd2 formats it) or a directory on a mounted file system (its contents are kept).",
 });
 const wipeField = {
   name: "wipe",
@@ -31,7 +31,7 @@ function addition(node, { device, wipe }, tags, overcommit) {
     body: { device, tags, ...options },
     danger: isDisk(device) && device,
     command: command("device add", [node, device], { tags: tags.join(","), ...options }),
-    done: `Device ${device} is added.`,
+    done: `Device ${device} was added.`,
   };
 }
 
@@ -54,7 +54,7 @@ function edit(device, body) {
     path: pathOf(device),
     body,
     danger: body.state === "failed" && device.device,
-    done: "The device is saved.",
+    done: "The changes were saved.",
     command: command("device edit", wordsOf(device), { ...body, tags: body.tags && (body.tags.join(",") || ",") }),
   };
 }
@@ -91,7 +91,7 @@ export async function replaceDevice(old) {
         name: "isFailed",
         label: "The old device has failed",
         type: "check",
-        hint: "Data that exists only there is lost.",
+        hint: "Any data that exists only on the old device will be lost.",
       },
     ],
     request: values => {
@@ -132,7 +132,7 @@ export function evacuate(device) {
     title: `Evacuate device ${device.device}`,
     verb: "Move bricks",
     fields: [fenceField],
-    intro: "The device is disabled, and its bricks are rebuilt on other devices. Snapshots are not moved.",
+    intro: "gd2 disables the device and rebuilds its bricks on other devices. Snapshots are not moved.",
     request: values => ({
       method: "POST",
       path: "device-moves",
@@ -154,7 +154,7 @@ export function removeDevice(device) {
       path: pathOf(device),
       command: command("device remove", wordsOf(device)),
       danger: device.device,
-      done: "The device is removed.",
+      done: "The device was removed.",
     }),
   });
 }

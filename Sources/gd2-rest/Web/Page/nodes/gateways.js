@@ -61,7 +61,7 @@ export async function createGateway(next) {
         name: "nodes",
         label: "Nodes",
         value: candidates.join(", "),
-        hint: "They need keepalived, NFS-Ganesha and Samba.",
+        hint: "These nodes need keepalived, NFS-Ganesha and Samba.",
       },
     ],
     request: ({ name, address, nodes }) => ({
@@ -69,7 +69,7 @@ export async function createGateway(next) {
       path: "gateways",
       body: { name, address, nodes: parseList(nodes) },
       command: command("gateway create", [name], { address, nodes: parseList(nodes).join(",") }),
-      done: `Gateway ${name} is created.`,
+      done: `Gateway ${name} was created.`,
       next: next?.(name),
     }),
   });
@@ -91,7 +91,7 @@ export function createSMBUser() {
         path: "smb-users",
         body: { name, password },
         command: command("smb-user create", [name]),
-        done: `SMB user ${name} is created.`,
+        done: `SMB user ${name} was created.`,
       };
     },
   });

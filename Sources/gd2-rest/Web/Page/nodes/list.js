@@ -35,7 +35,7 @@ export function view(name) {
             showsNode: true,
             ifEmpty: all.length
               ? "No device matches."
-              : "There are no devices. Add them on a node's page to create volumes by size.",
+              : "There are no storage devices. Add them on a node's page so that gd2 can create bricks.",
           }),
         ),
       ),
@@ -80,6 +80,6 @@ function quorum(cluster) {
   return h(
     "footer",
     { class: up < voters.length && (cluster.writable ? "warn-text" : "bad-text") },
-    `The store has ${up} of ${count(voters.length, "voter")} up, and needs ${needed} for changes.`,
+    `The configuration store has ${up} of ${count(voters.length, "voter")} up, and needs ${needed} to accept changes.`,
   );
 }

@@ -53,7 +53,7 @@ function content(peer) {
         "Devices",
         action("DeviceAdd", "Add device", () => addDevice(name)),
         loaded(devices, all =>
-          deviceTable(all, { ifEmpty: "This node has no devices. gd2 creates bricks on them for volumes by size." }),
+          deviceTable(all, { ifEmpty: "This node has no storage devices. Add one so that gd2 can create bricks." }),
         ),
       ),
     movesCard(name),

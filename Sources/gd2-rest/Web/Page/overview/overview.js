@@ -30,7 +30,7 @@ export function view() {
     h(".tiles", doctor && healthTile(doctor), nodeTile(peers), volumeTile(summary), samples && capacityTile(samples)),
     doctor?.data?.findings.length > 0 && problemList(doctor.data.findings),
     runningJobs(),
-    samples && charts(samples, "All bricks, counting each replica."),
+    samples && charts(samples, "Totals for all bricks. Each replica counts separately."),
     h(
       ".columns.wide-first",
       card(

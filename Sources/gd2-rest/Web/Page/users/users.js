@@ -8,10 +8,10 @@ import { open } from "../widgets/change.js";
 import { table } from "../widgets/table.js";
 
 const ROLES = {
-  viewer: "Reads everything except users and the history.",
-  operator: "Also starts, stops, tunes and heals volumes, and takes snapshots.",
+  viewer: "Can view everything except users and the history.",
+  operator: "Like a viewer, but can also start, stop, tune and heal volumes, and take snapshots.",
   admin: "Can do everything.",
-  provisioner: "Manages volumes by size, for a volume plugin. Needs volume patterns.",
+  provisioner: "Lets a volume plugin manage volumes on storage devices. Must be limited to certain volumes.",
 };
 
 export function view() {
@@ -74,7 +74,7 @@ function roleFields(user) {
       isOptional: true,
       value: user?.volumes?.join(", "),
       placeholder: "web-*, logs",
-      hint: "Names or prefixes. Leave it empty for the whole cluster.",
+      hint: "Volume names or prefixes. Leave empty to allow the whole cluster.",
     },
   ];
 }
@@ -86,7 +86,7 @@ function setRole(verb, name, { role, volumes }) {
     path: at`users/${name}`,
     body: { role, volumes: volume.length ? volume : undefined },
     command: command(`user ${verb}`, [name], { role, volume }),
-    done: `User ${name} is saved.`,
+    done: `User ${name} was saved.`,
   };
 }
 
@@ -123,7 +123,7 @@ function deleteUser(name) {
       path: at`users/${name}`,
       command: command("user delete", [name]),
       danger: name,
-      done: `User ${name} is deleted.`,
+      done: `User ${name} was deleted.`,
     }),
   });
 }
@@ -156,7 +156,7 @@ function revoke({ user, id }) {
       path: at`users/${user}/tokens/${id}`,
       command: command("user token revoke", [user, id]),
       danger: user,
-      done: "The token is revoked.",
+      done: "The token was revoked.",
     }),
   });
 }

@@ -30,7 +30,7 @@ export async function grow(name) {
         name: "size",
         label: "Size to add",
         placeholder: "50G",
-        hint: `The volume has ${bytes(volume.capacity ?? 0)}.`,
+        hint: `The current size is ${bytes(volume.capacity ?? 0)}.`,
         when: isBySize,
       },
       {
@@ -38,7 +38,7 @@ export async function grow(name) {
         label: "New number of sets",
         isOptional: true,
         when: isBySize,
-        hint: `More than ${sets} adds bricks instead of enlarging the existing ones.`,
+        hint: `A number above ${sets} adds bricks instead of enlarging the existing ones.`,
       },
       bricksField(`One NODE:/PATH per line, in sets of ${count(setSize, "brick")}.`, isFromBricks),
       ...flagFields(isFromBricks),
@@ -49,7 +49,7 @@ export async function grow(name) {
       const { force } = values,
         fence = parseList(values.fence);
       const common = { method: "POST", path: at`volumes/${name}/expand`, danger: fence.length > 0 && name };
-      const added = { done: "The bricks are added. Existing directories use them only after a rebalance.", next };
+      const added = { done: "The bricks were added. Existing directories use them only after a rebalance.", next };
       if (isBySize(values)) {
         const size = parseSize(values.size),
           distribute = values.sets ? parseCount(values.sets, "number of sets") : undefined;

@@ -48,7 +48,7 @@ export function deleteVolume(name, isStarted) {
       path: at`volumes/${name}`,
       command: command("volume delete", [name]),
       danger: name,
-      done: `Volume ${name} is deleted.`,
+      done: `Volume ${name} was deleted.`,
       closed: () => go("volumes"),
     }),
   });

@@ -10,7 +10,7 @@ const LAYOUTS = {
   arbiter: ["Replica 2 + arbiter", "Two copies, and a small third brick that breaks ties. Tolerates one node failure."],
   disperse: ["Dispersed", "Erasure coding uses less space than replicas, but is slower for small files."],
   replica2: ["Replica 2", "Two copies. Risks split brain, so prefer an arbiter."],
-  distribute: ["No redundancy", "One copy. A failed disk loses its files."],
+  distribute: ["No redundancy", "One copy. If a disk fails, the files on it are lost."],
 };
 
 const isBySize = values => values.source === "size",
@@ -41,13 +41,13 @@ export async function createVolume() {
         type: "radio",
         options: { size: "By size", bricks: "From bricks" },
         value: hasDevices ? "size" : "bricks",
-        hint: hasDevices ? "" : "To create volumes by size, first add devices on the nodes' pages.",
+        hint: hasDevices ? "" : "To have gd2 create the bricks, first add storage devices on each node's page.",
       },
       {
         name: "size",
         label: "Size",
         placeholder: "100G",
-        hint: "gd2 creates the bricks on its devices.",
+        hint: "gd2 creates the bricks on the cluster's storage devices.",
         when: isBySize,
       },
       { name: "tags", label: "Device tags", isOptional: true, isAdvanced: true, when: isBySize },
@@ -107,7 +107,7 @@ function request(values) {
     path: "volumes",
     body: { name, force, ...storage.body },
     command: command("volume create", [name, ...layout.words, ...storage.words], { ...storage.flags, force }),
-    done: `Volume ${name} is created. Start it so that clients can mount it.`,
+    done: `Volume ${name} was created. Start it so that clients can mount it.`,
     closed: () => go("volumes", name),
     next: { label: "Start volume…", open: () => startVolume(name) },
   };

@@ -13,7 +13,7 @@ export function healthBadge({ condition, state }) {
 
 export function tolerance({ "tolerated-failures": failures }) {
   if (!isKnown(failures)) return "";
-  return failures ? `Tolerates ${count(failures, "node failure")}` : "Tolerates no node failure";
+  return failures ? `Tolerates ${count(failures, "node failure")}` : "Cannot tolerate a node failure";
 }
 
 export const forecast = ({ "full-at": time }) => (time ? `Full by ${day(time)} at this rate` : "");

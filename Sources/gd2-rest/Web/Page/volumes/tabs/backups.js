@@ -17,7 +17,7 @@ export function backupsTab({ name }) {
         "Backups",
         action("VolumeBackupCreate", "Back up now", () => start(), { style: "primary" }),
         empty(
-          "This volume has no backups. A backup needs a target; to add one, see:",
+          "This volume has no backups. Backups are stored in a target (S3, SFTP or a directory). To add one, see:",
           copyable("glustercli backup target add --help"),
         ),
       );
@@ -91,7 +91,7 @@ function startBackup(name, initial) {
         label: "Target",
         value: initial,
         isOptional: true,
-        hint: "Required if the cluster has several.",
+        hint: "Required if the cluster has more than one backup target.",
       },
     ],
     request: ({ target }) => ({
@@ -108,14 +108,14 @@ function restore(name, { id, target, time, volume }) {
   open({
     title: `Restore the backup of ${moment(time)}`,
     verb: "Start restore",
-    intro: "Existing files are kept, and the restored ones get another name beside them.",
+    intro: "Existing files are kept, and the restored copies are saved next to them under new names.",
     fields: [
-      { name: "path", label: "File or directory", value: "/", hint: "From the volume's root." },
+      { name: "path", label: "File or directory", value: "/", hint: "Relative to the volume's root." },
       {
         name: "to",
         label: "Into volume",
         value: name,
-        hint: "A volume that does not exist is created on the devices.",
+        hint: "If the volume does not exist, gd2 creates it on the cluster's storage devices.",
       },
       { name: "overwrite", label: "Replace existing files instead", type: "check", hint: "--overwrite" },
     ],

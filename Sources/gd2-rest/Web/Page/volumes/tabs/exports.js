@@ -73,7 +73,7 @@ function createExport(volume, gateways) {
         name: "directory",
         label: "Directory",
         value: "/",
-        hint: "From the volume's root. It is created if it is missing.",
+        hint: "Relative to the volume's root. gd2 creates the directory if it does not exist.",
       },
       { name: "name", label: "Name", isOptional: true, hint: "The default is the name of the directory or volume." },
       {
@@ -81,7 +81,7 @@ function createExport(volume, gateways) {
         label: "Clients",
         isOptional: true,
         placeholder: "192.168.7.0/24",
-        hint: "Addresses or subnets. NFS requires them.",
+        hint: "The addresses or subnets that may connect. Required for NFS.",
       },
       { name: "read-only", label: "Read-only", type: "check" },
       {
@@ -119,7 +119,7 @@ function createExport(volume, gateways) {
           clients: parseList(clients).join(","),
           ...flags,
         }),
-        done: made => (made ? ["The export is created. Clients use:", ...addresses(made)] : "The export is created."),
+        done: made => (made ? ["The export was created. Connect to:", ...addresses(made)] : "The export was created."),
       };
     },
   });
@@ -129,13 +129,13 @@ function deleteExport(name) {
   open({
     title: `Delete export ${name}`,
     verb: "Delete export",
-    intro: "Its clients lose access. The files are kept.",
+    intro: "Clients of this export will lose access. The files are kept.",
     request: () => ({
       method: "DELETE",
       path: at`exports/${name}`,
       command: command("export delete", [name]),
       danger: name,
-      done: "The export is deleted.",
+      done: "The export was deleted.",
     }),
   });
 }

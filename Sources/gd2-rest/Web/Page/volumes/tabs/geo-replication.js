@@ -88,7 +88,7 @@ function create(name) {
         name: "remote",
         label: "Secondary volume",
         placeholder: "far1::copy",
-        hint: "HOST::VOLUME. It must be started and empty.",
+        hint: "HOST::VOLUME. The secondary volume must be started and empty.",
       },
       {
         name: "force",
@@ -107,7 +107,7 @@ function create(name) {
         danger: force && volume,
         body: { mastervol: name, remoteuser: user, remotehosts: [{ host }], remotevol: volume, force },
         command: command("geo-replication create", [name, remote], { force }),
-        done: "The session is created. Start it to begin copying.",
+        done: "The session was created. Start it to begin copying.",
       };
     },
   });

@@ -60,8 +60,8 @@ export function healTab({ name, isStarted }) {
           },
           {
             ifEmpty: isCertain
-              ? "No entry is waiting for the self-heal daemons."
-              : "The available bricks list no entries.",
+              ? "No entries are waiting to heal."
+              : "The available bricks report no entries to heal.",
           },
         ),
       ),
@@ -107,7 +107,7 @@ function resolve(name, { file, bricks, reason }) {
         name: "file",
         label: "File",
         value: file,
-        hint: "If a directory has conflicting files, enter the path of such a file.",
+        hint: "If a directory contains conflicting files, enter the path of one of those files.",
       },
       { name: "policy", label: "Keep", type: "radio", options },
       {

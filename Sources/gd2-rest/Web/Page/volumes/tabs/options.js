@@ -99,7 +99,7 @@ function resetOption(name, key) {
       body: { options: [key], force },
       danger: force && name,
       command: command("volume reset", [name, key], { force }),
-      done: `${key} has its default value.`,
+      done: `${key} was reset to its default.`,
     }),
   });
 }

@@ -14,7 +14,7 @@ export function quotaTab({ name, isStarted }) {
       return card(
         "Quota",
         action("QuotaEnable", "Enable quota", () => toggle(name, true), { style: "primary" }),
-        empty("Quota is off. It limits the size of directories, or their number of files."),
+        empty("Quota is off. Enable it to limit a directory's size or number of files."),
       );
     }
     const tools = [
@@ -24,7 +24,7 @@ export function quotaTab({ name, isStarted }) {
     return card(
       "Quota",
       tools,
-      !complete && notice("info", "Existing files are still being counted, so usage is too low."),
+      !complete && notice("info", "Existing files are still being counted, so actual usage may be higher."),
       loaded(use(at`quota/${name}/limit`, { every: 30 }), directories => limits(name, directories)),
     );
   });
@@ -71,7 +71,7 @@ function toggle(name, isOn) {
   open({
     title: `${verb} quota on ${name}`,
     verb: `${verb} quota`,
-    intro: !isOn && "All limits are removed.",
+    intro: !isOn && "All limits will be removed.",
     request: () => ({
       method: isOn ? "POST" : "DELETE",
       path: at`quota/${name}`,
@@ -93,7 +93,7 @@ function setLimit(name, directory = "", initialKind = "size") {
         label: "Directory",
         value: directory,
         placeholder: "/home/ann",
-        hint: "From the volume's root. It must exist.",
+        hint: "An existing directory, relative to the volume's root.",
       },
       { name: "kind", label: "Limit the", type: "radio", options, value: initialKind },
       { name: "limit", label: "Limit", hint: values => (values.kind === "size" ? "Such as 10G." : "Such as 100000.") },
@@ -119,7 +119,7 @@ function removeLimit(name, path, kind) {
       method: "DELETE",
       path: at`quota/${name}/limit?path=${path}&type=${kind}`,
       command: command("volume quota", [name, kind === "size" ? "remove" : "remove-objects", path]),
-      done: "The limit is removed.",
+      done: "The limit was removed.",
     }),
   });
 }

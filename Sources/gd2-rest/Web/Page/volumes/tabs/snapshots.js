@@ -83,7 +83,7 @@ export function takeSnapshot(volume, scheduleName = "") {
       path: "snapshots",
       body: { volname: volume, snapname: name, description, timestamp },
       command: command("snapshot create", [name, volume], { description, timestamp }),
-      done: "The snapshot is taken.",
+      done: "The snapshot was taken.",
     }),
   });
 }
@@ -114,7 +114,7 @@ function clone(name) {
       path: at`snapshots/${name}/clone`,
       body: { clonename },
       command: command("snapshot clone", [clonename, name]),
-      done: `Volume ${clonename} is created.`,
+      done: `Volume ${clonename} was created.`,
       closed: () => go("volumes", clonename),
       next: { label: "Start volume…", open: () => startVolume(clonename) },
     }),
@@ -129,14 +129,14 @@ function restore(volume, name, isStarted) {
   return open({
     title: `Restore ${volume} to snapshot ${name}`,
     verb: "Restore",
-    intro: "Everything written since the snapshot is lost. If in doubt, take another snapshot first.",
+    intro: "Everything written since the snapshot will be lost. If in doubt, take another snapshot first.",
     request: () => ({
       method: "POST",
       path: at`snapshots/${name}/restore`,
       body: {},
       command: command("snapshot restore", [name]),
       danger: volume,
-      done: `Volume ${volume} is restored.`,
+      done: `Volume ${volume} was restored.`,
       next: { label: "Start volume…", open: () => startVolume(volume) },
     }),
   });
@@ -151,7 +151,7 @@ function remove(name) {
       path: at`snapshots/${name}`,
       command: command("snapshot delete", [name]),
       danger: name,
-      done: `Snapshot ${name} is deleted.`,
+      done: `Snapshot ${name} was deleted.`,
     }),
   });
 }
@@ -161,7 +161,7 @@ function schedule(volume) {
     title: `Schedule snapshots of ${volume}`,
     verb: "Save schedule",
     fields: [
-      { name: "name", label: "Name", value: `${volume}-nightly`, hint: "A schedule with this name is replaced." },
+      { name: "name", label: "Name", value: `${volume}-nightly`, hint: "Replaces any schedule with the same name." },
       { name: "every", label: "Interval", value: "1d", hint: "Such as 15m, 6h, 1d or 1w." },
       { name: "time", label: "First time of the day", value: "00:00", hint: "In UTC." },
       { name: "keep", label: "Snapshots to keep", value: "7", hint: "Older ones are deleted." },
@@ -171,7 +171,7 @@ function schedule(volume) {
       path: "snapshot-schedules",
       body: { name, volume, every, at: time, keep: parseCount(keep, "number of snapshots") },
       command: command("snapshot schedule set", [name, volume], { every, at: time, keep }),
-      done: "The schedule is saved.",
+      done: "The schedule was saved.",
     }),
   });
 }
@@ -184,7 +184,7 @@ function unschedule(volume, name) {
       method: "DELETE",
       path: at`snapshot-schedules/${volume}/${name}`,
       command: command("snapshot schedule delete", [name, volume]),
-      done: "The schedule is removed. Its snapshots are kept.",
+      done: "The schedule was removed. Its snapshots are kept.",
     }),
   });
 }
