@@ -62,7 +62,7 @@ shown() {
 }
 for i in 1 2 3; do wait_for 20 bricks shown $i || fail "bricks as h$i shows them: $got"; done
 cli_on 1 peer remove h3 --yes 2>"$E2E_DISK/error"; status=$?
-[ $status = 4 ] && grep -q "has bricks of volume gv0" "$E2E_DISK/error" || fail "h3 is removed with its brick: $(cat "$E2E_DISK/error")"
+[ $status = 4 ] && grep -q "hosts bricks for volume gv0" "$E2E_DISK/error" || fail "h3 is removed with its brick: $(cat "$E2E_DISK/error")"
 
 say "h3 is cut off"
 cut 3

@@ -7,6 +7,6 @@ extension API {
         defaultBody: AttachReq())
     public static let volumeAbandon = APIRoute<String, AttachReq, Void>(
         "VolumeAbandon", .post, "/v1/former-volumes/{name}/abandon",
-        "After the cluster configuration is restored, abandon a volume's newer bricks.",
+        "Stop using the bricks that were added after the restored store snapshot was taken.",
         defaultBody: AttachReq())
 }

@@ -191,7 +191,7 @@ struct PeerChanges: Sendable {
             let names = used.map(\.name.description).sorted().joined(separator: ", ")
             throw GD2Error(
                 .notAllowed,
-                "cannot remove node \(peer.name): it has bricks of "
+                "cannot remove node \(peer.name): it still hosts bricks for "
                     + "\(used.count == 1 ? "volume" : "volumes") \(names); move the bricks to "
                     + "other nodes or delete the volumes first",
                 because: .bricks

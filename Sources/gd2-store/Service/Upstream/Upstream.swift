@@ -131,8 +131,9 @@ final class Upstream: Service, StoreRoute {
             throw RPCError(
                 code: .unavailable,
                 message:
-                    "the store was recovered, restored or moved (epoch \(wanted)), but this "
-                    + "node can reach only the old store, which is still at epoch \(found)"
+                    "this node can reach only an outdated copy of the store (epoch \(found)), "
+                    + "which has since been recovered, restored or moved (epoch \(wanted)); "
+                    + "check the connection to the other nodes"
             )
         }
     }
