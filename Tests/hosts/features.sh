@@ -118,7 +118,7 @@ feature Repair
 check "the failure has no effect" 'glustercli what-if device h1 /mnt/btrfs | grep "^sized .*unavailable .*impossible"'
 check "a delay without a unit is accepted" 'glustercli repair enable --after 30 2>&1 | grep "add a unit"'
 gd2 repair enable --after 1h
-check "the delay is reset" 'glustercli repair enable --at-once 3 | grep "last 1 h"'
+check "the delay is reset" 'glustercli repair enable --at-once 3 | grep "rebuilt 1 h after"'
 gd2 device edit h1 /data/images --state failed
 gd2 task run repair
 check "the failure is not timed" 'glustercli repair status | grep "^h1:/data/images .*marked as failed"'

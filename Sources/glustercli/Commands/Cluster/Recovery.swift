@@ -16,7 +16,7 @@ struct Recovery {
         let source = snapshot.map { "snapshot \($0)" } ?? "this node's copy of the store"
         try common.confirm(
             "Recover the cluster from \(source)? Any newer configuration changes "
-                + "will be lost. Continue only if the other nodes that ran etcd are permanently gone."
+                + "will be lost. Continue only if the other etcd nodes are permanently gone."
         )
         let outcome = try await common.client.send(request).value
         try render(outcome, as: common.output, names: [outcome.message]) { outcome.message + "\n" }
