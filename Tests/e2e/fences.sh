@@ -6,7 +6,9 @@
 # h1, h2 and h3 stay the only voters, so without them h4 and h5 have only their cached state.
 for i in 1 2 3 4 5; do mkdir -p "$E2E_DISK/h$i" && echo 'voters-max = 3' >"$E2E_DISK/h$i/settings"; done
 cluster_start 5
-[ "$(cli_on 1 cluster status -o json | jq -r '.quorum.voters | sort | join(" ")')" = "h1 h2 h3" ] || fail "$(cli_on 1 cluster members)"
+# A busy node omits the voters from its status.
+first_three_vote() { [ "$(cli_on 1 cluster status -o json | jq -r '.quorum.voters | sort | join(" ")')" = "h1 h2 h3" ]; }
+wait_for 30 voters first_three_vote || fail "$(cli_on 1 cluster members)"
 sees_all() { [ "$(cli_on 1 peer list -o json | jq 'map(select(.online)) | length')" = "${1:-5}" ]; }
 spec() { on "$1" python3 Tests/e2e/getspec.py gv0 2>&1; }
 gives() { spec "$1" | grep -q "remote-host \(h$2\|10.9.0.$2\)\$"; }
