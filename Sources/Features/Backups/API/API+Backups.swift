@@ -24,17 +24,17 @@ extension API {
         "Start restoring a volume, a directory, a file or a store snapshot.", status: [202])
     public static let backupPrune = APIRoute<String, Void, BackupJobInfo>(
         "BackupPrune", .post, "/v1/backup-targets/{name}/prune",
-        "Start deleting the backups that the schedules do not keep, and free their space.",
+        "Start deleting expired backups and freeing their space.",
         status: [202])
 
     public static let backupStatusList = APIRoute<Void, Void, [BackupStatus]>(
         "BackupStatusList", .get, "/v1/backups",
-        "List the schedule, last backup and last drill of each volume and target.")
+        "List the schedule, last backup and last drill (test restore) of each volume and target.")
     public static let backupScheduleSet = APIRoute<Void, BackupScheduleReq, BackupStatus>(
         "BackupScheduleSet", .post, "/v1/backup-schedules", "Create or replace a backup schedule.")
     public static let backupScheduleDelete = APIRoute<String, Void, Void>(
         "BackupScheduleDelete", .delete, "/v1/backup-schedules/{name}",
-        "Stop backing up a volume or the store to the named target. The backups are kept.",
+        "Stop backing up a volume or the configuration store to a target. The backups are kept.",
         query: [
             .text("volume", "Name of the volume."),
             .text("store", "`true` selects the store instead of a volume."),
@@ -42,10 +42,10 @@ extension API {
 
     public static let volumeBackupStatus = APIRoute<String, Void, [BackupStatus]>(
         "VolumeBackupStatus", .get, "/v1/volumes/{volume}/backup-status",
-        "Get a volume's schedule, last backup and last drill for each of its targets.")
+        "Get a volume's schedule, last backup and last drill (test restore) for each target.")
     public static let volumeBackupList = APIRoute<String, Void, [BackupInfo]>(
         "VolumeBackupList", .get, "/v1/volumes/{volume}/backups",
-        "List a volume's backups, oldest first. This reads the targets, which takes seconds.",
+        "List a volume's backups, oldest first. Reading the targets can take several seconds.",
         query: [.text("target", "Read only this target.")])
     public static let volumeBackupCreate = APIRoute<String, BackupStartReq, BackupJobInfo>(
         "VolumeBackupCreate", .post, "/v1/volumes/{volume}/backups", "Start a backup of a volume.",
@@ -56,10 +56,11 @@ extension API {
         defaultBody: BackupStartReq(), status: [202], access: RouteAccess(.operator))
     public static let storeBackupCreate = APIRoute<Void, BackupStartReq, BackupJobInfo>(
         "StoreBackupCreate", .post, "/v1/cluster/backups",
-        "Start a backup of the store, which contains the cluster's secrets.",
+        "Start a backup of the configuration store, which contains the cluster's secrets.",
         defaultBody: BackupStartReq(), status: [202])
     public static let storeBackupDrill = APIRoute<Void, BackupStartReq, BackupJobInfo>(
         "StoreBackupDrill", .post, "/v1/cluster/backup-drills",
-        "Start a drill of the last good backup of the store.", defaultBody: BackupStartReq(),
+        "Start a drill (test restore) of the last good backup of the configuration store.",
+        defaultBody: BackupStartReq(),
         status: [202])
 }

@@ -22,8 +22,9 @@ struct BackupCommand: AsyncParsableCommand {
         ])
 
     static func storePrompt(_ target: String?) -> String {
-        "Back up the store to \(target ?? "its target")? It contains the cluster's secrets, so "
-            + "anyone who can read that repository with its password can take over the cluster."
+        "Back up the configuration store to \(target ?? "its target")? "
+            + "The backup contains the cluster's secrets, "
+            + "so anyone with access to the repository and its password can take over the cluster."
     }
 }
 

@@ -38,13 +38,14 @@ struct BackupRestore: AsyncParsableCommand {
     @Option(parsing: .upToNextOption, help: "The bricks of a new volume, as HOST:/PATH.")
     var bricks: [String] = []
     @Option(
-        help: "Create the volume on devices with this size, such as 100G (default: saved size).",
+        help: "Create a volume of this size on devices, such as 100G "
+            + "(default: the size saved in the backup).",
         transform: { try SizeArgument($0).bytes })
     var size: UInt64?
     @Flag(help: "Create brick directories that don't exist.") var createBrickDir = false
     @Flag(help: "Allow bricks on the root file system.") var allowRootDir = false
     @Flag(help: "Allow mount points as bricks.") var allowMountAsBrick = false
-    @Flag(help: "Skip the checks on new bricks, as volume create does.") var force = false
+    @Flag(help: "Skip the checks on new bricks, like volume create --force.") var force = false
     @OptionGroup var bandwidth: BackupLimitOption
 
     func request() throws -> BackupRestoreReq {

@@ -7,7 +7,7 @@ import RESTAPI
 struct BackupScheduleCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "schedule",
-        abstract: "Create or replace the backup schedule of a volume or the store.",
+        abstract: "Create or replace the backup schedule of a volume or the configuration store.",
         discussion: """
             Example: glustercli backup schedule gv0 --target offsite --every 1d --keep-daily 7 \
             --keep-monthly 12
@@ -21,7 +21,9 @@ struct BackupScheduleCommand: AsyncParsableCommand {
     @Option(help: "The target (required if there are several).", completion: .backupTargets)
     var target: String?
     @Option(help: "The time between backups, such as 6h, 1d or 1w.") var every: String
-    @Option(help: "The time of the day's first backup, as HH:MM in UTC (default: now, then 00:00).")
+    @Option(
+        help: "The time of the day's first backup, as HH:MM in UTC. "
+            + "Defaults to 00:00, with one additional backup that starts immediately.")
     var at: String?
     @Option(help: "Time between test restores, or never (default: 1w).") var drillEvery: String?
     @Option(help: "Keep this many of the newest backups.") var keepLast: Int?
@@ -59,7 +61,8 @@ struct BackupScheduleCommand: AsyncParsableCommand {
 
 struct BackupUnschedule: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "unschedule", abstract: "Stop backing up a volume or the store to a target.",
+        commandName: "unschedule",
+        abstract: "Stop backing up a volume or the configuration store to a target.",
         discussion: """
             Example: glustercli backup unschedule gv0 --target offsite
             Existing backups are kept and no longer expire. Their health warnings are cleared.

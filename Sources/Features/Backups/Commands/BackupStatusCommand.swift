@@ -7,7 +7,7 @@ import RESTAPI
 struct BackupStatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
-        abstract: "Show the schedules, and the last good backups and drills.",
+        abstract: "Show backup schedules, and the last good backups and drills (test restores).",
         discussion: "Example: glustercli backup status gv0")
 
     @OptionGroup var common: CommonOptions

@@ -57,7 +57,7 @@ enum BackupHealth {
             finding(
                 code: "BACKUP_FAILED", isError: operation != .prune, volume,
                 why: "the last \(operation) \(place) failed: \(outcome.text); \(ages)",
-                next: outcome.next ?? "fix the cause, then run it again",
+                next: outcome.next ?? "fix the cause, then run the \(operation) again",
                 command: "glustercli backup \(commands[operation] ?? "")")
         }
         let late: [(BackupRun.Operation, Bool)] = [
@@ -68,7 +68,7 @@ enum BackupHealth {
             all += finding(
                 code: "BACKUP_OVERDUE", isError: operation == .backup, volume,
                 why: "the \(operation) \(place) is overdue: \(ages)",
-                next: "check for a slow job (glustercli job list), or run it now",
+                next: "check for a slow job (glustercli job list), or start the \(operation) now",
                 command: "glustercli backup \(commands[operation] ?? "")")
         }
         return all

@@ -26,8 +26,10 @@ struct BackupNodes {
         guard !voters.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "only voters have store snapshots, but none uses target \(target.name); add one "
-                    + "with glustercli backup target set \(target.name) --nodes")
+                "only etcd voters have store snapshots, and no voter uses target \(target.name); "
+                    + "add a voter to the target with "
+                    + "glustercli backup target set \(target.name) --nodes"
+            )
         }
         return try await first(of: voters, preferring: [])
     }

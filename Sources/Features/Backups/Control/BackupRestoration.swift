@@ -41,7 +41,7 @@ struct BackupRestoration {
         (run.backup, run.limit) = (entry.id, limit)
         notes = ["using backup \(entry.id.prefix(8)) from \(entry.seconds.utcText)"]
         if entry.receipt == nil {
-            notes.append("that backup is incomplete: some files are missing")
+            notes.append("the selected backup is incomplete: some files are missing")
         }
         do throws(GD2Error) {
             if let source = request.volume {
@@ -101,7 +101,9 @@ struct BackupRestoration {
         (run.restore, run.volume) = (restore, volume?.id)
         guard let volume else {
             guard let shape = BackupShape(tags: entry.tags) else {
-                throw GD2Error(.conflict, "the backup's layout is unknown; create the volume first")
+                throw GD2Error(
+                    .conflict,
+                    "the backup does not record the volume's layout; create the volume first")
             }
             creation = try shape.request("\(try Snapshot.name(name, of: "volume"))", request)
             return
@@ -130,7 +132,8 @@ struct BackupRestoration {
             let found = entries.filter { id.count >= 4 && $0.id.hasPrefix(id) }
             guard found.count == 1 else {
                 throw GD2Error(
-                    .notFound, "\(target.name) has no backup of \(subject) with that ID; \(see)")
+                    .notFound,
+                    "target \(target.name) has no backup of \(subject) with that ID; \(see)")
             }
             return found[0]
         }
@@ -140,13 +143,14 @@ struct BackupRestoration {
         guard let newest = candidates.max(by: { $0.seconds < $1.seconds }) else {
             let time = moment.map { " up to \($0.utcText)" } ?? ""
             throw GD2Error(
-                .notFound, "\(target.name) has no complete backup of \(subject)\(time); \(see)")
+                .notFound,
+                "target \(target.name) has no complete backup of \(subject)\(time); \(see)")
         }
         guard candidates.allSatisfy({ $0.tags["origin"] == newest.tags["origin"] }) else {
             throw GD2Error(
                 .conflict,
-                "\(target.name) has backups of \(subject) from several origins, such as other "
-                    + "clusters; choose one with --id (\(see))")
+                "target \(target.name) has backups of \(subject) from more than one source, "
+                    + "such as different clusters; choose a backup with --id (\(see))")
         }
         return newest
     }

@@ -108,7 +108,8 @@ enum BackupRoutes {
         try records.requireRoom(for: run)
         do throws(GD2Error) {
             guard operation == .backup || plan.good != nil else {
-                throw GD2Error(.conflict, "there is no good backup; run glustercli backup create")
+                throw GD2Error(
+                    .conflict, "there is no good backup to test; run glustercli backup create")
             }
             _ = try await BackupNodes(target: target, core: core).choose(near: volume)
             guard operation == .backup, let volume else { return (run, volume, []) }

@@ -110,11 +110,13 @@ struct BackupTargetChange {
                     + "glustercli backup list \(target.name)"
         )
         if location.kind == .directory, target.nodes.count == 1 {
-            notes.append("only \(core.peerName(node)) uses this directory; --nodes adds more")
+            notes.append(
+                "only \(core.peerName(node)) uses this directory; "
+                    + "to add more nodes, use --nodes")
         }
         notes.append(
-            "KEEP A COPY OF THE PASSWORD OUTSIDE THIS CLUSTER. Without it, no backup can be "
-                + "restored after the cluster is lost, and gd2 never shows it")
+            "KEEP A COPY OF THE PASSWORD OUTSIDE THIS CLUSTER. gd2 never displays the password, "
+                + "and you cannot restore any backup without it if the cluster is lost")
     }
 
     private func requireRoom(in records: BackupRecords) throws(GD2Error) {
@@ -180,7 +182,8 @@ struct BackupTargetChange {
             try require(
                 location.kind == .s3 && certificates.contains("BEGIN CERTIFICATE")
                     && certificates.utf8.count <= BackupLimits.certificatesBytes,
-                "--ca-cert applies only to S3, and needs up to 64 KiB of PEM certificates")
+                "--ca-cert applies only to S3, and must be a PEM certificate file "
+                    + "of at most 64 KiB")
         }
         let values = [
             secrets.password, secrets.accessKeyID, secrets.secretAccessKey, secrets.sshKey,
@@ -188,7 +191,7 @@ struct BackupTargetChange {
         ].compactMap(\.self)
         try require(
             values.allSatisfy { $0.utf8.count <= BackupLimits.secretBytes && !$0.utf8.contains(0) },
-            "a secret can have up to 16 KiB, without NUL bytes")
+            "each credential must be at most 16 KiB and must not contain NUL bytes")
         try require(
             location.kind != .directory || !target.nodes.isEmpty,
             "a directory target needs at least one node")

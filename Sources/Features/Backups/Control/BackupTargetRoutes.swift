@@ -69,7 +69,7 @@ enum BackupTargetRoutes {
         plan: { call, core in
             let (run, notes) = try await pruning(call, core)
             let text =
-                "the backups in \(run.target) that the schedules do not keep would be deleted"
+                "expired backups in target \(run.target) would be deleted"
             return DryRunInfo(
                 changes: [PendingChange(.delete, "backup-target/\(run.target)", text)], notes: notes
             )
@@ -92,7 +92,11 @@ enum BackupTargetRoutes {
         let isHeld = records.plans.values.contains {
             $0.target == run.target && $0.drillFailure != nil
         }
-        return (run, isHeld ? ["a volume whose last drill failed keeps all its backups"] : [])
+        return (
+            run,
+            isHeld
+                ? ["no backups are deleted for volumes whose last drill (test restore) failed"] : []
+        )
     }
 
     private static func removable(

@@ -25,7 +25,8 @@ extension BackupRecord {
         for (key, text) in settings {
             // The decoder's error could quote a secret.
             guard let record = try? JSONDecoder().decode(Self.self, from: Data(text.utf8)) else {
-                throw GD2Error(.internal, "store record backups/\(kind)/\(key) is damaged")
+                throw GD2Error(
+                    .internal, "record backups/\(kind)/\(key) in the store (etcd) is damaged")
             }
             records[key] = record
         }

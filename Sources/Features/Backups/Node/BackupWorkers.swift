@@ -76,7 +76,8 @@ struct BackupWorkers {
         defer { remove(name) }
         let arguments = try await Self.lock.run(for: base) { () throws(GD2Error) in
             guard names.count(where: { $0.hasPrefix(Self.callPrefix) }) < BackupLimits.calls else {
-                throw GD2Error(.tooManyRequests, "too many requests are reading targets; try again")
+                throw GD2Error(
+                    .tooManyRequests, "too many concurrent requests to backup targets; try again")
             }
             return try await prepare(spec, as: name)
         }

@@ -27,7 +27,8 @@ extension NodePart {
         ],
         reconcilers: [
             NodeReconciler(
-                "backup-workers", summary: "Renews the leases of backup workers, or stops them.",
+                "backup-workers",
+                summary: "Renews each backup worker's lease, or stops the worker.",
                 schedule: .every(.seconds(15)), deadline: .seconds(60)
             ) { node in
                 guard !BackupWorkers(node: node).names.isEmpty else { return [] }

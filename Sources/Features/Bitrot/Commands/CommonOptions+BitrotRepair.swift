@@ -31,7 +31,7 @@ extension BitrotRepairInfo {
     var text: String {
         let lines = files.map { file in
             file.problem.map { "\(file.name): not repaired: \($0)\n" }
-                ?? "\(file.name): moved aside, healing from the other bricks\n"
+                ?? "\(file.name): corrupted copy moved aside; healing from the other bricks\n"
         }
         return lines.isEmpty && missing.isEmpty ? "no corrupted files\n" : lines.joined()
     }

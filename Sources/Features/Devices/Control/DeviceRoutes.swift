@@ -167,7 +167,9 @@ enum DeviceRoutes {
             throw GD2Error(.conflict, "device \(peer.name):\(path) already exists")
         }
         if let wipe = request.wipe, try valid(wipe) != path {
-            throw GD2Error(.invalid, "\(refusal): --wipe must specify the same disk (\(path))")
+            throw GD2Error(
+                .invalid,
+                "\(refusal): --wipe must specify the same disk that you are adding (\(path))")
         }
         var setup = DeviceSetup(
             path: path, mayWipe: request.wipe != nil, isPlan: isPlan, others: others)

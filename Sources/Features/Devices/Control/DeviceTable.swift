@@ -13,7 +13,8 @@ struct DeviceTable<Record: Codable & Sendable>: Sendable {
         for (key, text) in try await core.settings(name) {
             do { records[key] = try JSONDecoder().decode(Record.self, from: Data(text.utf8)) } catch
             {
-                throw GD2Error(.internal, "cannot decode record \(key) in \(name): \(error)")
+                throw GD2Error(
+                    .internal, "cannot decode store record \(key) in table \(name): \(error)")
             }
         }
         return records
@@ -25,7 +26,8 @@ struct DeviceTable<Record: Codable & Sendable>: Sendable {
         do {
             text = try record.map { String(decoding: try JSONEncoder().encode($0), as: UTF8.self) }
         } catch {
-            throw GD2Error(.internal, "cannot encode record \(key) in \(name): \(error)")
+            throw GD2Error(
+                .internal, "cannot encode store record \(key) in table \(name): \(error)")
         }
         try await core.setSettings([key: text], name)
     }

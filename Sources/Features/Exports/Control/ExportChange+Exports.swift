@@ -116,8 +116,10 @@ extension ExportChange {
         if let other = overlapping.min(by: { $0.name < $1.name }) {
             throw GD2Error(
                 .conflict,
-                "\(refusal): gateway \(other.gateway) serves \(other.source) over SMB, and two "
-                    + "gateways do not share SMB locks; use --gateway \(other.gateway)")
+                "\(refusal): gateway \(other.gateway) serves \(other.source) over SMB, "
+                    + "and different gateways do not share SMB locks; "
+                    + "use --gateway \(other.gateway)"
+            )
         }
     }
 
@@ -152,7 +154,7 @@ extension ExportChange {
         if !inner.isEmpty {
             plan.notes.append(
                 "this export includes the files of \(inner.listed), "
-                    + "whose restrictions do not apply to its clients")
+                    + "whose restrictions do not apply to this export's clients")
         }
     }
 
@@ -166,7 +168,7 @@ extension ExportChange {
             throw GD2Error(
                 .invalid,
                 "client address \(text.debugDescription) would allow all of \(subnet); "
-                    + "correct the prefix length, or pass \(subnet) if you mean that")
+                    + "correct the prefix length, or pass \(subnet) to allow the whole subnet")
         }
         return subnet
     }

@@ -17,7 +17,7 @@ enum ExportHealth {
                 FeatureFinding(
                     code: "EXPORT_FAILED", isError: true, volume: storage.name, why: error.message,
                     next: "the gateways are still using their last configuration; "
-                        + "see how to repair or delete the damaged store record",
+                        + "to learn how to repair or delete the damaged etcd record, run",
                     command: "glustercli explain EXPORT_FAILED")
             ]
         }
@@ -83,7 +83,7 @@ enum ExportHealth {
                 code: "FAILOVER_SLOW", isError: false, volume: volume.name,
                 why: "the volume's TCP timeouts are long enough to stall a gateway if a node fails",
                 next: "shorten the timeouts with this command, "
-                    + "then move each gateway to another node to apply them",
+                    + "then move each gateway to another node to apply the new timeouts",
                 command: "glustercli volume set \(volume.name) " + pairs.joined(separator: " "))
         ]
     }

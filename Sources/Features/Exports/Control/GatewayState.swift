@@ -38,7 +38,7 @@ struct GatewayState {
             let report = reports[member.peer] ?? GatewayReport(.unknown)
             var info = GatewayNodeInfo(name: core.peerName(member.peer), state: report.state)
             let count = report.failedExports.count
-            let more = count > 1 ? "; \(count) exports have failed, see glustercli doctor" : ""
+            let more = count > 1 ? "; \(count) exports have failed (see glustercli doctor)" : ""
             let failed = report.failedExports.min { $0.key < $1.key }
             info.problem = report.problem ?? failed.map { "export \($0): \($1)\(more)" }
             if report.revision > gateway.revision, info.problem == nil {

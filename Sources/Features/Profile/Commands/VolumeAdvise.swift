@@ -78,7 +78,8 @@ extension TuningAdvice {
         case .applyGroup: "apply the group \(group ?? "")"
         case .alreadyApplied: "no changes needed; the recommended option group is already applied"
         case .defaults where appliedGroups.isEmpty: "the defaults are right for this workload"
-        case .defaults: "no changes suggested; no option group beat the defaults for this workload"
+        case .defaults:
+            "no changes suggested; no option group outperformed the defaults for this workload"
         case .keepOptions: "keep the current options"
         case .tooLittleData: "not enough data; run your usual workload, then try again"
         }

@@ -7,7 +7,7 @@ import RESTAPI
 struct VolumeAttach: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "attach",
-        abstract: "Recover a volume that is missing or outdated after a store restore.",
+        abstract: "Recover a volume that is missing or outdated after restoring the store (etcd).",
         discussion: """
             Example: glustercli volume attach gv0
             Writes the bricks and options that the volume's nodes last used back to the store. \
@@ -34,7 +34,7 @@ struct VolumeAttach: AsyncParsableCommand {
 struct VolumeAbandon: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "abandon",
-        abstract: "After a store restore, abandon bricks that were added since the store snapshot.",
+        abstract: "Abandon bricks that were added after the restored store snapshot was taken.",
         discussion: """
             Example: glustercli volume abandon gv0 --discard-data
             The volume keeps the topology in the restored store. If the store does not have the \

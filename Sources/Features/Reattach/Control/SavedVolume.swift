@@ -178,7 +178,8 @@ struct SavedVolume: Sendable {
         }
         let losses =
             running.map {
-                "brick \(core.name(of: $0)) may contain files written since the store restore, "
+                "brick \(core.name(of: $0)) may contain files written "
+                    + "since the store (etcd) was restored, "
                     + "and attaching would remove this brick from the volume"
             }
             + newest.topology.bricks.filter { !peers.contains($0.peer) }.map {
@@ -225,8 +226,10 @@ struct SavedVolume: Sendable {
                 "cannot attach volume \(newest.name): too many bricks of a replica or disperse "
                     + "set are unavailable (\(places)); "
                     + (isDeleted
-                        ? "start their nodes (if the trash was emptied, the bricks are gone)"
-                        : "start their nodes, or add them to the cluster again"))
+                        ? "start the nodes that host these bricks "
+                            + "(if the trash was emptied, the bricks are gone)"
+                        : "start the nodes that host these bricks, "
+                            + "or add those nodes back to the cluster"))
         }
     }
 }

@@ -83,7 +83,9 @@ final class BackupRunner: Sendable {
         guard let result = try await FinishedBackupRun.all(core)[key] else {
             return .failed(
                 GD2Error(
-                    .conflict, "the job has no record in the store; see glustercli backup status")
+                    .conflict,
+                    "cannot find the job's result in the store (etcd); see glustercli backup status"
+                )
             )
         }
         return switch result.outcome.state {

@@ -21,7 +21,8 @@ extension BackupStep {
             if volume.head.state != .started { try await core.setStarted(true, volume, for: call) }
         } catch {
             return try await end(
-                failure(error.message, next: "fix that, then restore again with --with-options"))
+                failure(
+                    error.message, next: "fix the cause, then restore again with --with-options"))
         }
         return try await update { run, _ in
             run.node = nil

@@ -148,7 +148,7 @@ struct BackupStep {
     /// The node can no longer confirm its run in the store, so its worker pauses by itself.
     private func awaitLease() async throws(GD2Error) -> Workflow.State? {
         guard runner.hasWaited(.lease, of: run.key, for: BackupLimits.takeoverWait) else {
-            return waiting("waiting for the lease of the unreachable node to expire")
+            return waiting("waiting for the unreachable node's lease on this job to expire")
         }
         runner.endWait(.lease, of: run.key)
         return try await update(loseWorker)
@@ -175,7 +175,7 @@ struct BackupStep {
             guard restore.isPrepared else { return try await prepareVolume(report.definition) }
             outcome = await completeVolume(report.definition, outcome)
         } else if case .live(let reason) = run.source {
-            outcome.text += "; its files are not from one moment, because \(reason)"
+            outcome.text += "; the backup is not a point-in-time copy, because \(reason)"
         } else if run.volume == nil, run.operation == .restore {
             outcome.text += " on \(name)"
         }

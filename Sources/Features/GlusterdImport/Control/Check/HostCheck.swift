@@ -99,7 +99,7 @@ struct HostCheck {
             }
             return warning(
                 .settingLeft, "gd2 ignores option \(detail) \(value) in \(path)",
-                next ?? "gd2 has no equivalent option; check whether you still need this one")
+                next ?? "gd2 has no equivalent option; check whether you still need the setting")
         case .mountBroker:
             let user = detail.drop { $0 != "." }.dropFirst()
             return warning(

@@ -32,7 +32,8 @@ struct VolumeCheck: Sendable {
                         + "which makes glusterd reject the peer",
                     next: isTie
                         ? "check which node has the correct configuration, then stop glusterd "
-                            + "and copy that node's /var/lib/glusterd/vols/\(name) to the others"
+                            + "and copy that node's /var/lib/glusterd/vols/\(name) "
+                            + "to the other nodes"
                         : "the import uses the configuration on \(copies.kept[0]); check that it "
                             + "is the correct one",
                     "cat /var/lib/glusterd/vols/\(name)/info", isError: isTie))
