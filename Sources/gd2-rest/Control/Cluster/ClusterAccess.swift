@@ -43,7 +43,9 @@ final class ClusterAccess: Sendable {
         guard state.selfPeer != nil else {
             throw GD2Error(
                 .unavailable,
-                "this node is not registered in the store yet; see systemctl status gd2-store")
+                "this node is not registered in the store (etcd) yet; "
+                    + "see systemctl status gd2-store"
+            )
         }
         return state
     }

@@ -105,13 +105,13 @@ struct ClusterSummary {
             let unreachable = names.isEmpty ? "" : "; unreachable: \(names)"
             warnings.append(
                 quorum.voters.count == 1
-                    ? "the store's only voter, \(quorum.voters[0]), is unreachable; \(meaning)"
-                    : "\(quorum.votersUp) of \(quorum.voters.count) store voters "
+                    ? "the only etcd voter, \(quorum.voters[0]), is unreachable; \(meaning)"
+                    : "\(quorum.votersUp) of \(quorum.voters.count) etcd voters "
                         + (quorum.votersUp == 1 ? "is" : "are")
                         + " reachable (quorum is \(quorum.votersNeeded)\(unreachable)); \(meaning)")
         }
         if store?.spaceAlarm == true {
-            warnings.append("the store is full; see docs/operators/gd2-store.md")
+            warnings.append("the store (etcd) is full; see docs/operators/gd2-store.md")
         }
         return warnings
     }

@@ -19,7 +19,10 @@ struct RestorePreview {
     func notes(_ state: ClusterState, _ view: MirrorView) -> [String] {
         let unknown = "after the restore, run glustercli doctor to check for stopped volumes"
         guard let identity = view.identity else {
-            return ["this node has no copy of the store to compare with the snapshot; \(unknown)"]
+            return [
+                "this node has no copy of the cluster configuration "
+                    + "to compare with the snapshot; \(unknown)"
+            ]
         }
         let volumes = state.volumes.values.filter { $0.head.snapshot == nil }
         let notes = volumes.sorted { $0.name < $1.name }.compactMap { volume in

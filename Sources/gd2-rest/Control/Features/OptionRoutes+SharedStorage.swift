@@ -52,8 +52,9 @@ extension OptionRoutes {
         else { return }
         throw GD2Error(
             .conflict,
-            "cannot reset \(key) while shared storage is enabled; to turn it off and "
-                + "delete volume \(SharedStorage.volumeName), set the option to disable")
+            "cannot reset \(key) while shared storage is enabled; "
+                + "to turn off shared storage and delete volume \(SharedStorage.volumeName), "
+                + "set the option to \"disable\"")
     }
 
     private func sharedStorage(in spec: [String: String]) throws -> SharedStorageChange? {

@@ -66,7 +66,8 @@ enum HealRoutes {
     private static func report(_ call: RouteCall, _ core: any VolumeCore) async throws -> HealReport
     {
         guard let view = HealReport.View(rawValue: call.query["view"] ?? "entries") else {
-            throw GD2Error(.invalid, "invalid view: expected entries, summary or split-brain")
+            throw GD2Error(
+                .invalid, "invalid view parameter: expected entries, summary or split-brain")
         }
         let format = call.query["format"] ?? "text"
         guard format == "text" || format == "xml" else {

@@ -128,7 +128,7 @@ extension Diagnosis {
             why: "the file system that holds /var/lib/gd2 has only \(free >> 20) MiB free; "
                 + (isError
                     ? "gd2 can no longer save its state, and etcd on this node will exit"
-                    : "if it fills up, gd2 will be unable to save its state"),
+                    : "if the file system fills up, gd2 will be unable to save its state"),
             next: "free up space or grow the file system; to see disk usage on \(name), run",
             command: "du -xhd1 /var")
     }

@@ -39,7 +39,7 @@ extension Diagnosis {
         let more = keys.count - Limits.keysNamed
         return Finding(
             code: .recordUnreadable, severity: .error, object: .cluster,
-            why: "cannot read these store records, "
+            why: "cannot read these etcd records, "
                 + "which are damaged or were written by a newer gd2 version: "
                 + named + (more > 0 ? " and \(more) more" : "")
                 + "; the affected objects are hidden and cannot be changed, but their bricks keep "
@@ -79,8 +79,9 @@ extension Diagnosis {
     private func noQuorum(_ quorum: HealthFacts.Quorum, _ message: String) -> Finding {
         let next =
             quorum.voters == 1
-            ? "check gd2-etcd on the only voter (journalctl -u gd2-etcd); to find the voter, run"
-            : "bring the unreachable voters back online; if they are permanently lost, "
+            ? "check gd2-etcd on the only etcd voter (journalctl -u gd2-etcd); "
+                + "to find that node, run"
+            : "bring the unreachable etcd voters back online; if they are permanently lost, "
                 + "use glustercli cluster recover as a last resort to continue with this node "
                 + "alone (see docs/operators/recovery.md); to list the voters, run"
         return Finding(
@@ -96,7 +97,7 @@ extension Diagnosis {
     private func status(of quorum: HealthFacts.Quorum) -> String {
         let names = quorum.unreachable.joined(separator: ", ")
         let unreachable = names.isEmpty ? "" : "; unreachable: \(names)"
-        return "\(quorum.up) of \(quorum.voters.counted("store voter")) "
+        return "\(quorum.up) of \(quorum.voters.counted("etcd voter")) "
             + "\(quorum.up == 1 || quorum.voters == 1 ? "is" : "are") reachable "
             + "(quorum is \(quorum.needed)\(unreachable))"
     }
@@ -111,9 +112,11 @@ extension Diagnosis {
             code: .voterUnreachable, severity: .warning, object: .cluster,
             why: "\(status(of: quorum)); \(meaning)",
             next: (quorum.unreachable.isEmpty
-                ? "start the unreachable voter"
+                ? "start the unreachable etcd voter"
                 : "start the unreachable node, or run systemctl status gd2-etcd on it")
-                + (hasSpare ? "; if it stays down, another node will replace it as a voter" : "")
+                + (hasSpare
+                    ? "; if the node stays down, another node will replace it as an etcd voter"
+                    : "")
                 + "; to list the voters, run",
             command: "glustercli cluster members", node: quorum.unreachable.first)
     }
@@ -184,7 +187,7 @@ extension Diagnosis {
                 ?? "no reachable node has a store snapshot",
             next:
                 "check the gd2-store log for snapshot failures; "
-                + "to take a snapshot now, run this command on a voter",
+                + "to take a snapshot now, run this command on a node that is an etcd voter",
             command: "glustercli cluster snapshot save")
     }
 
@@ -193,8 +196,8 @@ extension Diagnosis {
         return Finding(
             code: .twoNodesWithoutWitness, severity: .warning, object: .cluster,
             why:
-                "the cluster has two nodes and only one voter; if the voter fails, the "
-                + "configuration cannot be changed",
+                "the cluster has two nodes and only one etcd voter; "
+                + "if the voter fails, the configuration cannot be changed",
             next:
                 "add a third node, which can be a witness without bricks "
                 + "(see docs/operators/nodes.md); to create a join token, run",

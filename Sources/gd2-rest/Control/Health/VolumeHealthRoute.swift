@@ -54,7 +54,9 @@ struct VolumeHealthRoute: Sendable {
         let (show, withBricks) = (call.query["show"]?.lowercased(), try call.flag("bricks"))
         if let show, !["started", "stopped", "unhealthy"].contains(show) {
             throw GD2Error(
-                .invalid, "invalid show \"\(show)\": expected started, stopped or unhealthy")
+                .invalid,
+                "invalid value \"\(show)\" for parameter show: "
+                    + "expected started, stopped or unhealthy")
         }
         var peer: PeerID?
         if let name = call.query["node"] {

@@ -83,7 +83,8 @@ struct JobRoutes: Sendable {
         guard let text = call.query["wait"] else { return nil }
         guard let seconds = Int(text), seconds >= 0 else {
             throw GD2Error(
-                .invalid, "invalid value \"\(text)\" for wait: expected a number of seconds")
+                .invalid,
+                "invalid value \"\(text)\" for parameter wait: expected a number of seconds")
         }
         return min(seconds, Limits.jobWaitSeconds)
     }
@@ -171,15 +172,15 @@ struct JobRoutes: Sendable {
         if job.task != nil {
             return GD2Error(
                 .conflict,
-                "cannot cancel job \(job.id) (\(what)): it cannot be rolled back; use the "
-                    + "operation's stop command, such as glustercli volume rebalance VOLUME stop"
+                "cannot cancel job \(job.id) (\(what)): the operation cannot be rolled back; "
+                    + "use its stop command, such as glustercli volume rebalance VOLUME stop"
             )
         }
         guard job.isCommitted else { return nil }
         return GD2Error(
             .conflict,
-            "cannot cancel job \(job.id) (\(what)): it is already committed and will run to "
-                + "completion"
+            "cannot cancel job \(job.id) (\(what)): "
+                + "the change is already committed, and the job will run to completion"
         )
     }
 }

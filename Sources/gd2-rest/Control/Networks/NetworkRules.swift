@@ -34,7 +34,9 @@ extension NetworkMap {
         // GlusterFS cannot match IPv6 prefixes (common-utils.c, `gf_is_ip_in_net`).
         guard !volume.usesIPv6 else {
             throw GD2Error(
-                .invalid, "\(option) does not support IPv6; list the clients in auth.allow instead")
+                .invalid,
+                "\(option) cannot be used because the volume uses IPv6; "
+                    + "list the clients in auth.allow instead")
         }
     }
 

@@ -25,8 +25,8 @@ struct GlusterFindings: Sendable {
             guard assumed.opVersion != opVersion else { return nil }
             return FindingInfo(
                 code: "GLUSTER_UNSUPPORTED", severity: "warning", kind: "node", name: node.name,
-                why: "GlusterFS \(opVersion / 10_000) is not supported; gd2 treats it as version "
-                    + "\(assumed.major)",
+                why: "GlusterFS \(opVersion / 10_000) is not supported; "
+                    + "gd2 treats it as GlusterFS \(assumed.major)",
                 next: "install GlusterFS \(supported), or upgrade gd2; "
                     + "to see the op-version of each node, run",
                 command: "glustercli cluster op-version")

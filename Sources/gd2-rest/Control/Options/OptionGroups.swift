@@ -30,7 +30,8 @@ struct OptionGroups: Sendable {
                 case "on": spec.set.merge(group.options) { $1 }
                 case "off": spec.reset += group.options.keys
                 default:
-                    throw GD2Error(.invalid, "group \(name) must be on or off, not \"\(value)\"")
+                    throw GD2Error(
+                        .invalid, "option group \(name) must be on or off, not \"\(value)\"")
                 }
             } else {
                 named[name] = value

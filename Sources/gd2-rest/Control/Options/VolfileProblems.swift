@@ -40,7 +40,8 @@ struct VolfileProblems: Sendable {
 
     private static func finding(_ problem: VolfileProblem, others: Int) -> FindingInfo {
         let restart =
-            "stop and start the volume, or enter and exit maintenance on one node at a time"
+            "stop and start the volume, "
+            + "or put each node into maintenance and take it out again, one node at a time"
         let next =
             switch problem.kind {
             case .rejected:

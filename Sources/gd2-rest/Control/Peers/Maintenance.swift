@@ -87,7 +87,8 @@ struct Maintenance {
     /// The store must stay writable when the node goes down.
     private func voterProblem(_ peer: Peer) async -> String? {
         guard let probed = await peers.local.patient.peers() else {
-            return "gd2-store did not report which voters are online, so store quorum is unknown"
+            return "gd2-store did not report which voters are online, "
+                + "so gd2 cannot check whether etcd would keep quorum"
         }
         guard probed[peer.id]?.role == .voter else { return nil }
         let voters = probed.values.filter { $0.role == .voter }

@@ -86,7 +86,8 @@ final class Session: Service {
         } while (try? await clock.sleep(Limits.sessionPoll)) != nil
         throw GD2Error(
             .unavailable,
-            "the store is read-only: this node is reconnecting because its session expired; "
+            "the store is read-only: "
+                + "this node is reconnecting because its etcd session expired; "
                 + "try again shortly, or see glustercli cluster status"
         )
     }

@@ -60,7 +60,10 @@ struct WebSessionRoutes: Sendable {
             (user, role, parent) = (other.name, other.grant.role, nil)
         }
         guard role != .provisioner else {
-            throw GD2Error(.invalid, "a provisioner cannot use the web page; choose another user")
+            throw GD2Error(
+                .invalid,
+                "a user with the provisioner role cannot use the web page; "
+                    + "choose another user")
         }
         let owner = user.map(WebSessions.owner(user:)) ?? WebSessions.owner(caller.origin)
         let (token, name) = (UserToken(newFor: owner), user ?? caller.accountName)
@@ -95,7 +98,8 @@ struct WebSessionRoutes: Sendable {
         guard let session = caller.token, WebSessions.owns(session) else {
             throw GD2Error(
                 .notAllowed,
-                "the caller has no web session; to revoke a token, see glustercli user token revoke"
+                "cannot sign out: the request is not part of a web session; "
+                    + "to revoke a token, see glustercli user token revoke"
             )
         }
         try await update(session.user, isDryRun: isDryRun) { old in

@@ -72,7 +72,7 @@ struct AuthorityChanges: Sendable {
         case .certificate: "node has no certificate from the new CA yet"
         case .keys: "node has not received the new CA keys yet"
         case .member: "etcd is not running; check systemctl status gd2-etcd"
-        case .restart: "etcd is waiting to restart, which requires all voters to be online"
+        case .restart: "etcd is waiting to restart, which requires all etcd voters to be online"
         case .memberCertificate: "etcd has no certificate from the new CA yet"
         case .retirement: "node still trusts the old CA"
         }

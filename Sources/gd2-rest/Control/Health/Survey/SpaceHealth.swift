@@ -114,7 +114,8 @@ enum SpaceHealth {
         else { return nil }
         return FeatureFinding(
             code: "SETS_UNEVEN", isError: false, volume: surveyed.volume.name,
-            why: "the fullest set is \(most)% full, but the emptiest is only \(least)% full",
+            why: "the fullest set of bricks is \(most)% full, "
+                + "but the emptiest is only \(least)% full",
             next: "to spread the files over all sets, run",
             command: "glustercli volume rebalance \(surveyed.volume.name) start")
     }
@@ -142,7 +143,7 @@ enum SpaceHealth {
                 + String(repeating: "0", count: max(3 - octal.count, 0))
                 + "\(octal), so only root can access files",
             next: "mount the volume and change the mode; "
-                + "to set it to 755, run this command as root on any node",
+                + "to set the mode to 755, run this command as root on any node",
             command: "d=$(mktemp -d) && mount -t glusterfs localhost:/\(name) $d && "
                 + "chmod 755 $d && umount $d && rmdir $d")
     }

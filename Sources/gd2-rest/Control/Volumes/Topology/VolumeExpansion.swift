@@ -50,7 +50,7 @@ struct VolumeExpansion: Sendable {
                 throw GD2Error(
                     .conflict,
                     "\(refusal): \(state.place(of: offline)) is offline and may have the only "
-                        + "current copy of some files; start the brick first, or add force")
+                        + "current copy of some files; start the brick first, or use force")
             }
         }
         try await changes.admissions.review(
@@ -80,7 +80,7 @@ struct VolumeExpansion: Sendable {
         guard request.distribute ?? 0 == 0 else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): a distribute count requires a size; "
+                "\(refusal): a distribute count can be used only with a size; "
                     + "specify a size, or omit the count and list the new bricks"
             )
         }
@@ -135,7 +135,7 @@ struct VolumeExpansion: Sendable {
                 "replicas cannot be added to sets that have an arbiter; remove the arbiters first "
                     + "(glustercli volume remove-brick \(volume.name) replica 2 ARBITERS commit)"
             } else if volume.topology.thinArbiter != nil {
-                "it has a thin arbiter, which requires exactly two replicas"
+                "the volume has a thin arbiter, which requires exactly two replicas"
             } else if wantsArbiter, copies > 2 || ![0, 2, 3].contains(replica) {
                 "an arbiter requires exactly two data bricks in each set (replica 3 arbiter 1)"
             } else if !wantsArbiter, replica < copies {
@@ -156,7 +156,7 @@ struct VolumeExpansion: Sendable {
         throw GD2Error(
             .conflict,
             "\(refusal): new replicas cannot heal while the volume is stopped; start the volume "
-                + "(glustercli volume start \(volume.name)), or add force")
+                + "(glustercli volume start \(volume.name)), or use force")
     }
 
     // MARK: Dry run

@@ -31,7 +31,7 @@ const EVENTS = {
   "volume.brick.replaced": "A brick of volume {volume.name} was replaced",
   "volume.rebalance.started": "A rebalance of volume {volume.name} started",
   "volume.rebalance.stopped": "The rebalance of volume {volume.name} was stopped",
-  "volume.shrink.started": "Volume {volume.name} began to migrate files off some bricks",
+  "volume.shrink.started": "The removal of bricks from volume {volume.name} started",
   "volume.shrink.stopped": "The removal of bricks from volume {volume.name} was stopped",
   "volume.health.changed": "Volume {volume.name} is now {condition}",
   "brick.connected": "Brick {peer.name}:{brick.path} of {volume.name} came online",
@@ -42,7 +42,7 @@ const EVENTS = {
   "peer.disconnected": "Node {peer.name} became unreachable",
   "gateway.active": "Gateway {gateway.name} became active on a node",
   "export.created": "Volume {volume.name} was exported as {export.name}",
-  "repair.started": "Repair of {volume.name} began to rebuild {old-brick} as {new-brick}",
+  "repair.started": "Repair of {volume.name} started rebuilding {old-brick} as {new-brick}",
   "repair.finished": "Repair of {volume.name} rebuilt {old-brick} as {new-brick}",
   "repair.stopped": "Automatic repair stopped: {reason}",
   "networks.changed": "The cluster's networks were changed",
@@ -50,8 +50,8 @@ const EVENTS = {
   bitrot_bad_file: "Bitrot detection found a corrupted file",
   quota_crossed_soft_limit: "A directory exceeded its soft quota limit",
   posix_health_check_failed: "A brick failed its disk check",
-  volume_rebalance_complete: "Node {peer.name} completed its part of the rebalance of {volume.name}",
-  volume_rebalance_failed: "Node {peer.name} failed its part of the rebalance of {volume.name}",
+  volume_rebalance_complete: "The rebalance of {volume.name} completed on node {peer.name}",
+  volume_rebalance_failed: "The rebalance of {volume.name} failed on node {peer.name}",
 };
 const SUBJECTS = {
   volume: "Volume {volume.name}",

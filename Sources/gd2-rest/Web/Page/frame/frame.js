@@ -95,13 +95,13 @@ function banners() {
       notice(
         "bad",
         `${location.hostname} has not responded since ${clock(connection.lostAt)}, ` +
-          "so this page is outdated. It reconnects automatically, or you can open it on another node.",
+          "so this page is out of date. Wait for the page to reconnect, or open it on another node.",
       ),
     !connection.lostAt &&
       connection.isStale &&
       notice(
         "warn",
-        "This node cannot reach the store. The page shows the last known configuration, and changes will fail.",
+        "This node cannot reach the store (etcd). The page shows the last known configuration, and changes will fail.",
       ),
     session.message && notice("warn", sentence(session.message), " You are still signed in. ", dismiss),
   );

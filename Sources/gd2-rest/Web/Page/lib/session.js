@@ -39,7 +39,7 @@ export function signIn(pasted) {
     link = text.match(/gd2_web(:|%3A).*/i);
   if (link) return redeem(link[0]);
   const token = text.match(/gd2_.*/)?.[0];
-  if (!token) return restart({ message: "this is not a link or a token; tokens start with gd2_" });
+  if (!token) return restart({ message: "expected a sign-in link, or a token that starts with gd2_" });
   credentials.save(token, { isSession: false });
   return restart({ isSignedOut: false, message: "" });
 }

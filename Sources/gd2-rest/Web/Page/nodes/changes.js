@@ -13,7 +13,7 @@ export function addNode() {
   open({
     title: "Add a node",
     verb: "Continue",
-    intro: "The new node must run gd2, and have no volumes.",
+    intro: "The new node must be running gd2 and must have no volumes.",
     fields: [
       { name: "method", label: "Method", type: "radio", options },
       { name: "address", label: "Host name or address", when: hasCode },
@@ -43,7 +43,7 @@ export function addNode() {
             done: made => [
               "Run this as root on the new node, within an hour:",
               copyable(made.command, "join command"),
-              h("p.detail", "The command is shown only once, and works once. Treat it like a password."),
+              h("p.detail", "This single-use command is shown only once. Treat it like a password."),
             ],
           },
   });

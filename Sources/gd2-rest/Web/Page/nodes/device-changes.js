@@ -83,7 +83,7 @@ export async function replaceDevice(old) {
   open({
     title: `Replace device ${old.device}`,
     verb: "Continue",
-    intro: "gd2 adds the new device, then rebuilds each brick on it. Each step shows its own dry run.",
+    intro: "gd2 adds the new device, then rebuilds the old device's bricks on it. You can preview each step.",
     fields: [
       { ...pathField("New device"), suggestions: known.map(each => each.device).filter(path => path !== old.device) },
       wipeField,

@@ -39,7 +39,7 @@ export function view() {
           },
           {
             key: user => user.name,
-            ifEmpty: "There are no users. Root and the group gluster have full access on each node.",
+            ifEmpty: "There are no users. Root and members of the gluster group have full access on each node.",
           },
         ),
       ),

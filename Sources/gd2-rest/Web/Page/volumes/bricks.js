@@ -49,7 +49,7 @@ export async function grow(name) {
       const { force } = values,
         fence = parseList(values.fence);
       const common = { method: "POST", path: at`volumes/${name}/expand`, danger: fence.length > 0 && name };
-      const added = { done: "The bricks were added. Existing directories use them only after a rebalance.", next };
+      const added = { done: "The bricks were added. Run a rebalance so that existing directories use them.", next };
       if (isBySize(values)) {
         const size = parseSize(values.size),
           distribute = values.sets ? parseCount(values.sets, "number of sets") : undefined;

@@ -9,7 +9,7 @@ const LAYOUTS = {
   replica3: ["Replica 3", "Three copies of every file. Tolerates one node failure."],
   arbiter: ["Replica 2 + arbiter", "Two copies, and a small third brick that breaks ties. Tolerates one node failure."],
   disperse: ["Dispersed", "Erasure coding uses less space than replicas, but is slower for small files."],
-  replica2: ["Replica 2", "Two copies. Risks split brain, so prefer an arbiter."],
+  replica2: ["Replica 2", "Two copies. Prone to split brain, so an arbiter is recommended."],
   distribute: ["No redundancy", "One copy. If a disk fails, the files on it are lost."],
 };
 

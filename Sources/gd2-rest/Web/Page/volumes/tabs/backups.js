@@ -17,7 +17,7 @@ export function backupsTab({ name }) {
         "Backups",
         action("VolumeBackupCreate", "Back up now", () => start(), { style: "primary" }),
         empty(
-          "This volume has no backups. Backups are stored in a target (S3, SFTP or a directory). To add one, see:",
+          "This volume has no backups. Backups are stored in a target (S3, SFTP or a directory). To add a target, see:",
           copyable("glustercli backup target add --help"),
         ),
       );

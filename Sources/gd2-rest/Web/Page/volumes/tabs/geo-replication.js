@@ -24,7 +24,8 @@ export function geoTab({ name }) {
         sessions.length ? "Another site" : "Geo-replication",
         action("GeorepCreateByName", "Create session", () => create(name), { style: "primary" }),
         empty(
-          "A session continuously copies this volume to another site. That site must first accept the key from:",
+          "A session continuously copies this volume to another site. " +
+            "That site must first accept the key that this command prints:",
           copyable(command("geo-replication key", [name])),
         ),
       ),

@@ -50,7 +50,7 @@ export function summaryTab(volume) {
     isStarted && may("RebalanceStatus") && volume.subvols.length > 1 && rebalanceCard(name),
     isStarted &&
       may("VolumeSamples") &&
-      charts(useSamples(at`volumes/${name}/samples`), "Each file counts once, however many replicas it has."),
+      charts(useSamples(at`volumes/${name}/samples`), "Each file is counted once, not once per replica."),
   ];
 }
 
