@@ -54,7 +54,7 @@ public struct StoreConfiguration: DaemonConfiguration {
         "open-join":
             "Allow nodes to join without a pairing code or token, as glusterd and GlusterD2 do. "
             + "While this node has no peers, any node can add it to a cluster. "
-            + "This node also needs no code to add other nodes that have open-join set. "
+            + "This node can also add other nodes that have open-join set, without a code. "
             + "Anyone who can reach this node's node-listen port (24008 by default) "
             + "can join its cluster.",
         "probe-token-file":
@@ -63,19 +63,21 @@ public struct StoreConfiguration: DaemonConfiguration {
             + "as long as this node has no volumes or peers. Use owner root:gd2-store and mode "
             + "640. The file is optional, and changes to it take effect without a restart.",
         "voters-max":
-            "Maximum number of voters: 3, 5 or 7. "
+            "Maximum number of etcd voters (nodes that count toward quorum): 3, 5 or 7. "
             + "A cluster with fewer than five nodes has at most three voters. "
-            + "Only the store leader's value is used, so set the same value on every node.",
+            + "Only the etcd leader's value is used, so set the same value on every node.",
         "replace-voter-after-seconds":
-            "Seconds to wait before replacing an unreachable voter with another node. At least 10.",
+            "Seconds to wait before replacing an unreachable etcd voter with another node. "
+            + "At least 10.",
         "exchange-after-removal-seconds":
             "Seconds (0 to 86400) between removing a node that held the CA keys and rotating the "
             + "CAs. Each membership change restarts the timer, "
             + "so several removals cause only one rotation. "
-            + "Only the store leader's value is used, so set the same value on every node.",
+            + "Only the etcd leader's value is used, so set the same value on every node.",
         "snapshot-hours":
-            "Hours between store snapshots, or 0 to disable them. Each voter and learner keeps "
-            + "them in the snapshots subdirectory of its state directory.",
+            "Hours between store snapshots, or 0 to disable them. "
+            + "Each node that runs etcd keeps them "
+            + "in the snapshots subdirectory of its state directory.",
         "witness":
             "Run this node as a witness, which counts toward the store's quorum but has no bricks. "
             + "A witness needs only gd2-store and gd2-etcd.",

@@ -8,7 +8,7 @@ struct Ping: AsyncParsableCommand {
         abstract: "Check that gd2-rest responds. Prints nothing on success.",
         discussion: "Example: glustercli ping --timeout 5")
     @OptionGroup var common: CommonOptions
-    @Flag(help: "Also check that the node has connected to the store and can accept client mounts.")
+    @Flag(help: "Also check that the node has connected to etcd and can accept client mounts.")
     var ready = false
 
     func run() async throws {

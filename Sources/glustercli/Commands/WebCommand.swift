@@ -20,7 +20,7 @@ struct WebCommand: AsyncParsableCommand {
     var other: String?
     @Option(
         help: ArgumentHelp(
-            "The address at which your browser reaches a node. The port defaults to 24007.",
+            "The node address to use in the link. The port defaults to 24007.",
             valueName: "host[:port]"))
     var host: String?
 
@@ -32,7 +32,7 @@ struct WebCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try common.refuseKey(because: "it returns a secret that gd2 does not save for retries")
+            try common.refuseKey(because: "its output contains a secret that is shown only once")
             let isRemote = !common.endpoint.hasPrefix("unix:")
             let chosen = try (host ?? (isRemote ? common.endpoint : nil)).map(Self.authority)
             let request = API.webLinkCreate(body: WebLinkReq(user: other))
@@ -43,8 +43,8 @@ struct WebCommand: AsyncParsableCommand {
             try render(link, as: common.output, names: [url]) { url + "\n" }
             guard common.output == .table else { return }
             writeError(
-                "This link signs in as \(made.user) (\(made.role.rawValue)). It works once, "
-                    + "within \(made.validSeconds / 60) minutes.")
+                "This link signs you in as \(made.user) (\(made.role.rawValue)). "
+                    + "It can be used once and expires in \(made.validSeconds / 60) minutes.")
         }
     }
 

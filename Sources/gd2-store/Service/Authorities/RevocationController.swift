@@ -141,7 +141,7 @@ final class RevocationController: Sendable {
         if isRunning {
             return isEnough
                 ? "a CA rotation is in progress"
-                : "the removed node also has the keys for the CA rotation that is in progress, "
+                : "a CA rotation is in progress, but the removed node also has the new CA keys, "
                     + "so another rotation will follow automatically"
         }
         if node.peers.rotationRequest != nil {
@@ -155,13 +155,13 @@ final class RevocationController: Sendable {
         switch wait {
         case .members:
             return
-                "the CAs will be rotated automatically after the pending voter changes finish "
+                "the CAs will be rotated automatically once the etcd membership changes finish "
                 + "(\(leadership.plan))"
         case .moment(let left):
             return "the CAs will be rotated automatically in \(max(1, left.components.seconds)) s"
         case .exchange, .olderPrograms, nil:
             return
-                "the store leader will schedule a CA rotation automatically "
+                "the etcd leader will schedule a CA rotation automatically "
                 + "(see glustercli cluster members)"
         }
     }

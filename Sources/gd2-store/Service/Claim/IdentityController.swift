@@ -110,7 +110,7 @@ final class IdentityController: Sendable {
             + "\(HostPort(duplicate.place)). If this machine is the clone, stop gd2 here, remove "
             + "/var/lib/gd2, start gd2 and join with a token (run glustercli peer token create "
             + "on a cluster node). If the other machine is the clone, "
-            + "follow these steps on that machine, then restart gd2-store on this one"
+            + "follow these steps on that machine, then restart gd2-store on this machine"
     }
 
     // MARK: While running

@@ -195,7 +195,9 @@ struct ClusterController: Service {
         }
         guard try await write(peer, over: old, at: key) else {
             throw RPCError(
-                code: .aborted, message: "another request changed this node's entry in the store")
+                code: .aborted,
+                message: "cannot update this node's entry in the store: "
+                    + "another request changed the entry at the same time")
         }
     }
 

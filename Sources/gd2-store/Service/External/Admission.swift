@@ -68,7 +68,8 @@ enum Admission: Hashable {
         let from = node.etcd.map { "etcd \($0)" } ?? "the etcd managed by gd2"
         let next = Epoch(node.epoch.number + 1)
         return
-            "the cluster was stored in \(from), but etcd-endpoints points to etcd \(found.etcd); "
+            "the cluster was stored in \(from), but etcd-endpoints points to "
+            + "a different etcd (ID \(found.etcd)); "
             + "if you moved all of the cluster's data to that etcd "
             + "(docs/operators/external-etcd.md), "
             + "run this command to confirm the move: "

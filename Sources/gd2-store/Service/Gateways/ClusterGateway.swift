@@ -224,8 +224,8 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         return .with {
             $0.external = Gd2_Store_V1_ExternalStore(report)
             $0.plan =
-                "the store is an external etcd, so gd2 does not manage its members; nodes "
-                + "that connect to that etcd directly: \(names.joined(separator: ", "))"
+                "the store is an external etcd, so gd2 does not manage its members; "
+                + "these nodes connect to it directly: \(names.joined(separator: ", "))"
         }
     }
 
@@ -244,7 +244,7 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
             throw GD2Error(
                 .conflict,
                 "cannot save a snapshot: this node does not run etcd; "
-                    + "run the command on a voter (see glustercli cluster members)"
+                    + "run the command on an etcd voter (see glustercli cluster members)"
             )
         }
     }

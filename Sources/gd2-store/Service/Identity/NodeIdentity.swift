@@ -156,7 +156,7 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
                 + "glustercli cluster ca show"
         case .otherTrust:
             "cannot restart etcd for the CA rotation: this node does not yet trust the same CAs "
-                + "as the store leader; see glustercli cluster ca show"
+                + "as the etcd leader; see glustercli cluster ca show"
         case .holderChanged(let peer):
             "cannot record which CA keys node \(peer) holds: another request updated the node at "
                 + "the same time, or the node was removed; gd2 will retry"
@@ -164,14 +164,14 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
             "node \(voter) still issues certificates from the old CA; see glustercli cluster "
                 + "ca show"
         case .otherData:
-            "cannot start etcd on this node: this node's copy of the store is missing; the "
-                + "store leader will retry or add this node as a new etcd member"
+            "cannot start etcd on this node: this node's copy of the store is missing; "
+                + "the etcd leader will retry or add this node as a new etcd member"
         case .discarded:
-            "this node discarded its etcd data and cannot run etcd until the store leader "
+            "this node discarded its etcd data and cannot run etcd until the etcd leader "
                 + "adds it as a new etcd member; see glustercli cluster members"
         case .notPrepared:
             "cannot start etcd on this node: gd2-store has not created a key for the etcd "
-                + "member yet; the store leader will retry"
+                + "member yet; the etcd leader will retry"
         case .unreadableIdentity(let path):
             "cannot read \(path); restore its owner and mode (chown gd2-store, chmod 600)"
         }

@@ -134,7 +134,8 @@ struct JoinAcceptance: Sendable {
             throw GD2Error(
                 .unavailable,
                 "the cluster node that received the join request does not have the CA key, "
-                    + "so it cannot add nodes; join through a voter (glustercli cluster members)"
+                    + "so it cannot add nodes; "
+                    + "join through an etcd voter (glustercli cluster members)"
             )
         }
         try check(request, peer)
@@ -280,9 +281,10 @@ struct JoinAcceptance: Sendable {
         throw GD2Error(
             .conflict,
             own.map {
-                "etcd-endpoints on \(request.name) points to etcd \(requested), but this cluster "
-                    + "uses etcd \($0); set etcd-endpoints on that node to this cluster's "
-                    + "endpoints, or remove the setting to connect through other nodes"
+                "etcd-endpoints on \(request.name) points to the etcd with ID \(requested), "
+                    + "but this cluster uses the etcd with ID \($0); "
+                    + "set etcd-endpoints on that node to this cluster's endpoints, "
+                    + "or remove the setting to connect through other nodes"
             }
                 ?? "\(request.name) is configured for an external etcd, but this cluster manages "
                 + "its own etcd; remove etcd-endpoints on that node and join again"

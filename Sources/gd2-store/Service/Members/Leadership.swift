@@ -9,7 +9,7 @@ final class Leadership: Sendable {
     }
 
     private static let elsewhere =
-        "this node is not the store leader; only the leader adds and removes voters"
+        "this node is not the etcd leader; only the leader adds and removes etcd voters"
     private let state = Mutex(State())
 
     var leads: Bool { state.withLock { $0.leads } }

@@ -64,8 +64,8 @@ struct MemberReports: Sendable {
         if let member = stored.first(where: { $0.id == leader }) {
             let reported = polled[member.peer].map(\.message) ?? ""
             why =
-                "the leader, \(peers.name(of: member.peer)), has not reported which voters "
-                + "it plans to add or remove"
+                "the etcd leader, \(peers.name(of: member.peer)), "
+                + "has not reported which voters will be added or removed"
                 + (reported.isEmpty ? " (it was just elected; try again)" : " (\(reported))")
         } else {
             why = "there is no reachable etcd leader (see glustercli peer status)"

@@ -170,7 +170,7 @@ final class MembershipController: Service {
                     "reason": "\(reason)",
                 ])
         case .moveLeader(let member, let peer):
-            leadership.plan("transferring leadership to \(node.peers.name(of: peer))")
+            leadership.plan("transferring etcd leadership to \(node.peers.name(of: peer))")
             try await engine.moveLead(to: member)
         }
     }

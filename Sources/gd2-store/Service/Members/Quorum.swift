@@ -29,7 +29,7 @@ struct Quorum: Sendable {
             "\(up) of \(voters.count.counted("voter")) reachable, \(needed) required" + who
         return up < needed
             ? "the store has no quorum: \(arithmetic)"
-            : "the store is electing a leader, which takes a few seconds: \(arithmetic)"
+            : "the store (etcd) is electing a leader, which takes a few seconds: \(arithmetic)"
     }
 
     /// Whether a majority of several voters is reachable. If so, a missing leader means that an

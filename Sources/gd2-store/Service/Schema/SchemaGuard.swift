@@ -94,7 +94,7 @@ final class SchemaGuard: Sendable {
         }
         if isNotable(refusal) {
             log.error(
-                "rejected a gd2 program that does not support the store's schema",
+                "rejected a gd2 program that does not support the store's schema version",
                 metadata: ["program": "\(reported.program)", "error": "\(refusal)"])
         }
         return refusal

@@ -28,7 +28,7 @@ struct Recovery: Sendable {
         guard !quorum.isElecting else {
             throw GD2Error(
                 .conflict,
-                "cannot recover the store while a majority of its voters is reachable; "
+                "cannot recover the store while a majority of the etcd voters is reachable; "
                     + "\(quorum.text). If no leader is elected, run systemctl stop gd2-etcd on "
                     + "the other voters (glustercli cluster members) and try again"
             )
@@ -46,8 +46,8 @@ struct Recovery: Sendable {
             : " Other nodes (\(others.joined(separator: ", "))) switch to the recovered store "
                 + "when they reconnect."
         let what =
-            "the store from \(source.what) as epoch \(epoch), with this node as the only voter, "
-            + "discarding any \(loss).\(rest)"
+            "the store from \(source.what) (recovery epoch \(epoch)), "
+            + "with this node as the only etcd voter, discarding any \(loss).\(rest)"
         guard !isDryRun else { return (epoch, "would recover " + what) }
         try await make(source.path, isCopy: snapshot == nil, epoch: epoch)
         node.restart.soon()
@@ -86,7 +86,7 @@ struct Recovery: Sendable {
                 .notFound,
                 "cannot recover the store: "
                     + "this node does not run etcd, so it has no copy of the data; "
-                    + "run the command on a voter (see glustercli cluster members), "
+                    + "run the command on an etcd voter (see glustercli cluster members), "
                     + "or restore a store snapshot"
             )
         }

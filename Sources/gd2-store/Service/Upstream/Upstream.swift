@@ -131,8 +131,9 @@ final class Upstream: Service, StoreRoute {
             throw RPCError(
                 code: .unavailable,
                 message:
-                    "this node can reach only an outdated copy of the store (epoch \(found)), "
-                    + "which has since been recovered, restored or moved (epoch \(wanted)); "
+                    "this node can reach only an outdated copy of the store, "
+                    + "from before the store was recovered, restored or moved "
+                    + "(recovery epoch \(found), expected \(wanted)); "
                     + "check the connection to the other nodes"
             )
         }
@@ -151,7 +152,8 @@ final class Upstream: Service, StoreRoute {
         throw RPCError(
             code: .unavailable,
             message:
-                "the store is unreachable: no voter responded to this node's last health check; "
+                "the store is unreachable: "
+                + "no etcd voter responded to this node's last health check; "
                 + "see glustercli peer status")
     }
 
@@ -208,7 +210,8 @@ final class Upstream: Service, StoreRoute {
                 throw RPCError(
                     code: .deadlineExceeded,
                     message:
-                        "the request was interrupted because gd2-store switched store connections; "
+                        "the request was interrupted because gd2-store "
+                        + "switched to another etcd connection; "
                         + "if you requested a change, check whether it took effect")
             }
             return value

@@ -4,8 +4,8 @@ package import ArgumentParser
 package struct FenceOption: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Make the change even though this host is unreachable. You must keep clients from "
-                + "connecting to the host until it has received the change. Can be repeated.",
+            "Make the change even though the given host is unreachable. You must keep clients "
+                + "from connecting to the host until it has received the change. Can be repeated.",
             valueName: "host"))
     package var fence: [String] = []
 

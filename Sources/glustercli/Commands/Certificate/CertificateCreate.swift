@@ -25,7 +25,7 @@ struct CertificateCreate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try common.refuseKey(because: "its output contains a secret that gd2 cannot show again")
+            try common.refuseKey(because: "its output contains a secret that is shown only once")
             let request = API.certificateCreate(body: CertificateReq(name: name))
             guard let made = try await common.apply(request, change)?.value else { return }
             let place = directory ?? made.name

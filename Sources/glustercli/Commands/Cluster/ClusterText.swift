@@ -79,9 +79,9 @@ enum ClusterText {
             return node.programs.map { program in
                 let note =
                     program.refused
-                    ? "cannot use the store, which has schema \(schema.version)"
+                    ? "cannot use the store, which has schema version \(schema.version)"
                     : program.newest < schema.newest
-                        ? "must be upgraded to support schema \(schema.newest)" : "-"
+                        ? "must be upgraded to support schema version \(schema.newest)" : "-"
                 return [
                     node.name, program.name, program.version,
                     "\(program.lowest) to \(program.newest)", note,

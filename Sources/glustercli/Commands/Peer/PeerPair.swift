@@ -19,7 +19,7 @@ struct PeerPair: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try common.refuseKey(because: "its output contains a secret that gd2 cannot show again")
+            try common.refuseKey(because: "its output contains a secret that is shown only once")
             let request = API.pair(body: PairReq(validSeconds: try TimeText.seconds(valid)))
             if change.dryRun { return try await common.plan(request) }
             let pair = try await common.client.send(request).value

@@ -4,7 +4,7 @@ import RESTAPI
 
 struct PeerStatus: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "status", abstract: "Show each node's reachability, role and clock skew.",
+        commandName: "status", abstract: "Show each node's reachability, etcd role and clock skew.",
         discussion: "Example: glustercli peer status")
     @OptionGroup var common: CommonOptions
     @OptionGroup var watch: WatchOption

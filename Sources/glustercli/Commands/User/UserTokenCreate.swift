@@ -19,7 +19,7 @@ struct UserTokenCreate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try common.refuseKey(because: "its output contains a secret that gd2 cannot show again")
+            try common.refuseKey(because: "its output contains a secret that is shown only once")
             let body = UserTokenReq(validSeconds: try valid.map(TimeText.seconds), note: note)
             let request = try API.userTokenCreate(name, body: body)
             if change.dryRun { return try await common.plan(request) }

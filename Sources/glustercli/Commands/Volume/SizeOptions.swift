@@ -30,8 +30,9 @@ struct SizeOptions: ParsableArguments {
     var excludeZones: String?
     @Option(
         help: ArgumentHelp(
-            "With --size, reserve space for snapshots: 1.5 reserves 1.5 times the volume's size "
-                + "in total. Only devices that support snapshots are used.",
+            "With --size, reserve space for snapshots. "
+                + "For example, 1.5 reserves an extra 50% of the volume's size. "
+                + "Only devices that support snapshots are used.",
             valueName: "factor"))
     var snapshotReserveFactor: Double?
     @Option(

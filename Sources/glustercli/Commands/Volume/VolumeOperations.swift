@@ -20,7 +20,7 @@ package enum VolumeOperations {
             let volume = try await common.volumeForPrompt(name)
             // The volume plugins write these keys (Sources/Shared/Claims).
             let hasClaims = ["claim.pool", "claim.volume"].contains { volume?.metadata[$0] == name }
-            let use = hasClaims ? "Kubernetes or Docker stores its volumes there. " : ""
+            let use = hasClaims ? "It holds Kubernetes or Docker volumes. " : ""
             let fate =
                 volume?.capacity != nil
                 ? "Its bricks will be moved to the trash, and later deleted with all their files."

@@ -4,7 +4,8 @@ import RESTAPI
 
 struct SnapshotList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List and verify the store snapshots on this node.",
+        commandName: "list",
+        abstract: "List and verify the snapshots of the store (etcd) on this node.",
         discussion: "Example: glustercli cluster snapshot list")
     @OptionGroup var common: CommonOptions
 

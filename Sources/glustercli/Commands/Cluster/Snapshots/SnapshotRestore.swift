@@ -4,7 +4,7 @@ import CLIClient
 struct SnapshotRestore: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
-        abstract: "Restore the store from a snapshot. This node becomes the only voter.",
+        abstract: "Restore the store from a snapshot, with this node as the only etcd voter.",
         discussion: """
             Example:
               glustercli cluster snapshot restore NAME --dry-run

@@ -19,7 +19,7 @@ struct TokenCreate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try common.refuseKey(because: "its output contains a secret that gd2 cannot show again")
+            try common.refuseKey(because: "its output contains a secret that is shown only once")
             let request = API.joinTokenCreate(
                 body: TokenCreateReq(validSeconds: try TimeText.seconds(valid), uses: uses))
             if change.dryRun { return try await common.plan(request) }

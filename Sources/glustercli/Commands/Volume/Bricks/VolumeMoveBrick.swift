@@ -5,7 +5,7 @@ import RESTAPI
 struct VolumeMoveBrick: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "move-brick",
-        abstract: "Record a brick's new location after you move it to another path or node.",
+        abstract: "Update a brick's location after you move it to another path or node.",
         discussion: """
             Example:
               glustercli volume reset-brick gv0 h3:/disk1/b start

@@ -6,7 +6,7 @@ import RESTAPI
 struct GroupDelete: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "delete",
-        abstract: "Delete a group that you created; volumes keep their options.",
+        abstract: "Delete a custom option group. Volumes keep their options.",
         discussion: "Example: glustercli volume group delete mine")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
