@@ -118,7 +118,8 @@ struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
         let isCurrent = mirror.view.freshness == .current
         guard let known = await supervisor.generation(of: volume, isCurrent: isCurrent) else {
             throw GD2Error(
-                .unavailable, "gd2-brickd has not loaded the configuration from the store yet")
+                .unavailable,
+                "gd2-brickd has not loaded the configuration from the store (etcd) yet")
         }
         return Gd2_Brick_V1_VolumeGenerationReply(known)
     }

@@ -27,8 +27,8 @@ enum UnownedBricks {
                 FeatureFinding(
                     code: "STORE_BEHIND", isError: true, volume: name,
                     why: (stored == nil
-                        ? "this volume is missing from the restored store"
-                        : "the restored store has an outdated brick list for this volume, "
+                        ? "this volume is missing from the restored store (etcd)"
+                        : "the restored store (etcd) has an outdated brick list for this volume, "
                             + "so the volume's bricks are stopped")
                         + bricks,
                     next: "attach the volume to restore the bricks and options "

@@ -104,7 +104,8 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     /// `state` completes the sentence, such as "is offline".
     static func otherBrick(_ name: String, _ state: String, _ volume: VolumeName) -> Self {
         Self(
-            .manual, "brick \(name), which is in the same set of volume \(volume), \(state)",
+            .manual,
+            "brick \(name) of volume \(volume), in the same set as the failed brick, \(state)",
             next: "check for offline bricks, bring them back online and wait for them to heal",
             command: "volume status \(volume)")
     }

@@ -69,7 +69,8 @@ struct RepairRecord: Sendable {
     {
         let text: String
         do { text = String(decoding: try JSONEncoder().encode(value), as: UTF8.self) } catch {
-            throw GD2Error(.internal, "cannot encode the repair record \(key): \(error)")
+            throw GD2Error(
+                .internal, "cannot encode the automatic repair data (key \(key)): \(error)")
         }
         try await core.setSettings([key: text], feature)
     }
@@ -85,8 +86,8 @@ struct RepairRecord: Sendable {
         do { return try JSONDecoder().decode(type, from: Data(text.utf8)) } catch {
             throw GD2Error(
                 .internal,
-                "cannot decode the repair record \(key); run glustercli repair disable, then "
-                    + "enable repair again")
+                "cannot decode the automatic repair data (key \(key)); "
+                    + "run glustercli repair disable, then enable repair again")
         }
     }
 }

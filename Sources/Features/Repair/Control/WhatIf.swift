@@ -48,7 +48,11 @@ enum WhatIf {
     {
         guard let blocker else {
             if seesAll { return (.automatic, nil) }
-            return (.unknown, "the free space depends on volumes that you are not allowed to view")
+            return (
+                .unknown,
+                "the space available for a rebuild depends on volumes "
+                    + "that you are not allowed to view"
+            )
         }
         switch blocker.kind {
         case .noCopy: return (.impossible, blocker.reason)

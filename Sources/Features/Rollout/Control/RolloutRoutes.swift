@@ -100,7 +100,8 @@ enum RolloutVerb: String {
         guard isAllowed else {
             let state =
                 isUnderWay
-                ? "the current rollout's state is \(record.state.rawValue)" : "none is in progress"
+                ? "the current rollout's state is \(record.state.rawValue)"
+                : "no rollout is in progress"
             throw GD2Error(
                 .conflict, "cannot \(rawValue) a rollout: \(state); see glustercli rollout status")
         }

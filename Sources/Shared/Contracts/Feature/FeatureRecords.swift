@@ -22,7 +22,8 @@ extension VolumeCore {
             }
             do { encoded[key] = Array(try JSONEncoder().encode(record)) } catch {
                 throw GD2Error(
-                    .internal, "cannot encode a store record for the \(feature) feature: \(error)")
+                    .internal,
+                    "cannot encode the \(feature) feature's data for the store (etcd): \(error)")
             }
         }
         try await storeRecords(encoded, feature, of: volume)

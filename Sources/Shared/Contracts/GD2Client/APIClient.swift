@@ -99,8 +99,8 @@ public struct APIClient: Sendable {
             "warning: the store has been unreachable \(time); showing its last known state"
         guard let laterEpoch else { return warning }
         return warning
-            + ", which predates a recovery or restore (epoch \(laterEpoch)), so some changes may "
-            + "have been rolled back"
+            + ", which predates a recovery or restore (recovery epoch \(laterEpoch)), "
+            + "so some changes may have been rolled back"
     }
 
     private static let hasNoted = Mutex(false)

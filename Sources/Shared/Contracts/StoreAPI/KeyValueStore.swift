@@ -110,7 +110,8 @@ public enum StoreError: Error, Hashable, Sendable, CustomStringConvertible {
         case .timedOut: "the request to the store timed out"
         case .denied(let why): "the store denied the request: \(why)"
         case .compacted(let revision): "revision \(revision) has been compacted"
-        case .epochChanged(let old, let new): "the store's epoch changed from \(old) to \(new)"
+        case .epochChanged(let old, let new):
+            "the store's recovery epoch changed from \(old) to \(new)"
         case .invalid(let why): "invalid store request: \(why)"
         }
     }

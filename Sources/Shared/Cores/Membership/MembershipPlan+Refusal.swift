@@ -11,10 +11,10 @@ extension MembershipPlan {
         let name = roster.name(peer)
         if !roster.hasQuorum, !members.isEmpty {
             return
-                "cannot remove \(name): the store has no quorum (\(roster.arithmetic)); bring "
-                + "back one of the unreachable voters (\(roster.names(roster.dead))), or, if "
-                + "they are permanently lost, run glustercli cluster recover on a surviving "
-                + "node"
+                "cannot remove \(name): the store has no quorum (\(roster.arithmetic)); "
+                + "bring back one of the unreachable etcd voters (\(roster.names(roster.dead))), "
+                + "or, if they are permanently lost, "
+                + "run glustercli cluster recover on a surviving node"
         }
         guard let member = roster.voters.first(where: { $0.peer == peer }) else { return nil }
         let others = roster.kept.filter { $0.peer != peer && $0.isUsable }
@@ -22,9 +22,9 @@ extension MembershipPlan {
         let free = roster.free.filter { $0.peer != peer }
         if others.isEmpty, learners.isEmpty, free.isEmpty {
             return
-                "cannot remove \(name): it is the last voter and no other node is available to "
-                + "take over (\(roster.arithmetic)); start gd2-store and gd2-etcd on another "
-                + "node first"
+                "cannot remove \(name): it is the last etcd voter "
+                + "and no other node is available to take over (\(roster.arithmetic)); "
+                + "start gd2-store and gd2-etcd on another node first"
         }
         let dead = roster.dead.filter { $0.peer != peer }
         guard !force, member.isUsable, !dead.isEmpty else { return nil }

@@ -44,8 +44,9 @@ public struct MembershipPlan {
         }
         guard roster.hasQuorum else {
             return .wait(
-                "the store has no quorum (\(roster.arithmetic)); one of the unreachable voters "
-                    + "(\(roster.names(roster.dead))) must come back first"
+                "the store has no quorum (\(roster.arithmetic)); "
+                    + "one of the unreachable etcd voters (\(roster.names(roster.dead))) "
+                    + "must come back first"
             )
         }
         guard roster.leader != nil else { return .wait("etcd currently has no leader") }
@@ -80,26 +81,27 @@ public struct MembershipPlan {
     private func replace(_ dead: [Member]) -> MembershipStep {
         guard let member = dead.first, dead.count == 1, let peer = member.peer else {
             return wait(
-                "\(roster.names(dead)) are unreachable; no voter will be replaced until one of "
-                    + "them returns"
+                "\(roster.names(dead)) are unreachable; "
+                    + "no etcd voter will be replaced until one of these nodes is back online"
             )
         }
         let name = roster.name(member)
         if roster.candidates[peer]?.isInMaintenance == true {
-            return wait("\(name) is in maintenance and will not be replaced as a voter")
+            return wait("\(name) is in maintenance and will not be replaced as an etcd voter")
         }
         guard member.unhealthyFor >= settings.replaceAfter else {
             return wait(
-                "\(name) has been unreachable for \(Roster.text(member.unhealthyFor)) and will be "
-                    + "replaced as a voter after \(Roster.text(settings.replaceAfter))"
+                "\(name) has been unreachable for \(Roster.text(member.unhealthyFor)) "
+                    + "and will be replaced as an etcd voter "
+                    + "after \(Roster.text(settings.replaceAfter))"
             )
         }
         let gone = "it has been unreachable for \(Roster.text(member.unhealthyFor))"
         let isReplaceable = !roster.free.isEmpty || roster.learners.contains(where: \.isUsable)
         if isReplaceable || roster.voters.count.isMultiple(of: 2) { return remove(member, gone) }
         return wait(
-            "\(name) has been unreachable for \(Roster.text(member.unhealthyFor)), and no other "
-                + "node is available to replace it as a voter"
+            "\(name) has been unreachable for \(Roster.text(member.unhealthyFor)), "
+                + "and no other node is available to replace it as an etcd voter"
         )
     }
 
@@ -148,7 +150,8 @@ public struct MembershipPlan {
         if kept < target {
             let missing = target - kept
             return wait(
-                "the store needs \(missing) more voter\(missing == 1 ? "" : "s"), but \(absent)")
+                "the store needs \(missing) more etcd voter\(missing == 1 ? "" : "s"), "
+                    + "but \(absent)")
         }
         return .nothing
     }
@@ -171,13 +174,13 @@ public struct MembershipPlan {
         let left = roster.voters.count - 1
         if left == 0 {
             return wait(
-                "\(roster.name(member)) is the last voter and must stay until another node takes "
-                    + "over, but "
-                    + absent)
+                "\(roster.name(member)) is the last etcd voter "
+                    + "and must remain a voter until another node takes over, but \(absent)")
         }
         if !isComplete, left.isMultiple(of: 2), left == roster.kept.count {
             return wait(
-                "removing \(roster.name(member)) would leave only \(left) voters, and \(absent); "
+                "removing \(roster.name(member)) would leave only \(left) etcd voters, "
+                    + "and \(absent); "
                     + "\(roster.name(member)) remains a voter until another node can take over "
                     + "or the unreachable nodes have been down for "
                     + Roster.text(settings.replaceAfter)
@@ -215,14 +218,14 @@ public struct MembershipPlan {
             return learner.isUsable ? .nothing : waitFor(learner)
         }
         if let candidate = roster.free.first { return .addLearner(candidate.peer) }
-        return wait("cannot replicate the store to a second node: \(absent)")
+        return wait("cannot replicate the store (etcd) to a second node: \(absent)")
     }
 
     // MARK: Messages
 
     private func waitFor(_ learner: Member) -> MembershipStep {
         wait(
-            "the store's non-voting member on \(roster.name(learner)) still has not "
+            "the non-voting etcd member on \(roster.name(learner)) still has not "
                 + "\(learner.isStarted ? "responded" : "started") after "
                 + "\(Roster.text(learner.unhealthyFor))")
     }
@@ -232,8 +235,8 @@ public struct MembershipPlan {
     }
 
     private var tooMany: String {
-        "the store has \(roster.kept.count) voters, but a \(roster.counted)-node cluster needs "
-            + "only \(roster.target)"
+        "the store has \(roster.kept.count) etcd voters, "
+            + "but a \(roster.counted)-node cluster needs only \(roster.target)"
     }
 
     /// Describes the nodes that are eligible to vote but unavailable.
@@ -242,7 +245,7 @@ public struct MembershipPlan {
             candidate.isEligible && !candidate.isAvailable
                 && !roster.kept.contains { $0.peer == candidate.peer }
         }
-        if absent.isEmpty { return "no other node is eligible to vote" }
+        if absent.isEmpty { return "no other node is eligible to be an etcd voter" }
         return absent.sorted { $0.peer < $1.peer }.map { candidate in
             let why = candidate.isReachable ? "in maintenance" : "unreachable"
             return "\(roster.name(candidate.peer)) is \(why)"

@@ -49,8 +49,8 @@ public enum SchemaPlan {
         let reason = "\(gate.name) requires store schema \(gate.schema)"
         guard build.newest >= gate.schema else {
             return
-                "\(reason), but gd2 \(build.version) on this node only supports up to schema "
-                + "\(build.newest); upgrade this node"
+                "\(reason), but gd2 \(build.version) on this node "
+                + "supports only schemas up to \(build.newest); upgrade this node"
         }
         let old = holders(of: gate.schema, nodes: nodes)
         guard !old.isEmpty else {

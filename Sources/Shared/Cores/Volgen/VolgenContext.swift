@@ -120,7 +120,8 @@ public enum VolgenError: Error, Equatable, CustomStringConvertible {
         case .noDaemon(let kind):
             "cannot generate the volfile for \(kind): this node's identity is not known yet"
         case .opVersion(let needed, let known, let volume):
-            "volume \(volume) requires op-version \(needed), but the client only supports \(known)"
+            "volume \(volume) requires op-version \(needed), "
+                + "but the client only supports op-version \(known)"
         }
     }
 }

@@ -25,8 +25,8 @@ extension BrickDirectory {
         guard found != nil || flags.force else {
             throw refusal(
                 .conflict,
-                "\(text) has no brick ID (it has never run under this version of gd2), so gd2 "
-                    + "cannot verify that it is the correct brick; "
+                "\(text) has no brick ID (the brick has never run under this version of gd2), "
+                    + "so gd2 cannot verify that it is the correct brick; "
                     + "if you are sure that the path is correct, run the command again with force"
             )
         }

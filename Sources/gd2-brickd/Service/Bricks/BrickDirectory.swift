@@ -313,7 +313,7 @@ struct BrickDirectory: Sendable {
         }
         guard let found = Self.read(Self.volumeID, text) else {
             let recovery =
-                "if a store restore brought back this volume after it was deleted, "
+                "if this volume was deleted and reappeared when the store (etcd) was restored, "
                 + "see docs/operators/recovery.md"
             return "\(text) has no volume ID; \(advice)"
                 + (suggestsReset && hasInternals == true ? "; \(recovery)" : "")

@@ -66,7 +66,7 @@ struct NeededPorts {
             guard let needed = NeededPorts(await supervisor.cluster) else {
                 throw GD2Error(
                     .unavailable,
-                    "cannot read the node or network configuration from the store")
+                    "cannot read the node or network configuration from the store (etcd)")
             }
             return try await needed.list(bricks: supervisor.brickPorts) + ofFeatures(on: node)
         }

@@ -10,7 +10,8 @@ import VolumeData
 final class HealReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
-            "heal", summary: "Starts a heal when the number of pending entries stops decreasing.",
+            "heal",
+            summary: "Starts a heal when the number of entries waiting to heal stops decreasing.",
             where: { self.isNeeded(by: $0) },
             run: { await self.run(for: $0, on: $1) })
     }

@@ -35,7 +35,8 @@ struct DaemonCall: Sendable {
                 if answer.values.texts.values.contains("Brick is not connected") {
                     throw GD2Error(
                         .conflict,
-                        "the daemon is not connected to every brick; try again when all are online"
+                        "the self-heal daemon is not connected to every brick; "
+                            + "try again when all bricks are online"
                     )
                 }
                 throw GD2Error(

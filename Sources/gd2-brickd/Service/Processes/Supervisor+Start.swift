@@ -112,7 +112,8 @@ extension Supervisor {
         case .brick(let brick, let volume):
             guard let name = cluster.peers[brick.peer]?.addresses.first else {
                 throw GD2Error(
-                    .unavailable, "this node has not loaded its own address from the store yet")
+                    .unavailable,
+                    "this node has not loaded its own address from the store (etcd) yet")
             }
             try preparePlace(of: brick, volume, role)
             return startCommand.brick(

@@ -107,7 +107,7 @@ extension Supervisor {
             report.message =
                 (namesakes.contains(volume.id)
                     ? "a newer volume has the same name"
-                    : "the store has an outdated brick list for this volume")
+                    : "the store (etcd) has an outdated brick list for this volume")
                 + "; run glustercli volume attach \(volume.name)"
         }
         return report

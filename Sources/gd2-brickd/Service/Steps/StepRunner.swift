@@ -50,7 +50,9 @@ actor StepRunner {
         }
         let step = record.steps[command.step]
         guard step.peer == identity.peer else {
-            throw GD2Error(.invalid, "step \(command.step) is for node \(step.peer), not this node")
+            throw GD2Error(
+                .invalid,
+                "job step \(command.step) is assigned to node \(step.peer), not to this node")
         }
         let action = try action(of: step)
         var marksIn: MirrorView?
@@ -128,8 +130,8 @@ actor StepRunner {
         // With `unavailable`, an undo that keeps failing is deferred until this node is upgraded.
         throw GD2Error(
             .unavailable,
-            "gd2-brickd on this node does not support the step \(step.name.rawValue); upgrade gd2 "
-                + "on this node"
+            "gd2-brickd on this node does not support the job step \(step.name.rawValue); "
+                + "upgrade gd2 on this node"
         )
     }
 
@@ -185,7 +187,9 @@ actor StepRunner {
     private func view(with revision: Int64) async throws -> MirrorView {
         do { return try await mirror.wait(for: revision, timeout: Limits.viewWait) } catch {
             throw GD2Error(
-                .unavailable, "this node has not caught up with the store yet (\(error)); try again"
+                .unavailable,
+                "this node has not received the latest configuration changes yet (\(error)); "
+                    + "try again"
             )
         }
     }

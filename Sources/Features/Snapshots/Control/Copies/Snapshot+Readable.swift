@@ -44,7 +44,9 @@ extension Snapshot {
         guard let lost = blockers(among: { causes[$0.index] != nil }) else {
             return Set(causes.keys)
         }
-        let reasons = lost.map { "the copy of \(core.name(of: $0)) \(causes[$0.index] ?? "")" }
+        let reasons = lost.map {
+            "the snapshot's copy of \(core.name(of: $0)) \(causes[$0.index] ?? "")"
+        }
         throw GD2Error(.conflict, "\(refusal): \(reasons.joined(separator: "; "))")
     }
 }

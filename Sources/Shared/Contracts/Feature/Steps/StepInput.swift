@@ -18,7 +18,7 @@ extension Step {
             return try JSONDecoder().decode(type, from: JSONEncoder().encode(input))
         } catch {
             throw GD2Error(
-                .invalid, "cannot decode the arguments of step \(name.rawValue): \(error)")
+                .invalid, "cannot decode the arguments of job step \(name.rawValue): \(error)")
         }
     }
 }

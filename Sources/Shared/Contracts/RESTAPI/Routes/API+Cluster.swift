@@ -2,16 +2,16 @@ extension API {
     public static let getCluster = APIRoute<Void, Void, ClusterInfo>(
         "GetCluster", .get, "/v1/cluster", "Get the state of the cluster.")
     public static let getMembers = APIRoute<Void, Void, MembersInfo>(
-        "GetMembers", .get, "/v1/cluster/members", "List the members of the store.")
+        "GetMembers", .get, "/v1/cluster/members", "List the members of the store (etcd).")
     public static let snapshotsOfStore = APIRoute<Void, Void, [SnapshotInfo]>(
         "SnapshotsOfStore", .get, "/v1/cluster/snapshots",
-        "List and verify the snapshots of the store on this node.")
+        "List and verify the store (etcd) snapshots on this node.")
     public static let snapshotOfStoreSave = APIRoute<Void, Void, SnapshotInfo>(
         "SnapshotOfStoreSave", .post, "/v1/cluster/snapshots",
-        "Save a snapshot of the store on this node.", status: [201])
+        "Save a snapshot of the store (etcd) on this node.", status: [201])
     public static let recover = APIRoute<Void, RecoverReq, OutcomeInfo>(
         "Recover", .post, "/v1/cluster/recover",
-        "Rebuild the store from this node's database or from a snapshot.",
+        "Rebuild the store (etcd) from this node's database or from a snapshot.",
         defaultBody: RecoverReq(), traits: [.refusesKey])
     public static let getAuthorities = APIRoute<Void, Void, AuthoritiesInfo>(
         "GetAuthorities", .get, "/v1/cluster/authorities",
@@ -24,7 +24,7 @@ extension API {
         "List the node roles (work that one node does for a volume) and which node holds each.")
     public static let clusterRolesExclude = APIRoute<Void, RoleExclusionReq, Void>(
         "ClusterRolesExclude", .post, "/v1/cluster/roles",
-        "Exclude a node from node role assignment, or include it again.", status: [204])
+        "Prevent a node from being assigned node roles, or allow it again.", status: [204])
     public static let opVersion = APIRoute<Void, Void, OpVersionInfo>(
         "OpVersion", .get, "/v1/cluster/op-version",
         "Get the current and the highest possible op-version.")

@@ -2,7 +2,8 @@ extension API {
     public static let eventsList = APIRoute<Void, Void, [EventInfo]>(
         "EventsList", .get, "/v1/events", "List recent events.",
         query: [
-            .text("after", "List up to 1000 events after this ID instead of the last 1000."),
+            .text(
+                "after", "List up to 1000 events that follow this ID, instead of the newest 1000."),
             .text("since", "List only events at or after this time (RFC 3339)."),
             .text("until", "List only events before this time (RFC 3339)."),
             .text("volume", "List only the events of the volume with this name."),

@@ -1,12 +1,13 @@
 extension API {
     public static let webLinkCreate = APIRoute<Void, WebLinkReq, WebTokenInfo>(
         "WebLinkCreate", .post, "/v1/web/links",
-        "Create a link that signs in to the web page once.",
+        "Create a single-use sign-in link for the web page.",
         defaultBody: WebLinkReq(), status: [201], access: RouteAccess(.viewer),
         traits: [.refusesKey, .besideGlusterd])
     public static let webSignIn = APIRoute<Void, Void, WebTokenInfo>(
         "WebSignIn", .post, "/v1/web/session",
-        "Start a session, with a link's token as the bearer token.", status: [201],
+        "Start a web session. Send the token from a sign-in link as the bearer token.",
+        status: [201],
         access: RouteAccess(.viewer), traits: [.refusesKey, .besideGlusterd])
     public static let webSignOut = APIRoute<Void, Void, Void>(
         "WebSignOut", .delete, "/v1/web/session", "End the caller's session.", status: [204],

@@ -29,5 +29,5 @@ extension QueryParameter {
     static let metadataKey = text("key", "List only items whose metadata has this key.")
     static let metadataValue = text(
         "value",
-        "List only items with this metadata value. With `key`, that key must have the value.")
+        "List only items that have this metadata value (under `key`, if specified).")
 }

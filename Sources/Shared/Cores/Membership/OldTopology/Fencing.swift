@@ -58,7 +58,7 @@ public struct Fencing: Hashable, Sendable {
             case .withoutStore(let holders):
                 let names = holders.map(\.name).joined(separator: ", ")
                 return
-                    "\(names) cannot reach the store and would miss the change; "
+                    "\(names) cannot reach the store (etcd) and would miss the change; "
                     + "check the output of glustercli cluster status, "
                     + "and of systemctl status gd2-store on "
                     + "\(holders.count == 1 ? "that node" : "those nodes"), then try again"
