@@ -114,7 +114,7 @@ for n in itertools.count():
     output=$(backup 2>&1 && backup && drill); local status=$?
     kill $writer
     equal "status: $output" 0 $status
-    prints "not from one moment" echo "$output"
+    prints "not a point-in-time copy" echo "$output"
 }
 
 test_offline() {

@@ -19,7 +19,8 @@ import Testing
         let (key, runner) = (try await site.begin(), site.runner())
         #expect(await runner.advance(key, site) == .running(left: 100, "reading (on h1)"))
         site.state.withLock { $0.report = Self.success }
-        let text = "backup 1; its files are not from one moment, because \(BackupStep.noSnapshots)"
+        let text =
+            "backup 1; the backup is not a point-in-time copy, because \(BackupStep.noSnapshots)"
         #expect(await runner.advance(key, site) == .succeeded(text))
         // The job may not have been saved.
         #expect(await site.runner().advance(key, site) == .succeeded(text))

@@ -14,31 +14,32 @@ import Testing
         (
             Cluster(peers: 3, voters: [1, 2, 3]).dead(3),
             "h3 has been unreachable for 16 min, and no other node is available to replace it "
-                + "as a voter (3 voters, 2 healthy, quorum 2)"
+                + "as an etcd voter (3 voters, 2 healthy, quorum 2)"
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).dead(3, 40),
-            "h3 has been unreachable for 40 s and will be replaced as a voter after 10 min "
+            "h3 has been unreachable for 40 s and will be replaced as an etcd voter after 10 min "
                 + "(3 voters, 2 healthy, quorum 2)"
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).dead(2).dead(3),
             "the store has no quorum (3 voters, 1 healthy, quorum 2); one of the unreachable "
-                + "voters (h2, h3) must come back first"
+                + "etcd voters (h2, h3) must come back first"
         ),
         (
             Cluster(peers: 3, voters: [1], learners: [2]).gone(3, 5),
-            "the store needs 2 more voters, but h3 is unreachable (1 voter, 1 healthy, quorum 1)"
+            "the store needs 2 more etcd voters, but h3 is unreachable "
+                + "(1 voter, 1 healthy, quorum 1)"
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).leaving(3).gone(4, 5),
-            "removing h3 would leave only 2 voters, and h4 is unreachable; h3 remains a voter "
+            "removing h3 would leave only 2 etcd voters, and h4 is unreachable; h3 remains a voter "
                 + "until another node can take over or the unreachable nodes have been down for "
                 + "10 min (3 voters, 3 healthy, quorum 2)"
         ),
         (
             Cluster(peers: 2, voters: [1, 2]),
-            "the store has 2 voters, but a 2-node cluster needs only 1"
+            "the store has 2 etcd voters, but a 2-node cluster needs only 1"
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).dead(3),
@@ -67,12 +68,14 @@ import Testing
             (
                 Cluster(peers: 3, voters: [1, 2, 3]).dead(2).dead(3), 3,
                 "cannot remove h3: the store has no quorum (3 voters, 1 healthy, quorum 2); bring "
-                    + "back one of the unreachable voters (h2, h3), or, if they are permanently "
+                    + "back one of the unreachable etcd voters (h2, h3), "
+                    + "or, if they are permanently "
                     + "lost, run glustercli cluster recover on a surviving node"
             ),
             (
                 Cluster(peers: 2, voters: [1], learners: [2]).gone(2), 1,
-                "cannot remove h1: it is the last voter and no other node is available to take "
+                "cannot remove h1: it is the last etcd voter "
+                    + "and no other node is available to take "
                     + "over (1 voter, 1 healthy, quorum 1); start gd2-store and gd2-etcd on "
                     + "another node first"
             ),

@@ -31,7 +31,7 @@ import Transaction
             }
             #expect(
                 error?.message
-                    == "gd2-brickd on this node does not support the step scrub-now; "
+                    == "gd2-brickd on this node does not support the job step scrub-now; "
                     + "upgrade gd2 on this node")
             #expect(error?.code == .unavailable)
         }

@@ -44,7 +44,7 @@ import Testing
             #expect(cluster.isWritable && cluster.isDegraded)
             #expect(
                 cluster.warnings == [
-                    "2 of 3 store voters are reachable (quorum is 2; unreachable: n3); "
+                    "2 of 3 etcd voters are reachable (quorum is 2; unreachable: n3); "
                         + "one more failure will block configuration changes",
                     "the clock on n2 is 2.3 s ahead of n1; synchronize both clocks "
                         + "with chrony or systemd-timesyncd",
@@ -80,7 +80,7 @@ import Testing
             #expect(!cluster.isWritable)
             #expect(
                 cluster.warnings == [
-                    "1 of 2 store voters is reachable (quorum is 2; unreachable: n2); "
+                    "1 of 2 etcd voters is reachable (quorum is 2; unreachable: n2); "
                         + "the configuration cannot be changed",
                     "node n2 is unreachable",
                 ])
