@@ -101,6 +101,7 @@ setup-all:
 # Filter out the warning about SwiftPM's own flags that the compiler prints for each module.
 build build-tests: .build/standard.pch
 	set -o pipefail; $(BUILD) $(if $(filter build-tests,$@),--build-tests) 2>&1 | sed -u '/whole.module.optimization/d'
+	$(if $(filter release,$(CONFIGURATION)),packaging/link-shared .build/release)
 
 demo deb: LINT_PACKAGES =
 demo: setup build
@@ -145,8 +146,8 @@ conformance: setup build
 	BIN=$(BIN) Tests/conformance/run --source '$(SOURCE)' $(ONLY)
 
 # Benchmarks need a release build.
-bench: setup
-	$(RELEASE) swift build --configuration release --explicit-target-dependency-import-check error
+bench: CONFIGURATION = release
+bench: setup build
 	swift build --configuration release --package-path Tests/bench/bare --scratch-path .build/bare
 	BARE=$(CURDIR)/.build/bare/release BIN=$(CURDIR)/.build/release Tests/bench/run
 	BIN=$(CURDIR)/.build/release Tests/bench/stalls
@@ -200,6 +201,7 @@ install:
 		$(DESTDIR)$(PREFIX)/lib/systemd/system $(DESTDIR)$(PREFIX)/lib/sysusers.d \
 		$(DESTDIR)$(PREFIX)/lib/tmpfiles.d $(DESTDIR)/etc/gd2
 	for p in $(PROGRAMS); do packaging/install-program $(BIN)/$$p $(PREFIX)/sbin $(LIBRARIES) "$(DESTDIR)" || exit 1; done
+	for old in $(DESTDIR)$(LIBRARIES)/libgd2-*.so; do [ -e $(BIN)/$${old##*/} ] || rm -f $$old; done
 	packaging/install-program $(BIN)/glustercli $(PREFIX)/bin $(LIBRARIES) "$(DESTDIR)"
 	# Under this name, glustercli accepts gluster's syntax. The Debian package puts the link in PATH.
 	ln -sfn glustercli $(DESTDIR)$(LIBRARIES)/gluster

@@ -2,9 +2,9 @@
 %global debug_package %{nil}
 %global _build_id_links none
 %global __os_install_post %{nil}
-# The Swift runtime is private to the package.
+# The Swift runtime and libgd2 are private to the package.
 %global __provides_exclude_from ^/usr/lib/gd2(-docker)?/
-%global __requires_exclude ^lib(swift|_?Foundation|dispatch|BlocksRuntime)
+%global __requires_exclude ^lib(gd2-|swift|_?Foundation|dispatch|BlocksRuntime)
 
 Name: gd2
 Version: %{gd2_version}

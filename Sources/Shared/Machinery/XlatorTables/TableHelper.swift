@@ -19,7 +19,7 @@ public struct TableHelper: Sendable {
     public var program: String
     public var time: Duration
 
-    public init(program: String = "/proc/self/exe", time: Duration = Limits.helperTime) {
+    public init(program: String, time: Duration = Limits.helperTime) {
         self.program = program
         self.time = time
     }

@@ -89,7 +89,7 @@ struct BrickAnnouncer: Sendable {
         let spec = ProcessSpec(
             unit: "gluster-announce-\(requestSpec.client)-\(number)",
             description: "Mark brick \(requestSpec.brick) of volume \(volume.name) for healing",
-            executable: Self.ownProgram, arguments: requestSpec.arguments)
+            executable: OwnProgram.path, arguments: requestSpec.arguments)
         do {
             let pid = try await launcher.launch(spec)
             if let handle = ProcessHandle(pid: pid) { await Self.wait(for: handle) }
@@ -123,12 +123,5 @@ struct BrickAnnouncer: Sendable {
             await group.next()
             group.cancelAll()
         }
-    }
-
-    /// The path that this program was started with.
-    static var ownProgram: String {
-        if let word = CommandLine.arguments.first, word.hasPrefix("/") { return word }
-        let link = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
-        return link ?? "/usr/sbin/gd2-brickd"
     }
 }

@@ -1,3 +1,4 @@
+import Daemon
 public import Feature
 import Formats
 import FoundationEssentials
@@ -84,7 +85,7 @@ struct MountedJobs {
             work: work, mount: mount, argumentFile: file,
             logFile: "\(configuration.logDirectory)/\(mount.logName).log",
             glusterfs: configuration.glusterfs, socket: configuration.localSocket)
-        let own = BrickAnnouncer.ownProgram
+        let own = OwnProgram.path
         guard waits else {
             try await program.start(program: own, job.arguments, title: work)
             return nil

@@ -1,3 +1,4 @@
+import Daemon
 import FoundationEssentials
 import GlusterModel
 import Logging
@@ -19,7 +20,8 @@ final class InstalledOptionTable: Service {
 
     /// If `directory` is empty, the directory of the installed GlusterFS is used.
     init(
-        directory: String, cache: TableCache, helper: TableHelper = TableHelper(),
+        directory: String, cache: TableCache,
+        helper: TableHelper = TableHelper(program: OwnProgram.path),
         owned: OwnedOptions = OwnedOptions([]), log: Logger
     ) {
         self.owned = owned
