@@ -8,7 +8,7 @@ enum TLSFailure {
     /// Nil if `error` has nothing to do with TLS. Without `setting`, which names the caller's
     /// setting for the CA, the advice names glustercli's flags.
     static func message(_ error: any Error, _ endpoint: String, setting: String? = nil) -> String? {
-        let authority = setting ?? "--cacert FILE"
+        let option = setting ?? "--cacert FILE"
         let skip = setting == nil ? ", or skip verification with --insecure" : ""
         let reasons = Self.reasons(in: "\(error)")
         if let error = error as? NIOSSLExtraError, error == .failedToValidateHostname {
@@ -19,7 +19,7 @@ enum TLSFailure {
         // Only NIOSSL's text contains the reason.
         if reasons.contains("CERTIFICATE_VERIFY_FAILED") {
             return "the certificate of \(endpoint) is not trusted; "
-                + "specify its CA with \(authority)\(skip)"
+                + "specify its CA with \(option)\(skip)"
         }
         if let alert = reasons.first(where: {
             $0.contains("ALERT_") && ($0.contains("CERTIFICATE") || $0.hasSuffix("_CA"))
@@ -33,7 +33,7 @@ enum TLSFailure {
         guard isOfTLS || !reasons.isEmpty else { return nil }
         let why = reasons.isEmpty ? "" : " (\(reasons.joined(separator: ", ")))"
         return "the TLS handshake with \(endpoint) failed\(why); check that the server uses "
-            + "HTTPS, and specify its CA with \(authority)\(skip)"
+            + "HTTPS, and specify its CA with \(option)\(skip)"
     }
 
     /// Finds BoringSSL's reasons, as in "…:OPENSSL_internal:WRONG_VERSION_NUMBER at FILE:LINE".

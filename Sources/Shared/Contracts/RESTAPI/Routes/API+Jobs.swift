@@ -9,7 +9,7 @@ extension API {
         query: [
             .text("state", "List only jobs in this state, such as `running` or `failed`."),
             .text("object", "List only jobs for this object, such as `volume/NAME`."),
-            .flag("active", "List only jobs that have not ended."), .pageLimit, .pageStart,
+            .flag("active", "List only unfinished jobs."), .pageLimit, .pageStart,
         ], access: RouteAccess(.viewer))
     public static let jobShow = APIRoute<String, Void, JobInfo>(
         "JobShow", .get, "/v1/jobs/{job}", "Get a job, optionally waiting for it to finish.",

@@ -17,10 +17,10 @@ export const objectText = object =>
 
 // Turns create-volume of volume/gv0 into "Create volume gv0".
 export function jobText({ operation, object }) {
-  const words = spaced(operation),
+  const phrase = spaced(operation),
     kind = object.split("/")[0];
-  if (words.endsWith(` ${kind}`)) return `${capitalized(words.slice(0, -kind.length))}${objectText(object)}`;
-  return `${capitalized(words)} ${words.includes(" ") ? "for" : "of"} ${objectText(object)}`;
+  if (phrase.endsWith(` ${kind}`)) return `${capitalized(phrase.slice(0, -kind.length))}${objectText(object)}`;
+  return `${capitalized(phrase)} ${phrase.includes(" ") ? "for" : "of"} ${objectText(object)}`;
 }
 
 // {KEY} stands for a field of the event's data.

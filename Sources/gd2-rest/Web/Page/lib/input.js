@@ -47,7 +47,7 @@ export function parseBricks(text) {
     .map(parseBrick);
 }
 
-export const brickWord = ({ peerid, path }) => `${peerid.includes(":") ? `[${peerid}]` : peerid}:${path}`;
+export const brickArgument = ({ peerid, path }) => `${peerid.includes(":") ? `[${peerid}]` : peerid}:${path}`;
 
 const quoted = word => (/^[\w@%+:,./-][\w@%+=:,./-]*$/.test(word) ? word : `'${word.replace(/'/g, "'\\''")}'`);
 
@@ -62,7 +62,7 @@ export function command(verb, values = [], flags = {}) {
         return String(value).startsWith("-") ? [`--${name}=${value}`] : [`--${name}`, String(value)];
       }),
   );
-  const words = values.map(String);
-  const rest = words.some(word => word.startsWith("-")) ? [...options, "--", ...words] : [...words, ...options];
+  const args = values.map(String);
+  const rest = args.some(arg => arg.startsWith("-")) ? [...options, "--", ...args] : [...args, ...options];
   return ["glustercli", verb, ...rest.map(quoted)].join(" ");
 }

@@ -1,7 +1,7 @@
 // Changes to a volume's bricks. `brick` is NODE:/PATH.
 import { at, get } from "../lib/api.js";
 import { bytes, count } from "../lib/format.js";
-import { brickWord, command, parseBrick, parseBricks, parseCount, parseList, parseSize } from "../lib/input.js";
+import { brickArgument, command, parseBrick, parseBricks, parseCount, parseList, parseSize } from "../lib/input.js";
 import { may } from "../lib/session.js";
 import { open } from "../widgets/change.js";
 import { bricksField, discardField, fenceField, flagFields, flagsOf, forceField } from "./brick-fields.js";
@@ -66,7 +66,7 @@ export async function grow(name) {
         ...common,
         ...added,
         body: { bricks, flags, force, fence },
-        command: command("volume add-brick", [name, ...bricks.map(brickWord)], { ...flags, force, fence }),
+        command: command("volume add-brick", [name, ...bricks.map(brickArgument)], { ...flags, force, fence }),
       };
     },
   });
@@ -120,8 +120,8 @@ export function replaceBrick(name, brick) {
           flags,
           ...rest,
         },
-        command: command("volume replace-brick", [name, brick, brickWord(fresh)], { ...flags, ...rest }),
-        done: `Brick ${brickWord(fresh)} is online and healing.`,
+        command: command("volume replace-brick", [name, brick, brickArgument(fresh)], { ...flags, ...rest }),
+        done: `Brick ${brickArgument(fresh)} is online and healing.`,
       };
     },
   });

@@ -60,7 +60,7 @@ export function rebalance(name) {
     "fix-layout": "Use all sets for new files, but migrate none",
     force: "Migrate files, even to bricks with less free space",
   };
-  const words = { start: ["start"], "fix-layout": ["fix-layout", "start"], force: ["start", "force"] };
+  const args = { start: ["start"], "fix-layout": ["fix-layout", "start"], force: ["start", "force"] };
   open({
     title: `Rebalance volume ${name}`,
     verb: "Start rebalance",
@@ -69,7 +69,7 @@ export function rebalance(name) {
       method: "POST",
       path: at`volumes/${name}/rebalance/start`,
       body: { option: mode === "start" ? "" : mode },
-      command: command("volume rebalance", [name, ...words[mode]]),
+      command: command("volume rebalance", [name, ...args[mode]]),
       done: "The rebalance has started. The volume's summary shows its progress.",
     }),
   });

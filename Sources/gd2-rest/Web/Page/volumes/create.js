@@ -1,5 +1,5 @@
 import { get } from "../lib/api.js";
-import { brickWord, command, parseBricks, parseCount, parseList, parseSize } from "../lib/input.js";
+import { brickArgument, command, parseBricks, parseCount, parseList, parseSize } from "../lib/input.js";
 import { go } from "../lib/router.js";
 import { open } from "../widgets/change.js";
 import { bricksField, flagFields, flagsOf, forceField } from "./brick-fields.js";
@@ -60,7 +60,7 @@ export async function createVolume() {
 
 // Returns the size of a set, and its description for a request by size, for a request with bricks, and for glustercli.
 function layoutOf(values) {
-  if (values.layout === "distribute") return { set: { type: "distribute" }, words: [] };
+  if (values.layout === "distribute") return { set: { type: "distribute" }, args: [] };
   if (isDispersed(values)) {
     const redundancy = parseCount(values.redundancy, "number of redundancy bricks");
     const count = parseCount(values.data, "number of data bricks") + redundancy;
@@ -68,14 +68,14 @@ function layoutOf(values) {
       count,
       bySize: { disperse: count, "disperse-redundancy": redundancy },
       set: { type: "disperse", "disperse-count": count, "disperse-redundancy": redundancy },
-      words: ["disperse", count, "redundancy", redundancy],
+      args: ["disperse", count, "redundancy", redundancy],
     };
   }
   const bySize = { replica3: { replica: 3 }, replica2: { replica: 2 }, arbiter: { replica: 2, arbiter: 1 } }[
     values.layout
   ];
   const count = bySize.replica + (bySize.arbiter ?? 0);
-  return { count, bySize, set: { type: "replicate", ...bySize }, words: Object.entries(bySize).flat() };
+  return { count, bySize, set: { type: "replicate", ...bySize }, args: Object.entries(bySize).flat() };
 }
 
 function storageOf(values, layout) {
@@ -84,7 +84,7 @@ function storageOf(values, layout) {
       tags = parseList(values.tags);
     return {
       body: { size: size.bytes, ...layout.bySize, ...(tags.length && { "device-tags": tags }) },
-      words: [],
+      args: [],
       flags: { size: size.word, tags: tags.join(",") },
     };
   }
@@ -95,7 +95,7 @@ function storageOf(values, layout) {
     ...layout.set,
     bricks: bricks.slice(index * count, (index + 1) * count),
   }));
-  return { body: { subvols, flags: flagsOf(values) }, words: bricks.map(brickWord), flags: flagsOf(values) };
+  return { body: { subvols, flags: flagsOf(values) }, args: bricks.map(brickArgument), flags: flagsOf(values) };
 }
 
 function request(values) {
@@ -106,7 +106,7 @@ function request(values) {
     method: "POST",
     path: "volumes",
     body: { name, force, ...storage.body },
-    command: command("volume create", [name, ...layout.words, ...storage.words], { ...storage.flags, force }),
+    command: command("volume create", [name, ...layout.args, ...storage.args], { ...storage.flags, force }),
     done: `Volume ${name} was created. Start it so that clients can mount it.`,
     closed: () => go("volumes", name),
     next: { label: "Start volume…", open: () => startVolume(name) },

@@ -1,7 +1,7 @@
 // A volume's sets as rows. With few nodes, each node is a column, and the columns are grouped by zone.
 import { h } from "../lib/dom.js";
 import { count, isKnown, number } from "../lib/format.js";
-import { brickWord } from "../lib/input.js";
+import { brickArgument } from "../lib/input.js";
 import { zoneOf } from "../nodes/state.js";
 import { action, badge, link, usage } from "../widgets/basics.js";
 import { replaceBrick, resetBrick } from "./bricks.js";
@@ -118,7 +118,7 @@ function backlog(volume, { state, type, unfilled, "heal-entries": entries }) {
 }
 
 function brickView(volume, brick) {
-  const about = brickWord({ peerid: brick.node, path: brick.path }),
+  const about = brickArgument({ peerid: brick.node, path: brick.path }),
     mood = MOODS[brick.state] ?? "warn";
   const canReplace = volume.isStarted && volume.type !== "Distribute" && brick.isInCluster;
   return h(

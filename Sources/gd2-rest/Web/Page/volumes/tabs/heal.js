@@ -1,7 +1,7 @@
 import { at } from "../../lib/api.js";
 import { h } from "../../lib/dom.js";
 import { count } from "../../lib/format.js";
-import { brickWord, command, parseBrick } from "../../lib/input.js";
+import { brickArgument, command, parseBrick } from "../../lib/input.js";
 import { use } from "../../lib/resources.js";
 import { may } from "../../lib/session.js";
 import { action, badge, card, empty, loaded, quiet, twoLines } from "../../widgets/basics.js";
@@ -71,7 +71,7 @@ export function healTab({ name, isStarted }) {
 
 function placeOf(brick, peers) {
   const { peerid, path } = parseBrick(brick.name);
-  return brickWord({ peerid: peers.find(peer => peer.id === brick["host-id"])?.name ?? peerid, path });
+  return brickArgument({ peerid: peers.find(peer => peer.id === brick["host-id"])?.name ?? peerid, path });
 }
 
 // Several bricks list the same entry.
