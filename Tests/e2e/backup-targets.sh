@@ -265,7 +265,7 @@ test_s3() {
 
 test_secrets() {
     volume; on_disk; backup || fail backup
-    refused "no keys in the URL" cli backup target add x s3:https://secret-key-id:secret-s3-key@127.0.0.1/b --credentials "$CREDENTIALS"
+    refused "keys are not allowed in the URL" cli backup target add x s3:https://secret-key-id:secret-s3-key@127.0.0.1/b --credentials "$CREDENTIALS"
     local command
     for command in "backup target list" "backup status" "job list" history "events --since 1h"; do
         omits "$SECRETS" cli $command -o json

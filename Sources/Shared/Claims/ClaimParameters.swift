@@ -30,7 +30,8 @@ package struct ClaimParameters: Hashable, Sendable {
             throw ClaimError(
                 .invalid,
                 "parameters \(key) and pool cannot be combined: "
-                    + "a claim in a pool uses the pool volume's layout")
+                    + "storage in a pool is a directory in the pool volume, "
+                    + "so it always has that volume's layout")
         }
     }
 

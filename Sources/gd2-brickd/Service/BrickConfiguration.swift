@@ -29,7 +29,7 @@ public struct BrickConfiguration: DaemonConfiguration {
         "brickd-socket": "The socket that gd2-rest and gd2-pmap connect to.",
         "local-socket": "gd2-pmap's root-only socket, from which bricks fetch their volfiles.",
         "rest-tasks-socket":
-            "gd2-rest's tasks-socket, used to list and run its background tasks.",
+            "The socket for listing and running gd2-rest's background tasks (its tasks-socket).",
         "run-directory": "Directory for the sockets and PID files of bricks and self-heal daemons.",
         "log-directory": "Directory for GlusterFS logs. Brick logs are in its bricks subdirectory.",
         "gluster-directory":

@@ -79,7 +79,7 @@ struct VolumeDriver: Sendable {
                 throw ClaimError(
                     .refused,
                     "the volume is in use on this host; "
-                        + "if no container is using it, run gd2-docker release")
+                        + "if no container is using it, run gd2-docker release VOLUME HOST")
             }
             try await mounter.unpublish(mountPoint(name))
             if try known.get(name)?.isExisting != true,

@@ -47,7 +47,7 @@ public struct PmapConfiguration: DaemonConfiguration {
             + "encryption (true or false).",
         "remote-queries":
             "Which unauthenticated queries to allow from gluster --remote-host: "
-            + "off (none), volume-info (only volume info for a named volume), "
+            + "off (no queries), volume-info (only gluster volume info VOLUME), "
             + "or all (also volume names, access lists, status and peers).",
         "callers":
             "Table of additional Unix users that may call gd2-pmap. Each entry maps a user to a "

@@ -31,7 +31,7 @@ struct GD2Store: AsyncParsableCommand {
     struct RunEtcd: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "run-etcd",
-            abstract: "Wait until this node is made an etcd member, then run etcd.",
+            abstract: "Wait until this node becomes an etcd member, then run etcd.",
             discussion: "Example: gd2-store run-etcd --state-directory /srv/gd2")
 
         @Option(help: "gd2-store's state directory.")

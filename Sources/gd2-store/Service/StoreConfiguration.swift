@@ -53,8 +53,8 @@ public struct StoreConfiguration: DaemonConfiguration {
             + "If systemd starts glustereventsd, gd2-store releases the port automatically.",
         "open-join":
             "Allow nodes to join without a pairing code or token, as glusterd and GlusterD2 do. "
-            + "While this node has no peers, any node can add it to a cluster. "
-            + "This node can also add other nodes that have open-join set, without a code. "
+            + "While this node has no peers, any other node can add this node to a cluster. "
+            + "This node also needs no code to add other nodes that have open-join enabled. "
             + "Anyone who can reach this node's node-listen port (24008 by default) "
             + "can join its cluster.",
         "probe-token-file":

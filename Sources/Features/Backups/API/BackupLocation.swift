@@ -43,7 +43,10 @@ package struct BackupLocation: Hashable, Sendable, Encodable {
         let scheme = ["https://", "http://"].first { text.lowercased().hasPrefix($0) }
         let parts = text.dropFirst(scheme?.count ?? 0).split(separator: "/")
         guard !text.contains("@") else {
-            throw invalid("no keys in the URL; put the S3 access keys in the credentials file")
+            throw GD2Error(
+                .invalid,
+                "invalid target URL: access keys are not allowed in the URL; "
+                    + "put them in the credentials file")
         }
         guard !text.hasPrefix("/"), parts.count >= 2, isPlain(parts[0], marks: "-_.:[]"),
             parts.dropFirst().allSatisfy({ isPlain($0, marks: "-_.=+") && $0 != ".." })

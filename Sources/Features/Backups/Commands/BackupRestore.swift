@@ -32,7 +32,7 @@ struct BackupRestore: AsyncParsableCommand {
     var to: String?
     @Flag(help: "Replace existing files. Files that are not in the backup are kept.")
     var overwrite = false
-    @Flag(help: "Apply the saved options and quota to an existing volume.") var withOptions = false
+    @Flag(help: "Also restore options and quota to an existing volume.") var withOptions = false
     @Flag(help: "Restore even if the files seem too large for the volume.") var skipSpaceCheck =
         false
     @Option(parsing: .upToNextOption, help: "The bricks of a new volume, as HOST:/PATH.")

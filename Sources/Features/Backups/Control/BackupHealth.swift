@@ -68,7 +68,8 @@ enum BackupHealth {
             all += finding(
                 code: "BACKUP_OVERDUE", isError: operation == .backup, volume,
                 why: "the \(operation) \(place) is overdue: \(ages)",
-                next: "check for a slow job (glustercli job list), or start the \(operation) now",
+                next: "check whether a slow job is delaying the \(operation) "
+                    + "(glustercli job list), or start the \(operation) now",
                 command: "glustercli backup \(commands[operation] ?? "")")
         }
         return all

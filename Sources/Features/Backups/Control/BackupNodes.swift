@@ -26,7 +26,8 @@ struct BackupNodes {
         guard !voters.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "only etcd voters have store snapshots, and no voter uses target \(target.name); "
+                "only etcd voters have store snapshots, "
+                    + "and none of the nodes of target \(target.name) is a voter; "
                     + "add a voter to the target with "
                     + "glustercli backup target set \(target.name) --nodes"
             )

@@ -63,12 +63,15 @@ struct BackupRestoration {
         let write =
             restore.overwrites && creation == nil
             ? PendingChange.loss(
-                in: name, "\(restore.path) would be restored over the files in volume \(name)")
+                in: name, "restoring \(restore.path) would overwrite files in volume \(name)")
             : PendingChange(
                 .create, "volume/\(name)", "\(restore.path) would be restored into volume \(name)")
         return DryRunInfo(
             changes: (creation == nil ? [] : [create]) + [write],
-            notes: notes + ["a dry run does not check the path, free space or new bricks"])
+            notes: notes + [
+                "a dry run does not check the path to restore, "
+                    + "the free space or the new bricks"
+            ])
     }
 
     mutating func start(for call: RouteCall) async throws(GD2Error) -> BackupJobInfo {

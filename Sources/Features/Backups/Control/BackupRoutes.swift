@@ -123,7 +123,10 @@ enum BackupRoutes {
         do { _ = try await core.copyOffers(of: volume, or: "") } catch {
             guard error.code == .invalid else { return [] }
             _ = try await core.startedVolume("\(volume.id)")
-            return ["\(BackupStep.noSnapshots), so files being written may be inconsistent"]
+            return [
+                "\(BackupStep.noSnapshots), so files that change "
+                    + "during the backup may be inconsistent"
+            ]
         }
         return []
     }
@@ -180,7 +183,9 @@ enum BackupRoutes {
         guard let name else { return nil }
         let volume = try await core.volume(name)
         guard volume.head.snapshot == nil else {
-            throw GD2Error(.invalid, "volume \(name) is a snapshot; use its origin volume")
+            throw GD2Error(
+                .invalid,
+                "volume \(name) is a snapshot; specify the volume that the snapshot was taken from")
         }
         return volume
     }

@@ -57,7 +57,8 @@ struct BackupShape: Hashable {
             guard let bytes = restore.size ?? capacity else {
                 throw GD2Error(
                     .invalid,
-                    "volume \(name) does not exist; to create it (\(text)), pass --bricks or --size"
+                    "volume \(name) does not exist; to create it with the original layout "
+                        + "(\(text)), pass --bricks or --size"
                 )
             }
             let set = subvolume([])

@@ -58,7 +58,9 @@ struct BackupTargetChange {
             let report = try await nodes.call(spec, on: first)
             if isNew { describe(report, on: first, isDryRun: isDryRun) }
             if target.hostKeys == nil, let fingerprint = report.fingerprint {
-                notes.append("the server's SSH host key is \(fingerprint); verify it")
+                notes.append(
+                    "the server's SSH host key is \(fingerprint); "
+                        + "verify it against the key's fingerprint on the server")
             }
             guard let repository = report.repository else { return }
             guard isNew || repository == target.repository else { throw other(on: first) }
@@ -111,8 +113,8 @@ struct BackupTargetChange {
         )
         if location.kind == .directory, target.nodes.count == 1 {
             notes.append(
-                "only \(core.peerName(node)) uses this directory; "
-                    + "to add more nodes, use --nodes")
+                "only \(core.peerName(node)) uses this backup directory; "
+                    + "to let other nodes use it too, list them with --nodes")
         }
         notes.append(
             "KEEP A COPY OF THE PASSWORD OUTSIDE THIS CLUSTER. gd2 never displays the password, "

@@ -95,7 +95,7 @@ enum BackupTargetRoutes {
         return (
             run,
             isHeld
-                ? ["no backups are deleted for volumes whose last drill (test restore) failed"] : []
+                ? ["if a volume's last drill (test restore) failed, all its backups are kept"] : []
         )
     }
 

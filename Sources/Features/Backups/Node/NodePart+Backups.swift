@@ -28,7 +28,7 @@ extension NodePart {
         reconcilers: [
             NodeReconciler(
                 "backup-workers",
-                summary: "Renews each backup worker's lease, or stops the worker.",
+                summary: "Renews the leases of backup workers and stops those no longer needed.",
                 schedule: .every(.seconds(15)), deadline: .seconds(60)
             ) { node in
                 guard !BackupWorkers(node: node).names.isEmpty else { return [] }

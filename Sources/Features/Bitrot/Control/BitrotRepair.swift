@@ -27,7 +27,8 @@ struct BitrotRepair {
         let changes = info.files.filter { $0.problem == nil }.map {
             PendingChange(
                 .set, "file/\($0.name)",
-                "\($0.name) would be moved aside and healed from the other bricks")
+                "corrupted copies of \($0.name) would be moved aside, "
+                    + "and the file would be healed from the other bricks")
         }
         var notes =
             info.files.compactMap { file in

@@ -109,7 +109,8 @@ enum BitrotRoutes {
         return DryRunInfo(changes: [
             PendingChange(
                 .set, "option/\(BitrotOption.enabled)",
-                "files in volume \(volume.name) would be signed and periodically scrubbed",
+                "files in volume \(volume.name) would be signed (checksummed) "
+                    + "and periodically scrubbed to detect corruption",
                 from: volume.options[BitrotOption.enabled], to: "on")
         ])
     }
@@ -133,7 +134,7 @@ enum BitrotRoutes {
         return DryRunInfo(changes: [
             PendingChange(
                 .start, "volume/\(volume.name)",
-                "all signed files in volume \(volume.name) would be scrubbed now")
+                "all files with a bitrot signature in volume \(volume.name) would be scrubbed now")
         ])
     }
 }

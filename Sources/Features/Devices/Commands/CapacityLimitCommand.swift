@@ -73,7 +73,8 @@ struct CapacityLimitDeleteCommand: AsyncParsableCommand {
         discussion: "Example: glustercli device limit delete 'web-*'")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The volume name or pattern that the limit was set for.") var volumes: String
+    @Argument(help: "The volume name or pattern whose limit you want to remove.")
+    var volumes: String
 
     func run() async throws {
         try await running {

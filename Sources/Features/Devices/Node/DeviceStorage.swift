@@ -46,7 +46,7 @@ package final class DeviceStorage: BrickStorage {
         }
         guard fits else {
             throw GD2Error(
-                .conflict, "a concurrent operation used the device's free space; try again")
+                .conflict, "another operation has just used the device's free space; try again")
         }
     }
 

@@ -53,7 +53,7 @@ struct GatewayCreate: AsyncParsableCommand {
         help: "The floating IP address, as ADDRESS/PREFIX. Must be unused and in the nodes' subnet."
     )
     var address: String
-    @Option(help: "The nodes that may hold the address, separated by commas.", completion: .peers)
+    @Option(help: "Comma-separated nodes that can hold the floating IP.", completion: .peers)
     var nodes: String
 
     func run() async throws {

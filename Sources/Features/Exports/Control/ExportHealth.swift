@@ -81,7 +81,8 @@ enum ExportHealth {
         return [
             FeatureFinding(
                 code: "FAILOVER_SLOW", isError: false, volume: volume.name,
-                why: "the volume's TCP timeouts are long enough to stall a gateway if a node fails",
+                why: "the volume's TCP timeouts are too long, "
+                    + "so a node failure can stall a gateway",
                 next: "shorten the timeouts with this command, "
                     + "then move each gateway to another node to apply the new timeouts",
                 command: "glustercli volume set \(volume.name) " + pairs.joined(separator: " "))

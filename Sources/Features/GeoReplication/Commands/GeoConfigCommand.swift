@@ -24,7 +24,7 @@ struct GeoConfigCommand: AsyncParsableCommand {
     func validate() throws {
         let actionCount = [text != nil, value != nil, reset].count { $0 }
         guard actionCount == (name == nil ? 0 : 1) else {
-            throw ValidationError("specify an option with either a value or --reset")
+            throw ValidationError("to change an option, give its name and a value or --reset")
         }
     }
 

@@ -48,8 +48,8 @@ struct GeoAcceptCommand: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The name of the secondary volume.") var volume: String
-    @Argument(help: "The key that \"geo-replication key\" prints at the primary site.") var key:
-        [String]
+    @Argument(help: "The SSH public key that \"geo-replication key\" prints at the primary site.")
+    var key: [String]
     @Option(help: "The SSH user that the primary site logs in as. Must exist on all nodes.")
     var account = "root"
 

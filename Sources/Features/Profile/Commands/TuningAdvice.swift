@@ -97,8 +97,8 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
         case .vmImages:
             reasons.append(
                 "no option group improved random I/O in gd2's benchmark; "
-                    + "the virt group increased the number of requests by 6%, "
-                    + "and db-workload did not reduce it")
+                    + "the virt group caused 6% more requests to the bricks, "
+                    + "and the db-workload group did not reduce the number of requests")
             guard options["features.shard"] != "on" else { return }
             caveats.append(
                 "the virt and distributed-virt groups also enable sharding, which lets VM images "
@@ -107,8 +107,8 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
         case .largeFiles:
             reasons.append(
                 "no option group improved sequential I/O in gd2's benchmark; "
-                    + "the virt group increased the number of requests by 79%, "
-                    + "and db-workload did not reduce it")
+                    + "the virt group caused 79% more requests to the bricks, "
+                    + "and the db-workload group did not reduce the number of requests")
         }
     }
 
@@ -127,7 +127,7 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
         if cacheablePercent < Self.worthwhilePercent {
             reasons.append(
                 "in gd2's benchmark, no option group reduced the number of requests "
-                    + "needed to create or write files")
+                    + "that clients send to bricks to create or write files")
         } else if let blocker = Self.blocker(cache, disabled: disabled, options) {
             verdict = .keepOptions
             reasons.append(blocker)
@@ -160,9 +160,9 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
             undo = "glustercli volume set \(volume) profile.\(Self.cache) off"
         }
         reasons.append(
-            "in gd2's benchmark, \(Self.cache) reduced the requests "
-                + "for a repeated stat of 200 files "
-                + "from 618 to 3, and the requests for the whole small-file workload by 8%")
+            "in gd2's benchmark, the \(Self.cache) group reduced the number of requests "
+                + "from 618 to 3 for a repeated stat of 200 files, "
+                + "and by 8% for the whole small-file workload")
         caveats += [
             "the group helps only if clients access the same files again within 10 min; "
                 + "the profile does not show whether they do",

@@ -12,7 +12,8 @@ import Synchronization
 final class QuotaReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
-            "quota", summary: "Counts existing files for quota and reapplies missing limits.",
+            "quota",
+            summary: "Counts existing files toward quota usage and reapplies missing limits.",
             where: { self.isNeeded(by: $0) },
             run: { try await self.run(for: $0, on: $1) })
     }

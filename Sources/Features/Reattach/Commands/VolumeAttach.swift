@@ -34,7 +34,7 @@ struct VolumeAttach: AsyncParsableCommand {
 struct VolumeAbandon: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "abandon",
-        abstract: "Abandon bricks that were added after the restored store snapshot was taken.",
+        abstract: "After a store restore, abandon bricks that were added since the snapshot.",
         discussion: """
             Example: glustercli volume abandon gv0 --discard-data
             The volume keeps the topology in the restored store. If the store does not have the \

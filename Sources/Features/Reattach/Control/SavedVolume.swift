@@ -103,8 +103,8 @@ struct SavedVolume: Sendable {
             throw GD2Error(
                 .conflict,
                 "cannot attach volume \(volume.name): its name is in use by volume \(other.name); "
-                    + "delete that volume, then try again with the ID \(volume.id) "
-                    + "instead of the name")
+                    + "delete that volume, then attach this one by its ID (\(volume.id)) "
+                    + "instead of its name")
         }
         let peers = try await core.allPeers()
         let losses = try losses(outside: peers, isAccepted: discardsData)
@@ -227,7 +227,7 @@ struct SavedVolume: Sendable {
                     + "set are unavailable (\(places)); "
                     + (isDeleted
                         ? "start the nodes that host these bricks "
-                            + "(if the trash was emptied, the bricks are gone)"
+                            + "(bricks cannot be recovered once the trash has been emptied)"
                         : "start the nodes that host these bricks, "
                             + "or add those nodes back to the cluster"))
         }

@@ -101,8 +101,8 @@ enum WhatIf {
         default:
             throw GD2Error(
                 .invalid,
-                "specify what would fail with the query parameter \"node\", \"zone\", "
-                    + "or \"node\" and \"device\"")
+                "specify what would fail: set the query parameter \"node\" or \"zone\", "
+                    + "or both \"node\" and \"device\"")
         }
     }
 }

@@ -118,7 +118,7 @@ struct SnapshotCreation {
             guard let use = offer.poolUse else {
                 throw GD2Error(
                     .unavailable,
-                    "\(refusal): LVM reports no usage for thin pool \(pool) on "
+                    "\(refusal): LVM does not report the usage of thin pool \(pool) on "
                         + "\(core.peerName(brick.peer)); check the pool with lvs")
             }
             guard use >= PoolHealth.fullPercent else { continue }

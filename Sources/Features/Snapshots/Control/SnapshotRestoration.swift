@@ -42,7 +42,7 @@ struct SnapshotRestoration {
     var notes: [String] {
         volume.topology.bricks.compactMap { brick in
             input.emptied?[brick.index].map {
-                "\(core.name(of: brick)) has no copy in the snapshot, and would be emptied"
+                "\(core.name(of: brick)) has no copy in the snapshot, so the brick would be emptied"
                     + ($0 == .heal ? " and healed from the restored bricks" : "")
             }
         }
@@ -79,7 +79,7 @@ struct SnapshotRestoration {
             } else if offers[index]?.disk?.group != snapshot.disks?[index]?.group
                 || offers[index]?.disk?.isZFS != snapshot.disks?[index]?.isZFS
             {
-                causes[index] = "\(place) and its snapshot copy are on different disks"
+                causes[index] = "\(place) is on a different disk than its copy in the snapshot"
             }
         }
         return causes

@@ -73,7 +73,7 @@ extension VolumeClaims {
             throw ClaimError(
                 .invalid,
                 "cannot copy \(origin) to a separate volume: the source is in a pool; "
-                    + "set the pool parameter for the copy")
+                    + "set the pool parameter so that the copy is also created in a pool")
         case .snapshot(let handle):
             guard case .snapshot(let volume, let name, _) = handle,
                 try await api.volume(volume, isFresh: true) != nil,

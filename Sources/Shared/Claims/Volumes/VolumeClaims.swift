@@ -112,7 +112,7 @@ struct VolumeClaims: Sendable {
             throw ClaimError(
                 .exists,
                 "cannot create \(request.name): volume \(key) is already used for another "
-                    + "purpose or has a different source")
+                    + "purpose, or was created from a different source")
         }
         if claim.phase == .ready {
             guard request.size.contains(claim.bytes) else {

@@ -89,8 +89,8 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
             "the number of bricks must be a multiple of \(multiple), got \(given); "
                 + SubvolumeLayout.advice(onBricks: given, setsOf: multiple)
         case .copiesCount(let given, let needed):
-            "every set needs the same number of new bricks; expected \(needed) in total, got "
-                + "\(given)"
+            "to raise the replica count, add the same number of bricks to every replica set; "
+                + "expected \(needed) in total, got \(given)"
         case .sameName(let one, let other):
             "bricks \(one) and \(other) on the same node would both use the internal name "
                 + "\(one.dashed) (slashes become dashes); rename one of the directories"

@@ -70,7 +70,7 @@ public enum ReductionError: Error, Equatable, CustomStringConvertible {
                 + "to remove the whole set"
                 + (isReplicated ? ", or specify a lower replica count" : "")
         case .noCopies: "only replicate volumes have a replica count"
-        case .thinArbiter: "a volume with a thin arbiter must keep both replicas"
+        case .thinArbiter: "the replica count of a volume with a thin arbiter cannot be reduced"
         case .copies(let size, let present):
             "the new replica count (\(size)) must be lower than the current one (\(present)) and "
                 + "at least 1"

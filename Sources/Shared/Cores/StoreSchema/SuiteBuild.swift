@@ -110,9 +110,9 @@ public struct BuildReport: Hashable, Sendable, Codable {
         if present < lowest {
             return
                 "\(program) \(version) is too new for this cluster: it supports \(schemas), but "
-                + "the store is at schema \(present); install the version that the other "
-                + "nodes run, upgrade all nodes to a version that enables schema \(lowest), "
-                + "then upgrade to this version (see glustercli cluster version)"
+                + "the store is at schema \(present); first install the version that the other "
+                + "nodes run, then upgrade all nodes to a version that enables schema \(lowest), "
+                + "and only then upgrade to this version (see glustercli cluster version)"
         }
         return nil
     }

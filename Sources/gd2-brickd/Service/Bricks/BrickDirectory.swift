@@ -130,8 +130,9 @@ struct BrickDirectory: Sendable {
         else {
             throw refusal(
                 .invalid,
-                "\(text) is a mount point; use a subdirectory so that an unmounted disk can be "
-                    + "detected, or override with --allow-mount-as-brick or force"
+                "\(text) is a mount point; use a subdirectory so that gd2 can detect "
+                    + "when the disk is not mounted, "
+                    + "or override with --allow-mount-as-brick or force"
             )
         }
     }
@@ -219,7 +220,7 @@ struct BrickDirectory: Sendable {
             xattrs.logging().set(Self.previousID, to: found)
         }
         guard xattrs.set(Self.volumeID, to: bytes) else {
-            throw refusal(.internal, "\(text) cannot be given a volume ID: \(errorText())")
+            throw refusal(.internal, "cannot set the volume ID on \(text): \(errorText())")
         }
         // Clients would see leftovers from an earlier removal.
         for name in directoryEntries(text) ?? [] where name.hasPrefix(Self.removed) {

@@ -130,7 +130,8 @@ actor CLIResponder {
         guard !request.isDetailed else {
             throw CLIFailure(
                 "detailed status is not available through the original gluster command; "
-                    + "on a node, use glustercli or gd2's own gluster command")
+                    + "on a cluster node, run glustercli or the gluster command "
+                    + "that comes with gd2")
         }
         guard topologies.isCurrent else { throw CLIFailure.unavailable }
         guard let name = request.volume else {

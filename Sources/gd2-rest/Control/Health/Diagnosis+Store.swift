@@ -197,7 +197,7 @@ extension Diagnosis {
             code: .twoNodesWithoutWitness, severity: .warning, object: .cluster,
             why:
                 "the cluster has two nodes and only one etcd voter; "
-                + "if the voter fails, the configuration cannot be changed",
+                + "if that voter fails, you will not be able to change the configuration",
             next:
                 "add a third node, which can be a witness without bricks "
                 + "(see docs/operators/nodes.md); to create a join token, run",

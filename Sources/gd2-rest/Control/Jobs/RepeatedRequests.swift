@@ -71,7 +71,7 @@ struct RepeatedRequests: Sendable {
             if let first = try await answer(to: changeRequest) { return first }
             throw GD2Error(
                 .unavailable,
-                "the original request with this idempotency key just failed; try again")
+                "a concurrent request with the same idempotency key failed; try again")
         }
         func record(_ outcome: [StoreAPI.Operation]) async {
             do { _ = try await store.txn(if: [], then: outcome) } catch {

@@ -97,8 +97,8 @@ struct NetworkSpec {
         guard network.tls != .required || isBack || map.back != nil else {
             throw GD2Error(
                 .conflict,
-                "cannot require TLS on network \(network.name) until traffic between nodes has a "
-                    + "separate network; first create a network named \"back\""
+                "cannot require TLS on network \(network.name) until there is a separate network "
+                    + "for traffic between nodes; first create a network named \"back\""
             )
         }
         for range in network.subnets + network.clients {
@@ -160,8 +160,8 @@ struct NetworkSpec {
         {
             throw GD2Error(
                 .conflict,
-                "cannot delete network \"back\": traffic between nodes needs a separate network "
-                    + "as long as network \(other.name) requires TLS"
+                "cannot delete network \"back\": network \(other.name) requires TLS, so "
+                    + "traffic between nodes needs a separate network"
             )
         }
         return map.networks.filter { $0 != network }

@@ -67,7 +67,7 @@ extension OptionGroups {
         let count = new.options.count == 1 ? "1 option" : "\(new.options.count) options"
         return DryRunInfo(changes: [
             PendingChange(
-                .create, "group/\(new.name)", "group \(new.name) would be created, with \(count)")
+                .create, "group/\(new.name)", "group \(new.name) would be created with \(count)")
         ])
     }
 

@@ -84,7 +84,7 @@ struct TraceRoutes: Sendable {
     private static func plan(_ change: (old: StoredTracing?, new: StoredTracing?)) -> DryRunInfo {
         let text =
             change.new.map {
-                "traces would be sent to \($0.url) with a sample fraction of \($0.fraction)"
+                "traces would be sent to \($0.url) with a sampling fraction of \($0.fraction)"
             }
             ?? "tracing would be disabled"
         return DryRunInfo(

@@ -221,7 +221,7 @@ extension TransactionRunner {
 
     static let lockLost = GD2Error(
         .conflict,
-        "the change was interrupted because its lock expired or was taken by another change")
+        "the change was interrupted because its lock expired or was taken by another operation")
 
     func retrying(
         _ write: @Sendable () async throws -> TxnResult

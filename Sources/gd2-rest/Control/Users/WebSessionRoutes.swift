@@ -81,7 +81,9 @@ struct WebSessionRoutes: Sendable {
     private func signIn(_ caller: Caller, isDryRun: Bool) async throws -> WebTokenInfo {
         guard let link = caller.token, WebSessions.owns(link) else {
             throw GD2Error(
-                .notAllowed, "the bearer token is not from a sign-in link; run glustercli web")
+                .notAllowed,
+                "cannot sign in: the bearer token is not from a sign-in link; "
+                    + "run glustercli web to create a link")
         }
         let session = UserToken(newFor: link.user)
         try await update(link.user, isDryRun: isDryRun) { old in

@@ -90,7 +90,8 @@ struct WebSessions: Hashable, Sendable, Codable {
             throw GD2Error(
                 .notAllowed,
                 "cannot create a sign-in link: \(name) has reached the limit of \(entries.count) "
-                    + "links in \(Limits.webSessionSeconds / 3_600) hours; sign in with a token")
+                    + "links in \(Limits.webSessionSeconds / 3_600) hours; "
+                    + "sign in with a token instead")
         }
         entries.append(
             Entry(

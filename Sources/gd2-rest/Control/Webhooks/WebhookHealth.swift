@@ -24,7 +24,8 @@ extension DoctorInfo {
             FindingInfo(
                 code: "WEBHOOK_FAILING", severity: "warning", kind: "cluster", name: nil,
                 why: "the last delivery failed for \(failing) of \(hooks.count.counted("webhook"))",
-                next: "check that the receiver is running and uses the webhook's secret, if any",
+                next: "check that the receiving server is running and, "
+                    + "if the webhook has a secret, that the server uses the same one",
                 command: "glustercli events webhook-list"))
     }
 }

@@ -72,7 +72,7 @@ struct AuthorityChanges: Sendable {
         case .certificate: "node has no certificate from the new CA yet"
         case .keys: "node has not received the new CA keys yet"
         case .member: "etcd is not running; check systemctl status gd2-etcd"
-        case .restart: "etcd is waiting to restart, which requires all etcd voters to be online"
+        case .restart: "etcd needs a restart, but cannot restart until all etcd voters are online"
         case .memberCertificate: "etcd has no certificate from the new CA yet"
         case .retirement: "node still trusts the old CA"
         }
@@ -108,7 +108,7 @@ struct AuthorityChanges: Sendable {
         let tokens = node.peers.tokens.count
         if tokens > 0 {
             text +=
-                "; the second phase invalidates \(tokens.counted("join token"))"
+                "; \(tokens.counted("join token")) will stop working in the second phase"
         }
         if !away.isEmpty {
             text +=

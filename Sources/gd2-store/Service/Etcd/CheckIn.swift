@@ -81,7 +81,7 @@ struct CheckIn: Sendable {
         }
         guard isAnswered.load(ordering: .relaxed) else {
             throw RPCError(
-                code: .notFound, message: "this node's heartbeat in the store has expired")
+                code: .notFound, message: "this node's heartbeat lease in the store has expired")
         }
     }
 

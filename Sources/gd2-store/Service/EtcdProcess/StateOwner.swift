@@ -100,7 +100,7 @@ public enum EtcdGate: Hashable, Sendable {
         guard let place else { return .closed("waiting for gd2-store") }
         guard isHere else {
             return .closed(
-                "waiting for gd2-store to check whether this machine is a clone: its state "
+                "waiting for gd2-store to check whether this machine is a clone: the state "
                     + "directory was last used on a machine with different addresses "
                     + "(\(place.addresses.joined(separator: " ")))"
             )

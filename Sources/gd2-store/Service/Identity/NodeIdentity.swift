@@ -158,8 +158,9 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
             "cannot restart etcd for the CA rotation: this node does not yet trust the same CAs "
                 + "as the etcd leader; see glustercli cluster ca show"
         case .holderChanged(let peer):
-            "cannot record which CA keys node \(peer) holds: another request updated the node at "
-                + "the same time, or the node was removed; gd2 will retry"
+            "cannot update the record of the CA keys on node \(peer): "
+                + "another request updated the node at the same time, "
+                + "or the node was removed; gd2 will retry"
         case .oldAuthority(let voter):
             "node \(voter) still issues certificates from the old CA; see glustercli cluster "
                 + "ca show"

@@ -56,7 +56,8 @@ struct JoinAcceptance: Sendable {
         throw GD2Error(
             .conflict,
             "cannot add node \(peer): it is already in this cluster, or other nodes are joining "
-                + "at the same time; check glustercli peer list, and try again if it is not listed"
+                + "at the same time; check glustercli peer list, "
+                + "and try again if the node is not listed"
         )
     }
 
@@ -135,7 +136,7 @@ struct JoinAcceptance: Sendable {
                 .unavailable,
                 "the cluster node that received the join request does not have the CA key, "
                     + "so it cannot add nodes; "
-                    + "join through an etcd voter (glustercli cluster members)"
+                    + "join through a node that is an etcd voter (see glustercli cluster members)"
             )
         }
         try check(request, peer)
@@ -181,7 +182,7 @@ struct JoinAcceptance: Sendable {
                 .unavailable,
                 "a CA rotation is in progress and the cluster node that received the join "
                     + "request does not have the new CA key yet; try again in a few seconds "
-                    + "(glustercli cluster ca show)"
+                    + "(to check progress, run glustercli cluster ca show)"
             )
         }
         return known

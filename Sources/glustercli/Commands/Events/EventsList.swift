@@ -45,7 +45,8 @@ struct EventsList: AsyncParsableCommand {
                 let found = try await client.get(request)
                 if found.isEmpty, common.output == .table, (volume ?? since ?? until) != nil {
                     writeError(
-                        "no events match; volume names are case-sensitive, and times are UTC")
+                        "no events match the filters; "
+                            + "volume names are case-sensitive, and times are UTC")
                 }
                 try render(found, as: common.output, names: found.map(\.name)) {
                     found.map(EventText.line).joined()

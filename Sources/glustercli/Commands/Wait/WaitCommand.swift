@@ -57,7 +57,9 @@ struct WaitCommand: AsyncParsableCommand {
         let known = WaitCondition.all.filter { $0.kind.rawValue == kind.lowercased() }
         guard !known.isEmpty else {
             throw GD2Error(
-                .invalid, "cannot wait for \"\(kind)\"; expected volume, peer or cluster")
+                .invalid,
+                "cannot wait for \"\(kind)\": unknown object type; "
+                    + "expected volume, peer or cluster")
         }
         guard let found = known.first(where: { $0.name == state.lowercased() }) else {
             let valid = known.map(\.name).joined(separator: ", ")

@@ -41,8 +41,8 @@ extension BackupRecords {
         guard runs.count < BackupLimits.runs else {
             throw GD2Error(
                 .conflict,
-                "cannot \(run.action): \(runs.count) backup jobs are unfinished; wait for one "
-                    + "to finish (glustercli job list)")
+                "cannot \(run.action): \(runs.count) backup jobs are unfinished, "
+                    + "which is the limit; wait for one to finish (glustercli job list)")
         }
     }
 

@@ -40,7 +40,8 @@ extension BackupStep {
         } catch {
             return failure(
                 "the files were restored, but some volume settings were not (\(error.message))",
-                next: "set them manually from the backup's /volume.json (see restic dump)")
+                next: "apply the settings manually; they are in /volume.json in the backup, "
+                    + "which you can read with restic dump")
         }
         if !notes.isEmpty { outcome.text += "; not restored: " + notes.joined(separator: ", ") }
         return outcome

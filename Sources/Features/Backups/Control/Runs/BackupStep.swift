@@ -160,7 +160,7 @@ struct BackupStep {
         run.losses += 1
         guard run.losses >= BackupLimits.losses, run.stop == nil else { return }
         run.outcome = failure(
-            "the job's worker process was lost \(run.losses) times",
+            "the job's worker process died or became unreachable \(run.losses) times",
             next: "check the nodes' memory and network")
     }
 

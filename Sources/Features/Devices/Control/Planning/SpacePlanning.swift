@@ -57,7 +57,8 @@ struct SpacePlanning: Sendable {
             throw GD2Error(
                 .invalid,
                 "cannot add space to volume \(volume.name) automatically: "
-                    + "it has bricks that gd2 did not create; use glustercli volume add-brick"
+                    + "the volume has bricks that gd2 did not create; "
+                    + "add bricks manually with glustercli volume add-brick"
             )
         }
         let bytes = request.size ?? 0

@@ -25,7 +25,7 @@ struct SessionCreation {
             throw GD2Error(
                 .conflict,
                 "cannot fail back volume \(volume.name): no failover took place, so changes "
-                    + "were not tracked; to copy all its files instead, "
+                    + "to this volume were not tracked; to copy all its files instead, "
                     + "geo-replicate it to an empty volume"
             )
         }
@@ -67,8 +67,8 @@ struct SessionCreation {
             guard found.isIndexed != false else {
                 throw GD2Error(
                     .conflict,
-                    "cannot fail back to \(remote.host)::\(remote.volume): it has never been "
-                        + "geo-replicated, so it is not the original primary of volume "
+                    "cannot fail back to \(remote.host)::\(remote.volume): that volume has never "
+                        + "been geo-replicated, so it cannot be the original primary of volume "
                         + "\(volume.name); check the volume name"
                 )
             }

@@ -47,7 +47,8 @@ enum SessionRoutes {
                         throw GD2Error(
                             .invalid,
                             "the volumes in the URL do not match the request body, which refers to "
-                                + "\(creation.volume.id) and \(creation.session.volumeID)")
+                                + "primary volume \(creation.volume.id) "
+                                + "and secondary volume \(creation.session.volumeID)")
                     }
                 }
                 return try await creation.carryOut(for: call)

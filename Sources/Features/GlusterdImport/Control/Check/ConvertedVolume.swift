@@ -24,7 +24,7 @@ struct ConvertedVolume: Sendable {
             guard isSnapshot || !brick.path.contains("/run/gluster/snaps/") else {
                 throw ImportBlocker(
                     "its brick \(brick.host):\(brick.path) was restored from a snapshot, "
-                        + "and gd2 cannot mount bricks that glusterd restored")
+                        + "and gd2 cannot mount bricks restored from glusterd snapshots")
             }
             let isLast = bricks.count % layout.bricksCount == layout.bricksCount - 1
             bricks.append(

@@ -80,7 +80,7 @@ struct HostCheck {
                 .serverQuorum,
                 "cluster.server-quorum-type is set on \(Self.list(names)), but by default gd2 does "
                     + "not stop bricks on a node that has lost quorum",
-                next: "to stop bricks on quorum loss, set this option after the import",
+                next: "to stop bricks on quorum loss, run this command after the import",
                 "glustercli volume set all cluster.server-quorum-action stop-bricks")
         ]
     }
@@ -124,7 +124,7 @@ struct HostCheck {
         case .reference:
             return warning(
                 .scriptBreaks, "\(path) depends on \(detail), which gd2 does not provide",
-                "check the file, and change it to use the gluster command, "
+                "edit the file so that it uses the gluster command, "
                     + "glustercli events or journalctl instead")
         case .filter:
             return warning(

@@ -64,7 +64,7 @@ struct NodeCheck: Sendable {
                 .node(
                     .idTwice, names[1],
                     "its glusterd UUID (glusterd.info) is also used by \(names[0])",
-                    next: "on another node, check which host has this UUID",
+                    next: "to find the host with this UUID, run this command on another node",
                     "gluster pool list")
             }
     }

@@ -104,6 +104,9 @@ struct GlusterdPool: Sendable {
             guard !moving.isEmpty else { return }
             do { try await Task.sleep(for: Self.holdPoll) } catch { break }
         }
-        throw GD2Error(.unavailable, "cannot suspend glusterd on \(VolumeCheck.list(moving))")
+        throw GD2Error(
+            .unavailable,
+            "cannot suspend glusterd on \(VolumeCheck.list(moving)): "
+                + "timed out waiting for the process to pause")
     }
 }

@@ -124,8 +124,8 @@ extension TakeOver {
                 continue
             }
             throw refusal(
-                "glusterd on \(name) would lose server quorum "
-                    + "and stop the bricks of volume \(guarded.info.name); "
+                "glusterd on \(name) would lose server quorum during the conversion, "
+                    + "and would then stop the bricks of volume \(guarded.info.name); "
                     + "wait until all nodes are up, or pass --all to convert all nodes at once"
             )
         }

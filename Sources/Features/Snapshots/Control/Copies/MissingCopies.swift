@@ -45,7 +45,8 @@ struct MissingCopies {
             case .failure(let error) where error.code == .conflict: break
             case .failure(let error):
                 unknown.append(
-                    "cannot check the copy of brick \(core.name(of: brick)) (\(error.message))")
+                    "cannot check the snapshot's copy of brick \(core.name(of: brick)) "
+                        + "(\(error.message))")
             }
         }
         let causes = gone.map { "the copy of \(core.name(of: $0)) is missing" } + unknown

@@ -34,7 +34,7 @@ enum PoolHealth {
                 let name = offer.pool
             else { continue }
             guard let percent = offer.poolUse, (0...100).contains(percent) else {
-                failure = "LVM reports no usage for thin pool \(name) on \(node)"
+                failure = "LVM does not report the usage of thin pool \(name) on \(node)"
                 continue
             }
             guard percent >= PoolGrowth.highPercent else { continue }

@@ -72,8 +72,9 @@ struct ScheduleChange {
             else { continue }
             throw GD2Error(
                 .conflict,
-                "volume \(other.name) already has a schedule named \(schedule.name), and snapshot "
-                    + "names must be unique in the cluster; choose another name"
+                "volume \(other.name) already has a schedule named \(schedule.name); snapshots are "
+                    + "named after their schedule and must have unique names in the cluster, "
+                    + "so choose another name"
             )
         }
         // Check now, because otherwise the first snapshot would fail unattended.

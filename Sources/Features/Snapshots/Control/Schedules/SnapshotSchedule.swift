@@ -28,7 +28,8 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
             throw GD2Error(
                 .invalid,
                 "invalid --at \(spec.at ?? ""): with an interval of \(spec.every), "
-                    + "the day's first snapshot must be before \(Self.clock(minutes))")
+                    + "the time must be before \(Self.clock(minutes)), "
+                    + "because --at sets the time of the day's first snapshot")
         }
         guard (1...SnapshotCreation.perVolumeMax).contains(spec.keep) else {
             throw GD2Error(

@@ -15,7 +15,8 @@ struct CloneBricks: StepAction {
             guard let copy = input.copies[brick.index] else {
                 throw GD2Error(
                     .invalid,
-                    "cannot create brick \(brick.path): no snapshot copy to clone was specified")
+                    "cannot create brick \(brick.path): the request does not specify "
+                        + "which snapshot brick to clone")
             }
             let marks = CloneXattrs(
                 volume: step.arguments.volume, former: "\(input.former)",

@@ -105,7 +105,8 @@ extension TopologyChanges {
             throw GD2Error(
                 .conflict,
                 "cannot fence \(names): a node can be fenced only if the whole cluster has lost "
-                    + "contact with it, not just this node; check this node's network"
+                    + "contact with it, but it is still connected to the store; "
+                    + "check this node's network"
             )
         }
     }

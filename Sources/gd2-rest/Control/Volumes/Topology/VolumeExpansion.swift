@@ -80,7 +80,7 @@ struct VolumeExpansion: Sendable {
         guard request.distribute ?? 0 == 0 else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): a distribute count can be used only with a size; "
+                "\(refusal): a distribute count is valid only when you expand a volume by size; "
                     + "specify a size, or omit the count and list the new bricks"
             )
         }

@@ -11,7 +11,7 @@ const ROLES = {
   viewer: "Can view everything except users and the history.",
   operator: "Like a viewer, but can also start, stop, tune and heal volumes, and take snapshots.",
   admin: "Can do everything.",
-  provisioner: "Lets a volume plugin manage volumes on storage devices. Must be limited to certain volumes.",
+  provisioner: "Lets a volume plugin manage volumes on storage devices. You must specify which volumes it can manage.",
 };
 
 export function view() {

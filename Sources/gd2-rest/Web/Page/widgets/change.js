@@ -70,7 +70,7 @@ export async function apply(dialog) {
     const response = await send(method, path, { body, headers: dialog.headers });
     enter(dialog, "done", { answer: await response.json().catch(() => null), warnings: warnings(response.headers) });
   } catch (error) {
-    if (error.status === 412) error.message = "the volume was changed by another request, so nothing was done";
+    if (error.status === 412) error.message = "the volume was changed by another request, so your change was not applied";
     if (!error.status) error.message += "; the change may have been applied, so check before you try again";
     enter(dialog, "failed", { error });
   }

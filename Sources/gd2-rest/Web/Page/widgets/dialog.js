@@ -104,7 +104,7 @@ function commandView(command) {
     ".command",
     { key: "command" },
     h("h3", "Equivalent command"),
-    command ? copyable(command) : h("p.detail", "The command appears when the form is complete."),
+    command ? copyable(command) : h("p.detail", "Complete the form to see the command."),
   );
 }
 
