@@ -174,6 +174,10 @@ def mistakes():
     push("Remove")
     refused({}, "h1")
     press(Keys.ESCAPE)
+    push("Add device")
+    stage()
+    driver.back()
+    until("the dialog to close", lambda: not text("dialog[open]"))
     assert not api("volumes/photos/status").get("missing-nodes") and api("volumes/photos")["capacity"] == 500 << 30
 
 
@@ -185,6 +189,7 @@ def snapshots():
     shows(card("Snapshots"), MARKUP)
     run(f"echo new >{mount('photos')}/file && umount /mnt/photos")
     push("Restore monday")
+    shows("dialog", "discards everything written since snapshot monday")
     change("Stop volume", name="photos", then="Restore snapshot…")
     change("Restore", name="photos", then="Start volume…")
     change("Start")
@@ -366,6 +371,7 @@ def backups():
     cli("volume start papers")
     run(f"echo old >{mount('papers')}/file")
     visit("volumes/papers/backups")
+    shows(card("Backups"), "Available targets: usb")
     push("Back up now")
     change("Start backup")
     shows(card("Backups"), "Complete", 90)
@@ -377,6 +383,12 @@ def backups():
     push("Run drill usb")
     change("Start drill")
     lacks(card("Targets"), "Never", 90)
+    earlier = api("volumes/papers/backups")[0]["id"]
+    visit("volumes")
+    remove("papers")
+    cli("volume create papers --size 1G replica 3")
+    visit("volumes/papers/backups")
+    shows(card("Backups of other volumes named papers in usb"), earlier, 90)
     remove("papers")
 
 

@@ -51,7 +51,7 @@ export async function createVolume() {
         when: isBySize,
       },
       { name: "tags", label: "Device tags", isOptional: true, isAdvanced: true, when: isBySize },
-      bricksField("One NODE:/PATH per line. Consecutive bricks form a set. If a set has an arbiter, list it last.", isFromBricks),
+      bricksField("One NODE:/PATH per line. Consecutive bricks form a set, with its arbiter last.", isFromBricks),
       ...flagFields(isFromBricks),
       forceField,
     ],

@@ -25,7 +25,7 @@ export function open(change) {
   // A double click opens one dialog.
   if (dialogs[0]?.change.title === change.title) return;
   const fields = (change.fields ?? []).filter(Boolean);
-  const dialog = { change, fields, values: initialValues(fields), stage: "form", typed: "" };
+  const dialog = { change, fields, values: initialValues(fields), stage: "form", typed: "", address: location.hash };
   dialogs.unshift(dialog);
   if (!fields.length) check(dialog);
   draw();
@@ -35,6 +35,13 @@ export function close(dialog) {
   if (dialogs.includes(dialog)) dialogs.splice(dialogs.indexOf(dialog), 1);
   if (dialog.stage === "done") dialog.request.closed?.();
 }
+
+// Leaving the page, as with the browser's Back button, cancels a change that has not been sent.
+addEventListener("hashchange", () =>
+  dialogs
+    .filter(({ stage, address }) => address !== location.hash && ["form", "checking", "review"].includes(stage))
+    .forEach(close),
+);
 
 export const requestOf = ({ change, fields, values }) => change.request(readValues(fields, values));
 
@@ -70,7 +77,7 @@ export async function apply(dialog) {
     const response = await send(method, path, { body, headers: dialog.headers });
     enter(dialog, "done", { answer: await response.json().catch(() => null), warnings: warnings(response.headers) });
   } catch (error) {
-    if (error.status === 412) error.message = "the volume was changed by another request, so your change was not applied";
+    if (error.status === 412) error.message = "another request changed the volume, so your change was not applied";
     if (!error.status) error.message += "; the change may have been applied, so check before you try again";
     enter(dialog, "failed", { error });
   }

@@ -9,18 +9,34 @@ import { action, badge, card, copyable, empty, loaded, notice, quiet, twoLines, 
 import { open } from "../../widgets/change.js";
 import { table } from "../../widgets/table.js";
 
-export function backupsTab({ name }) {
+// Options for lists that the server reads from the remote targets.
+const READ_RARELY = { every: 3600, events: null, timeout: 70 };
+
+export function backupsTab({ name, id }) {
+  const allTargets = may("BackupTargetList") ? use("backup-targets", { every: 60 }).data : undefined;
+  const names = allTargets?.map(target => target.name) ?? [];
+  return [ownBackups(name, names), may("BackupList") && names.map(target => earlierBackups(name, id, target))];
+}
+
+function firstStep(name, targets) {
+  if (!targets.length) {
+    return empty(
+      "This volume has no backups. Backups are stored in a target (S3, SFTP or a directory). To add a target, see:",
+      copyable("glustercli backup target add --help"),
+    );
+  }
+  return empty(
+    `This volume has no backups. Available targets: ${targets.join(", ")}. To back it up daily, run:`,
+    copyable(command("backup schedule", [name], { target: targets[0], every: "1d" })),
+  );
+}
+
+function ownBackups(name, targetNames) {
   const start = (target = "") => startBackup(name, target);
   return loaded(use(at`volumes/${name}/backup-status`), targets => {
     if (!targets.length) {
-      return card(
-        "Backups",
-        action("VolumeBackupCreate", "Back up now", () => start(), { style: "primary" }),
-        empty(
-          "This volume has no backups. Backups are stored in a target (S3, SFTP or a directory). To add a target, see:",
-          copyable("glustercli backup target add --help"),
-        ),
-      );
+      const button = action("VolumeBackupCreate", "Back up now", () => start(), { style: "primary" });
+      return card("Backups", button, firstStep(name, targetNames));
     }
     const result = last => (last ? twoLines(when(last.time), last.text) : quiet("Never"));
     return [
@@ -57,27 +73,34 @@ export function backupsTab({ name }) {
   });
 }
 
-// Listing reads the remote targets, so it repeats only after another backup.
+// The list is read again after each backup.
 function backupList(name, targets) {
   const version = targets.map(each => each["last-good"]?.time).join();
-  const backups = use(at`volumes/${name}/backups`, { every: 3600, events: null, version, timeout: 70 });
-  return card(
-    "Backups",
-    null,
-    loaded(backups, all =>
-      table(
-        "Backups",
-        [...all].reverse(),
-        {
-          Taken: backup => twoLines(moment(backup.time), `${backup.id} in ${backup.target}`),
-          State: backup => (backup.complete ? badge("good", "complete") : badge("warn", "incomplete")),
-          Source: backup => (backup["from-snapshot"] ? "Snapshot" : "Live volume"),
-          Contents: backup => isKnown(backup.files) && `${count(backup.files, "file")}, ${bytes(backup.size)}`,
-          Actions: backup => action("BackupRestore", "Restore", () => restore(name, backup), { about: backup.id }),
-        },
-        { key: backup => backup.target + backup.id, ifEmpty: "The targets have no backups of this volume." },
-      ),
-    ),
+  const backups = use(at`volumes/${name}/backups`, { ...READ_RARELY, version });
+  return card("Backups", null, loaded(backups, all => backupTable("Backups", name, all)));
+}
+
+// A volume that was deleted and created again has a new ID, so its own list omits the older backups.
+function earlierBackups(name, id, target) {
+  const { data, error } = use(at`backup-targets/${target}/backups?volume=${name}`, READ_RARELY);
+  const backups = data?.filter(backup => backup.origin !== id) ?? [],
+    title = `Backups of other volumes named ${name} in ${target}`;
+  if (error) return notice("warn", sentence(`cannot list the backups in ${target}: ${error.message}`));
+  return backups.length > 0 && card(title, null, backupTable(title, name, backups));
+}
+
+function backupTable(label, name, backups) {
+  return table(
+    label,
+    [...backups].reverse(),
+    {
+      Taken: backup => twoLines(moment(backup.time), `${backup.id} in ${backup.target}`),
+      State: backup => (backup.complete ? badge("good", "complete") : badge("warn", "incomplete")),
+      Source: backup => (backup["from-snapshot"] ? "Snapshot" : "Live volume"),
+      Contents: backup => isKnown(backup.files) && `${count(backup.files, "file")}, ${bytes(backup.size)}`,
+      Actions: backup => action("BackupRestore", "Restore", () => restore(name, backup), { about: backup.id }),
+    },
+    { key: backup => backup.target + backup.id, ifEmpty: "The targets have no backups of this volume." },
   );
 }
 

@@ -124,7 +124,8 @@ function clone(name) {
 function restore(volume, name, isStarted) {
   if (isStarted) {
     const next = { label: "Restore snapshot…", open: () => restore(volume, name, false) };
-    return stopVolume(volume, { next, why: "A volume must be stopped before a snapshot is restored." });
+    const why = `Restoring discards everything written since snapshot ${name}. The volume must be stopped first.`;
+    return stopVolume(volume, { next, why });
   }
   return open({
     title: `Restore ${volume} to snapshot ${name}`,
