@@ -3,6 +3,18 @@ enum Limits {
     /// etcd is on loopback, so attempts are cheap, and changes wait for the connection.
     static let reconnectMinMs = 50
     static let reconnectMaxMs = 100
+    /// The first delay between connection attempts to a node of a small cluster, and its growth.
+    static let nodeReconnectMinMs = 10
+    static let nodeReconnectGrowth = 1.1
+    /// Interval between TCP keepalive probes on an idle route through a voter.
+    static let hostProbeSeconds = 1
+    /// A voter's host counts as unreachable after this time, which covers two probes.
+    static let hostTimeout = Duration.milliseconds(2_500)
+    /// In a large cluster, a connection is closed if its host acknowledges nothing for this long.
+    static let hostClose = Duration.seconds(10)
+    static let hostEventsMax = 64
+    /// After an election is detected, the calls from before it have this long to finish.
+    static let electionGrace = Duration.milliseconds(400)
     /// Timeout for one etcd call. Callers use a longer timeout.
     static let etcdCallMs = 4_000
     /// Interval between checks of etcd's size and health.
@@ -37,8 +49,8 @@ enum Limits {
     /// member is replaced. The delay gives an operator time to mount a disk.
     static let dataGone = Duration.seconds(30)
     /// How many times to poll for etcd's exit after SIGTERM. SIGKILL follows halfway through.
-    static let etcdEndPolls = 200
-    static let etcdEndPollMs = 50
+    static let etcdEndPolls = 2_000
+    static let etcdEndPollMs = 5
     /// A restarted etcd is expected to respond within this time.
     static let etcdStart: Duration = .seconds(15)
     /// Attempts to commit a join that conflicts with other joins or changes.
@@ -150,7 +162,9 @@ enum Limits {
     static let etcdBack = Duration.seconds(10)
     static let etcdBackPoll = Duration.milliseconds(100)
     /// Delay between the last response and exit, so that the response is delivered.
-    static let gracefulExitMs = 300
+    static let gracefulExit = Duration.milliseconds(300)
+    /// During that delay, the interval between checks for an earlier exit.
+    static let exitPoll = Duration.milliseconds(2)
     static let snapshotLookEvery = Duration.seconds(60)
     static let snapshotFirstLook = Duration.seconds(5)
     /// Timeout and output limit for restoring a snapshot with etcdctl.

@@ -266,10 +266,11 @@ struct StoreServices {
         }
         let access = Access.peers(state.keys, writes: feed.hurry)
         let route: any StoreRoute = external == nil ? etcd : DirectRoute(upstream: upstream)
+        let bounds = ConnectionBounds(log: context.log)
         return NodeServer(
             listening: try context.listener(
                 "node", or: .tcp(host: configuration.nodeHost, port: configuration.nodePort)),
-            security: NodeTLS.server(node.certificates, callers: callers),
+            security: NodeTLS.server(node.certificates, callers: callers), bounds: bounds,
             interceptor: NodeCallerInterceptor(callers: callers, peers: peers),
             services: [
                 // A voter serves other nodes only from its own etcd, so a call is relayed at most
@@ -281,8 +282,7 @@ struct StoreServices {
                     node: node, etcd: etcd, liveness: liveness,
                     answersDirectly: { [upstream] in upstream.answersDirectly },
                     joins: joins, acceptance: acceptance, pairing: pairing, exit: exit,
-                    bricks: relay,
-                    own: report),
+                    bricks: relay, own: report, bounds: bounds),
             ], log: context.log)
     }
 }

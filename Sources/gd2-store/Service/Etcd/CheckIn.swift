@@ -55,7 +55,8 @@ struct CheckIn: Sendable {
         }
     }
 
-    /// Returns when the stream closes or `goesOn` is false. Throws if a renewal is still pending.
+    /// Returns when the stream closes or `goesOn` is false. Throws if a renewal is still pending,
+    /// unless the route has changed.
     private func renew(
         _ lease: Int64, through client: Upstream.Client,
         while goesOn: @escaping @Sendable () -> Bool
@@ -67,7 +68,9 @@ struct CheckIn: Sendable {
             ) { writer in
                 repeat {
                     isAnswered.store(false, ordering: .relaxed)
-                    try await send(lease, writer) { isAnswered.load(ordering: .relaxed) }
+                    try await send(lease, writer) {
+                        isAnswered.load(ordering: .relaxed) || etcd.client !== client
+                    }
                 } while goesOn()
                 throw CancellationError()
             } onResponse: { answers in
@@ -77,6 +80,7 @@ struct CheckIn: Sendable {
                 }
             }
         } catch {
+            if etcd.client !== client, !Task.isCancelled { return }
             guard isAnswered.load(ordering: .relaxed) else { throw error }
         }
         guard isAnswered.load(ordering: .relaxed) else {
@@ -88,12 +92,12 @@ struct CheckIn: Sendable {
     /// Sends one renewal and waits until the next one is due.
     private func send(
         _ lease: Int64, _ writer: RPCWriter<Etcdserverpb_LeaseKeepAliveRequest>,
-        isAnswered: () -> Bool
+        isDone: () -> Bool
     ) async throws {
         let end = ContinuousClock.now + peers.pace.checkIn
         try await writer.write(.with { $0.id = lease })
         try await pause()
-        while !isAnswered() {
+        while !isDone() {
             guard .now < end else {
                 throw RPCError(
                     code: .deadlineExceeded,

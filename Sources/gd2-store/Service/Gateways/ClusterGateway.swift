@@ -67,6 +67,7 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         try check(context)
         let peer = try await changes.add(
             request.address, code: request.code, metadata: request.metadata)
+        await liveness.probeAdded(peer)
         return .with { $0.peerID = peer.description }
     }
 

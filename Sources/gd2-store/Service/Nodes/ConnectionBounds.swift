@@ -18,6 +18,9 @@ final class ConnectionBounds: Sendable {
 
     init(log: Logger) { self.log = log }
 
+    /// Whether any open connection has completed its handshake.
+    var hasClients: Bool { state.withLock { $0.table.hasClients } }
+
     /// Called from the initializer of a TLS channel. It must not fail, or the connection is
     /// dropped.
     func install(on channel: any Channel) -> EventLoopFuture<Void> {

@@ -14,6 +14,7 @@ struct ConnectionTable {
     }
 
     var count: Int { waiting.count + proven.count }
+    var hasClients: Bool { !proven.isEmpty }
 
     /// The connection to evict for a new one, and the reason.
     struct Way: Hashable {

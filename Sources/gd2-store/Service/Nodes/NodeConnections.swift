@@ -5,6 +5,7 @@ import GlusterModel
 import LocalGRPC
 import Logging
 import Membership
+import NIOCore
 import ServiceLifecycle
 import Synchronization
 
@@ -16,11 +17,15 @@ final class NodeConnections: Service {
 
     private struct Entry {
         var client: Client
+        var monitor: HostMonitor
         var addresses: [HostPort]
         var address: Int
         var pingAfter: Duration
     }
 
+    let hostEvents: AsyncStream<(PeerID, HostMonitor.Event)>
+    private let hostReporter: AsyncStream<(PeerID, HostMonitor.Event)>.Continuation
+    private let probed = Mutex<HostMonitor?>(nil)
     private let certificates: ClusterCertificates
     private let back: @Sendable (PeerID) -> String?
     private let pace: @Sendable () -> ClusterPace
@@ -37,6 +42,8 @@ final class NodeConnections: Service {
         self.certificates = certificates
         self.back = back
         (made, giver) = AsyncStream.makeStream(of: Client.self)
+        (hostEvents, hostReporter) = AsyncStream.makeStream(
+            bufferingPolicy: .bufferingNewest(Limits.hostEventsMax))
     }
 
     func run() async throws {
@@ -100,10 +107,21 @@ final class NodeConnections: Service {
                 return entry.client
             }
             entries[peer.id]?.client.beginGracefulShutdown()
-            let client = try connect(to: first, peer.id)
+            let (client, monitor) = try connect(to: first, peer.id)
             entries[peer.id] = Entry(
-                client: client, addresses: addresses, address: 0, pingAfter: pingAfter)
+                client: client, monitor: monitor, addresses: addresses, address: 0,
+                pingAfter: pingAfter)
             return client
+        }
+    }
+
+    /// Probes the host of `peer` over the current connection, and stops probing any other host.
+    @Sendable func probe(_ peer: PeerID?) {
+        let monitor = entries.withLock { entries in peer.flatMap { entries[$0]?.monitor } }
+        probed.withLock { probed in
+            if probed !== monitor { probed?.setProbing(false) }
+            monitor?.setProbing(true)
+            probed = monitor
         }
     }
 
@@ -117,9 +135,9 @@ final class NodeConnections: Service {
         entries.withLock { entries in
             guard var entry = entries[peer], entry.addresses.count > 1 else { return }
             let next = (entry.address + 1) % entry.addresses.count
-            guard let client = try? connect(to: entry.addresses[next], peer) else { return }
+            guard let made = try? connect(to: entry.addresses[next], peer) else { return }
             entry.client.beginGracefulShutdown()
-            (entry.client, entry.address) = (client, next)
+            (entry.client, entry.monitor, entry.address) = (made.client, made.monitor, next)
             entries[peer] = entry
         }
     }
@@ -134,30 +152,48 @@ final class NodeConnections: Service {
         }
     }
 
-    private func connect(to address: HostPort, _ peer: PeerID) throws -> Client {
+    private func connect(
+        to address: HostPort, _ peer: PeerID
+    ) throws -> (client: Client, monitor: HostMonitor) {
+        let monitor = HostMonitor { [hostReporter] in hostReporter.yield((peer, $0)) }
         let client = GRPCClient(
             transport: try Self.transport(
-                to: address, NodeTLS.client(certificates, to: peer), pace: pace()),
+                to: address, NodeTLS.client(certificates, to: peer), pace: pace(),
+                monitor: monitor),
             interceptors: [TraceInterceptor()])
         giver.yield(client)
-        return client
+        return (client, monitor)
     }
 
     static func transport(
         to address: HostPort, _ security: Transport.TransportSecurity,
-        pace: ClusterPace = ClusterPace(peers: 1)
+        pace: ClusterPace = ClusterPace(peers: 1), monitor: HostMonitor? = nil
     ) throws -> Transport {
         try Transport(
             target: address.target, transportSecurity: security,
             config: .defaults { config in
                 config.backoff.initial = .milliseconds(Limits.reconnectMinMs)
+                // `peer add` waits until the new node has restarted. In a large cluster, frequent
+                // attempts from all nodes would overload a voter.
+                if monitor != nil, !pace.isLarge {
+                    config.backoff.initial = .milliseconds(Limits.nodeReconnectMinMs)
+                    config.backoff.multiplier = Limits.nodeReconnectGrowth
+                }
                 config.backoff.max = .milliseconds(Limits.reconnectMaxMs * 5)
                 config.connection.maxIdleTime = Limits.nodeIdle
                 // Coalescing adds 0.1 ms each way, which would be most of a call's latency.
                 config.connection.flushCoalescing = nil
                 config.connection.keepalive = .init(
                     time: pace.ping.after, timeout: pace.ping.timeout, allowWithoutCalls: true)
-                config.channelDebuggingCallbacks.onCreateTCPConnection = sparePings
+                config.channelDebuggingCallbacks.onCreateTCPConnection = { channel in
+                    sparePings(on: channel).flatMap {
+                        guard let monitor else {
+                            return channel.eventLoop.makeSucceededVoidFuture()
+                        }
+                        return pace.isLarge
+                            ? monitor.install(on: channel) : monitor.observe(channel)
+                    }
+                }
             })
     }
 

@@ -24,6 +24,7 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
     let exit: ClusterExit
     let bricks: BrickRelay
     let own: OwnReport
+    let bounds: ConnectionBounds
 
     func join(
         request: Gd2_Node_V1_JoinRequest, context: ServerContext
@@ -38,6 +39,8 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
         let (_, peer) = try await joins.join(
             JoinSecret(request.token), metadata: request.metadata)
         pairing.end()
+        // The caller closes its connection once it has the response, and waits for the restart.
+        node.restart.skipShutdown { [bounds] in !bounds.hasClients }
         return .with { $0.peerID = peer.description }
     }
 

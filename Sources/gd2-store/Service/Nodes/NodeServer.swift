@@ -14,11 +14,11 @@ struct NodeServer: Service {
     /// Takes ownership of `descriptor`, a bound and listening TCP socket.
     init(
         listening descriptor: Int32, security: HTTP2ServerTransport.Posix.TransportSecurity,
-        interceptor: NodeCallerInterceptor, services: [any RegistrableRPCService], log: Logger
+        bounds: ConnectionBounds, interceptor: NodeCallerInterceptor,
+        services: [any RegistrableRPCService], log: Logger
     ) {
         let listener = Listener(log: log)
         self.listener = listener
-        let bounds = ConnectionBounds(log: log)
         let transport = HTTP2ServerTransport.Posix(
             listeningSocketDescriptor: Int(descriptor), transportSecurity: security,
             config: .defaults { config in

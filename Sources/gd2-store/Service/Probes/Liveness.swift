@@ -92,6 +92,15 @@ final class Liveness: Service {
         state.changes.happened()
     }
 
+    /// Probes a node that was just added, so that it is not shown as offline until the next round.
+    /// The probe waits for the node's restart. A large cluster relies on the node's check-in.
+    func probeAdded(_ id: PeerID) async {
+        guard !peers.pace.isLarge, let peer = peers.peer(id) else { return }
+        await probe(peer, calmAt: nil)
+        // The first round-trip time includes the restart.
+        if of(id).isReachable { await probe(peer, calmAt: nil) }
+    }
+
     func run() async throws {
         await cancelWhenGracefulShutdown {
             async let _ = self.heartbeats.run()

@@ -22,6 +22,14 @@ enum Route: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
+    /// The node that the route passes through.
+    var peer: PeerID? {
+        switch self {
+        case .own, .endpoint: nil
+        case .through(let peer): peer
+        }
+    }
+
     var description: String {
         switch self {
         case .own: "local gd2-etcd"
@@ -42,6 +50,9 @@ struct RouteConnections: Sendable {
     var through: @Sendable (Peer) -> Client?
     /// Reads a key over a connection, which requires quorum.
     var read: @Sendable (Client, String) async throws -> Etcdserverpb_RangeResponse
+    /// Selects the only peer whose host is probed (``HostMonitor``).
+    var probe: @Sendable (PeerID?) -> Void = { _ in }
+    var hostEvents = AsyncStream<(PeerID, HostMonitor.Event)> { nil }
 }
 
 extension RouteConnections {
@@ -55,6 +66,8 @@ extension RouteConnections {
         }
         direct = endpoints ?? [(.own, own.client)]
         through = { try? others.client(of: $0) }
+        probe = others.probe
+        hostEvents = others.hostEvents
         read = { client, key in
             var options = EtcdConnection.options
             options.timeout = timeout()
@@ -73,6 +86,9 @@ struct RouteUsers: Sendable {
 
     var hasCalls: Bool { users.values.contains { !$0.isStream } }
 
+    /// The number of the most recently added user.
+    var last: Int { next }
+
     mutating func add(isStream: Bool, _ end: End) -> Int {
         next += 1
         users[next] = (isStream, end)
@@ -83,7 +99,16 @@ struct RouteUsers: Sendable {
 
     /// Removes all users, or only the streams. The caller must finish them outside the lock.
     mutating func end(onlyStreams: Bool) -> [End] {
-        let ended = users.filter { $0.value.isStream || !onlyStreams }
+        end { _, isStream in isStream || !onlyStreams }
+    }
+
+    /// Like ``end(onlyStreams:)``, but removes only the calls up to number `last`.
+    mutating func endCalls(through last: Int) -> [End] {
+        end { number, isStream in !isStream && number <= last }
+    }
+
+    private mutating func end(where isEnded: (Int, _ isStream: Bool) -> Bool) -> [End] {
+        let ended = users.filter { isEnded($0.key, $0.value.isStream) }
         for number in ended.keys { users[number] = nil }
         return ended.values.map(\.end)
     }

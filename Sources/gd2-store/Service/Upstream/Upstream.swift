@@ -17,31 +17,12 @@ import Synchronization
 final class Upstream: Service, StoreRoute {
     typealias Client = RouteConnections.Client
 
-    private struct State {
-        var route: Route
-        var client: Client
-        var answers = false
-        /// The epoch of the store on this route, as of the last check.
-        var epoch = Epoch(0)
-        /// Whether the route has been checked since the daemon started.
-        var hasLooked = false
-        /// Routes that lead to a store that has lost the cluster's data.
-        var emptied: Set<Route> = []
-        var ownTriedAt: ContinuousClock.Instant?
-        var users = RouteUsers()
-        /// Calls since startup. Streams are not counted, because idle programs renew leases on
-        /// them.
-        var calls = 0
-        /// The Raft term at the last check. A new term may mean a new leader.
-        var term: UInt64 = 0
-    }
-
     private let ends: RouteConnections
     private let peers: PeerDirectory
     private let store: StoreState
     private let now: Now
     private let log: Logger
-    private let state: Mutex<State>
+    private let state: Mutex<RouteState>
     /// Whether this node runs a member at all.
     private let runsMember: @Sendable () async -> Bool
 
@@ -55,7 +36,7 @@ final class Upstream: Service, StoreRoute {
         self.log = log
         self.now = now
         self.runsMember = runsMember
-        state = Mutex(State(route: ends.direct[0].route, client: ends.direct[0].client))
+        state = Mutex(RouteState(route: ends.direct[0].route, client: ends.direct[0].client))
     }
 
     var client: Client { state.withLock { $0.client } }
@@ -74,16 +55,19 @@ final class Upstream: Service, StoreRoute {
 
     func run() async throws {
         await cancelWhenGracefulShutdown {
+            async let _ = self.followHosts()
             var failures = 0
             while !Task.isCancelled {
                 let seen = (changes: self.store.changes.number, calls: self.calls)
                 await self.look()
                 let pace = self.peers.pace
                 failures = self.answers ? 0 : failures + 1
-                let pause = pace.search(after: failures)
+                let isMember = await self.runsMember()
+                // Members are few, and other nodes get their changes from them.
+                let pause = pace.search(after: isMember ? 0 : failures)
                 // Add jitter, so that the nodes do not all retry at once.
                 let offset = failures > 0 && pace.isLarge ? pause * .random(in: 0..<1.0) : .zero
-                let quiet = await self.runsMember() ? Limits.quietOwnCheck : pace.quietCheck
+                let quiet = isMember ? Limits.quietOwnCheck : pace.quietCheck
                 let isQuiet = { @Sendable in
                     self.answers && self.store.changes.number == seen.changes
                         && self.calls == seen.calls && !self.isWaitedFor
@@ -210,8 +194,8 @@ final class Upstream: Service, StoreRoute {
                 throw RPCError(
                     code: .deadlineExceeded,
                     message:
-                        "the request was interrupted because gd2-store "
-                        + "switched to another etcd connection; "
+                        "the request was interrupted because the etcd leader "
+                        + "or the connection to etcd changed; "
                         + "if you requested a change, check whether it took effect")
             }
             return value
@@ -264,14 +248,40 @@ final class Upstream: Service, StoreRoute {
         await findAnother(than: route, hasOwn: hasOwn)
     }
 
+    private func followHosts() async {
+        for await (peer, event) in ends.hostEvents { await handle(event, of: peer) }
+    }
+
+    /// In a large cluster, checks are rare and have long timeouts, so they are slow to detect a
+    /// failed voter or the end of a partition.
+    func handle(_ event: HostMonitor.Event, of peer: PeerID) async {
+        guard peers.pace.isLarge else { return }
+        let (route, answers) = state.withLock { ($0.route, $0.answers) }
+        switch event {
+        case .unreachable:
+            guard answers, route == .through(peer) else { return }
+            let others = throughOthers.filter { $0.route != route }
+            if let found = await first(of: others) { return take(found, after: route) }
+            // The reads fail if they are running when a new leader is elected.
+            await findAnother(than: route, hasOwn: runsMember())
+        case .connected:
+            guard !answers, hasLooked, peers.otherVoters.contains(peer) else { return }
+            let voter = throughOthers.filter { $0.route == .through(peer) }
+            if let found = await first(of: voter) { take(found, after: route) }
+        }
+    }
+
     private func findAnother(than route: Route, hasOwn: Bool) async {
+        let successes = state.withLock { $0.successes }
         var candidates: [RouteConnections.End] = []
         if hasOwn { candidates += ends.direct.filter { $0.route != route } }
         // Include the current route, because its connection may have been replaced.
         candidates += throughOthers
         if let found = await first(of: candidates) { return take(found, after: route) }
         let (isNotable, ended) = state.withLock { state in
-            guard state.route == route else { return (false, [RouteUsers.End]()) }
+            guard state.route == route, state.successes == successes else {
+                return (false, [RouteUsers.End]())
+            }
             let was = state.answers
             (state.answers, state.hasLooked) = (false, true)
             // A single etcd may only be waiting for its disk, and can still respond. One of several
@@ -325,11 +335,14 @@ final class Upstream: Service, StoreRoute {
             let isNew = state.route != route || !state.answers
             (state.answers, state.hasLooked) = (true, true)
             (state.client, state.epoch) = (found.client, found.epoch)
+            state.successes += 1
             guard state.route != route else { return (isNew, [RouteUsers.End]()) }
             state.route = route
             return (isNew, state.users.end(onlyStreams: onlyStreamsEnd))
         }
         for one in ended { one.finish() }
+        let isLarge = peers.pace.isLarge
+        state.withLock { ends.probe(isLarge ? $0.route.peer : nil) }
         if isNew {
             store.changes.happened()
             log.info("connected to the store", metadata: ["route": "\(route)"])
@@ -342,15 +355,18 @@ final class Upstream: Service, StoreRoute {
         guard let reply = try? await ends.read(client, store.keys.epoch) else { return nil }
         let isEmptied = reply.kvs.isEmpty && store.identity.expectsStore
         let term = reply.header.raftTerm
-        let isNewTerm = state.withLock { state in
+        let (now, isLarge) = (now(), peers.pace.isLarge)
+        let (isNewTerm, lost) = state.withLock { state in
             defer { state.term = term }
             if isEmptied {
                 _ = state.emptied.insert(route)
             } else {
                 _ = state.emptied.remove(route)
             }
-            return state.term != term
+            let isNewTerm = state.term != term
+            return (isNewTerm, isLarge ? state.read(term: term, now: now) : [])
         }
+        for call in lost { call.finish() }
         if isNewTerm { store.changes.happened() }
         let stored = reply.kvs.first.flatMap { value in
             try? RecordCoding.decode(StoredEpoch.self, from: Array(value.value)).epoch

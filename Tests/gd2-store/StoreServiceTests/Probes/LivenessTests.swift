@@ -32,6 +32,16 @@ import Testing
         }
     }
 
+    @Test func addedNodeIsReachableBeforeTheNextRound() async throws {
+        try await TestNode.with { node in
+            let peer = try await node.join("h2")
+            try await node.synced()
+            #expect(!node.liveness.of(peer).isReachable)
+            await node.liveness.probeAdded(peer)
+            #expect(node.liveness.of(peer).isReachable)
+        }
+    }
+
     @Test func nodeIsUnreachableIfAnotherNodeHasItsAddress() async throws {
         try await TestNode.with { node in
             let peer = try await node.join("h2")

@@ -21,6 +21,11 @@ import Testing
         /// Each store's epoch, or 0 if it has lost the cluster. A store without an entry is
         /// unreachable.
         private let epochs = Mutex<[ObjectIdentifier: UInt64]>([:])
+        let term = Mutex<UInt64>(1)
+        let probed = Mutex<PeerID?>(nil)
+        /// While set, a read of the local etcd does not return.
+        let isOwnHeld = Atomic(false)
+        private let failed = Mutex<[ObjectIdentifier: Int]>([:])
 
         init(_ peers: [PeerID]) throws {
             own = try Self.client()
@@ -39,13 +44,24 @@ import Testing
             epochs.withLock { $0[ObjectIdentifier(client)] = epoch }
         }
 
-        func read(_ client: RouteConnections.Client) throws -> Etcdserverpb_RangeResponse {
+        func failures(of peer: PeerID) -> Int {
+            others[peer].flatMap { client in failed.withLock { $0[ObjectIdentifier(client)] } } ?? 0
+        }
+
+        func read(_ client: RouteConnections.Client) async throws -> Etcdserverpb_RangeResponse {
+            if client === own, isOwnHeld.load(ordering: .relaxed) {
+                try await until { !isOwnHeld.load(ordering: .relaxed) }
+            }
             guard let epoch = epochs.withLock({ $0[ObjectIdentifier(client)] }) else {
+                failed.withLock { $0[ObjectIdentifier(client), default: 0] += 1 }
                 throw RPCError(code: .unavailable, message: "no answer")
             }
             guard epoch > 0 else { return .init() }
             let value = try RecordCoding.encode(StoredEpoch(Epoch(epoch)))
-            return .with { $0.kvs = [.with { $0.value = Data(value) }] }
+            return .with {
+                $0.header.raftTerm = term.withLock { $0 }
+                $0.kvs = [.with { $0.value = Data(value) }]
+            }
         }
     }
 
@@ -56,18 +72,18 @@ import Testing
         let time = TestTime()
         let voters: [PeerID]
 
-        /// Runs `body` on a node that has a local etcd and two other voters.
-        static func with(_ body: (Node) async throws -> Void) async throws {
+        /// Runs `body` on a node that has a local etcd and `others` other voters.
+        static func with(others: UInt64 = 2, _ body: (Node) async throws -> Void) async throws {
             try await TemporaryFolder.with { directory in
                 var identity = try NodeIdentity.prepare(directory: directory)
                 identity.hasStore = true
                 identity.epoch = Epoch(2)
-                try await body(try Node(identity))
+                try await body(try Node(identity, others))
             }
         }
 
-        private init(_ identity: NodeIdentity) throws {
-            voters = [PeerID(high: 7, low: 2), PeerID(high: 7, low: 3)]
+        private init(_ identity: NodeIdentity, _ others: UInt64) throws {
+            voters = (0..<others).map { PeerID(high: 7, low: 2 + $0) }
             let ends = try Ends(voters)
             self.ends = ends
             state = StoreState(identity: identity)
@@ -76,7 +92,8 @@ import Testing
             upstream = Upstream(
                 RouteConnections(
                     direct: [(.own, ends.own)], through: { ends.others[$0.id] },
-                    read: { client, _ in try ends.read(client) }),
+                    read: { client, _ in try await ends.read(client) },
+                    probe: { peer in ends.probed.withLock { $0 = peer } }),
                 peers: PeerDirectory(own: identity.peer, cluster: identity.cluster, voters: known),
                 store: state, log: TestNode.log, now: { time.now }, runsMember: { true })
         }
@@ -133,6 +150,102 @@ import Testing
                 try await node.upstream.calling { Issue.record("it was called") }
             }
             #expect(error?.code == .unavailable)
+        }
+    }
+
+    @Test func leavesAVoterWhoseHostIsUnreachable() async throws {
+        try await Node.with(others: 10) { node in
+            let (first, second) = (node.voters[0], node.voters[1])
+            node.ends.set(node.ends.others[first], 2)
+            await node.upstream.look()
+            #expect(node.ends.probed.withLock { $0 } == first)
+
+            node.ends.set(node.ends.others[second], 2)
+            await node.upstream.handle(.unreachable, of: node.voters[2])
+            await node.upstream.handle(.connected, of: second)
+            #expect(node.upstream.client === node.ends.others[first])
+
+            await node.upstream.handle(.unreachable, of: first)
+            #expect(node.upstream.client === node.ends.others[second])
+            #expect(node.ends.probed.withLock { $0 } == second)
+        }
+    }
+
+    @Test func keepsTheOnlyWorkingRouteAfterAFalseAlarm() async throws {
+        try await Node.with(others: 10) { node in
+            node.ends.set(node.ends.others[node.voters[0]], 2)
+            await node.upstream.look()
+            await node.upstream.handle(.unreachable, of: node.voters[0])
+            #expect(node.upstream.answers)
+
+            node.ends.set(node.ends.others[node.voters[0]], nil)
+            await node.upstream.handle(.unreachable, of: node.voters[0])
+            #expect(!node.upstream.answers)
+        }
+    }
+
+    @Test func newConnectionRestoresTheRouteDespiteAnOlderSearch() async throws {
+        try await Node.with(others: 10) { node in
+            let (voter, upstream) = (node.voters[0], node.upstream)
+            node.ends.set(node.ends.others[voter], 2)
+            await upstream.look()
+            node.ends.set(node.ends.others[voter], nil)
+            await upstream.look()
+            #expect(!upstream.answers)
+
+            // The search reads from the voter before the partition ends, and fails after it.
+            node.ends.isOwnHeld.store(true, ordering: .relaxed)
+            let failures = node.ends.failures(of: voter)
+            async let search: Void = upstream.look()
+            try await until { node.ends.failures(of: voter) == failures + 2 }
+            node.ends.set(node.ends.others[voter], 2)
+            await upstream.handle(.connected, of: voter)
+            #expect(upstream.answers)
+            node.ends.isOwnHeld.store(false, ordering: .relaxed)
+            await search
+            #expect(upstream.answers)
+        }
+    }
+
+    @Test func electionEndsOnlyTheCallsFromBeforeIt() throws {
+        var state = RouteState(route: .own, client: try Ends([]).own)
+        let began = ContinuousClock.now
+        func add(isStream: Bool) {
+            _ = state.users.add(isStream: isStream, AsyncStream<Void>.makeStream().continuation)
+        }
+        func lost(term: UInt64, seconds: Int) -> Int {
+            state.read(term: term, now: began + .seconds(seconds)).count
+        }
+        add(isStream: false)
+        add(isStream: true)
+        #expect([lost(term: 4, seconds: 0), lost(term: 4, seconds: 1)] == [0, 0])
+        #expect(lost(term: 5, seconds: 2) == 0, "the call may be about to finish")
+        add(isStream: false)
+        #expect([lost(term: 5, seconds: 3), lost(term: 5, seconds: 4)] == [1, 0])
+        #expect(state.users.hasCalls)
+    }
+
+    @Test func callThatAnElectionHasLostFails() async throws {
+        try await Node.with(others: 10) { node in
+            let upstream = node.upstream
+            node.ends.set(node.ends.own, 2)
+            await upstream.look()
+            let (begun, beginning) = AsyncStream.makeStream(of: Void.self)
+            async let call = upstream.calling {
+                beginning.finish()
+                try await hangUntilCancelled()
+            }
+            for await _ in begun {}
+            node.ends.term.withLock { $0 += 1 }
+            await upstream.look()
+            node.time.advance(by: Limits.electionGrace)
+            await upstream.look()
+            do {
+                try await call
+                Issue.record("the call succeeded")
+            } catch let error as RPCError {
+                #expect(error.code == .deadlineExceeded, "it may have taken effect")
+            }
         }
     }
 
