@@ -1,6 +1,7 @@
 """Load generation and measurements for nodes.sh.
 Usage: nodes.py change FILE       changes options at the rate per second in FILE, and prints each time and latency
        nodes.py used              prints CPU seconds and megabytes of this node's gd2-store and etcd
+       nodes.py recovered MS FILE...   prints the seconds from MS until each FILE has a change that was requested after MS
        nodes.py report DIRECTORY FROM_MS TO_MS PROCESSES"""
 import collections, glob, sys, threading, time
 from api import API, cpu_seconds, megabytes, quantile
@@ -38,6 +39,10 @@ def report(folder, begin, end, processes):
     for reason, count in reasons.most_common(3):
         print(f"  {count} refused: {reason}")
 
+def first_arrival(path, since):
+    lines = (line.split() for line in open(path) if line.startswith("arrived ") and line.endswith("\n"))
+    return min(int(sent) + int(took) for _, sent, took in lines if int(sent) >= since)
+
 if sys.argv[1] == "change":
     for number in range(4):
         threading.Thread(target=change, args=(f"v{number}",)).start()
@@ -46,5 +51,8 @@ elif sys.argv[1] == "used":
     for name in ("gd2-store", "gd2-etcd"):
         pid = open(f"/run/gd2-node/{name}.pid").read().strip()
         print(cpu_seconds(pid), megabytes(pid), end=" ")
+elif sys.argv[1] == "recovered":
+    since = int(sys.argv[2])
+    print(f"{(max(first_arrival(path, since) for path in sys.argv[3:]) - since) / 1000:.1f}")
 else:
     report(sys.argv[2], *map(int, sys.argv[3:]))

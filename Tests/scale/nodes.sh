@@ -1,7 +1,11 @@
 # A cluster of PEERS (1000) nodes handles RATE (20) changes per second through restarts, voter loss, a partition and an upgrade.
 # VOTERS (3) voters and one node without an etcd member are real, and the rest are simulated. After each event, every node must
 # be online and have the newest change. Steady state is measured for STEADY (30) seconds.
+# CASES selects some of: steady restart leader partition upgrade.
 . Tests/e2e/nodes.sh
+all_cases="steady restart leader partition upgrade"
+for name in ${CASES:=$all_cases}; do [[ " $all_cases " = *" $name "* ]] || fail "unknown case $name: expected some of $all_cases"; done
+runs() { [[ " $CASES " = *" $1 "* ]]; }
 voters=${VOTERS:-3} total=${PEERS:-1000} steady=${STEADY:-30} groups=(1 2 3 4 5 6)
 own=$((voters + 1)) folder=$E2E_DISK/scale
 mkdir -p "$folder"
@@ -46,6 +50,11 @@ all_follow() { # GROUP...
 report() { # TITLE PROCESSES
     echo "$1: $(python3 -B Tests/scale/nodes.py report "$folder" "$began" "$(milliseconds)" "$2")"
 }
+recovered() { # TITLE MS: uses the nodes' own timestamps, because this script polls only every 2 s
+    local seconds
+    seconds=$(python3 -B Tests/scale/nodes.py recovered "$2" "$folder"/[1-6].out) || fail "$1: a group has no later change"
+    echo "$1; all nodes get changes again after $seconds s"
+}
 settled() { # TITLE
     local from; from=$(milliseconds)
     all_follow "${groups[@]}"
@@ -70,41 +79,52 @@ for g in "${groups[@]}"; do
 done
 wait_for 60 "all nodes" slowly online "$total" || fail "not all nodes are online"
 echo "$total nodes have joined after $((($(milliseconds) - began) / 1000)) s"
-measure "idle"
+! runs steady || measure "idle"
 
 for rate in 0.5 "${RATE:-20}"; do
     echo "$rate" >"$folder/rate"
     [ -n "${changes:-}" ] || { on $own python3 -B Tests/scale/nodes.py change "$folder/rate" >"$folder/changes.out" & changes=$!; }
     all_follow "${groups[@]}"
-    measure "steady"
+    ! runs steady || measure "steady"
 done
 
 began=$(milliseconds)
-group_kill 1; group_kill 2
-wait_for 30 "the loss" slowly online $((total - $(size 1) - $(size 2))) || fail "nodes that are gone are online, or others offline"
-group_start 1; group_start 2
-settled "a third restarts"
+if runs restart; then
+    group_kill 1; group_kill 2
+    wait_for 30 "the loss" slowly online $((total - $(size 1) - $(size 2))) || fail "nodes that are gone are online, or others offline"
+    group_start 1; group_start 2
+    settled "a third restarts"
+fi
 
-leader=$(cli_on 1 cluster members -o json | jq -r '.members[] | select(.role == "leader").name[1:]')
-off "$leader"
-from=$(milliseconds)
-all_follow "${groups[@]}"
-echo "the leader is lost; all nodes get changes again after $((($(milliseconds) - from) / 1000)) s"
-boots "$leader"
-settled "the leader returns"
-
-mapfile -t minority < <(printf "%s\n" s4 s5 s6; seq -f n%g $((voters / 2 + 2)) "$voters")
-ip link add br1 type bridge && ip link set br1 up
-for port in "${minority[@]}"; do ip link set "$port" master br1; done
-all_follow 1 2 3
-wait_for 30 "the cut" slowly online $((total - $(size 4) - $(size 5) - $(size 6) - voters / 2)) || fail "the other half is online, or this one is not"
-for port in "${minority[@]}"; do ip link set "$port" master br0; done
-settled "the network is cut in half and mended"
-
-for i in $(seq "$voters"); do
-    on "$i" bash -c 'kill $(cat /run/gd2-node/gd2-{store,etcd}.pid)'
+if runs leader; then
+    leader=$(cli_on 1 cluster members -o json | jq -r '.members[] | select(.role == "leader").name[1:]')
+    cut "$leader"
+    since=$(milliseconds)
+    off "$leader"
     all_follow "${groups[@]}"
-    wait_for 90 voters slowly voting || fail "$(cli_on 1 cluster members)"
-done
-for g in "${groups[@]}"; do group_kill "$g"; group_start "$g" 0.2.1; all_follow "$g"; done
-settled "a rolling upgrade"
+    recovered "the leader is lost" "$since"
+    boots "$leader"
+    settled "the leader returns"
+fi
+
+if runs partition; then
+    mapfile -t minority < <(printf "%s\n" s4 s5 s6; seq -f n%g $((voters / 2 + 2)) "$voters")
+    ip link add br1 type bridge && ip link set br1 up
+    for port in "${minority[@]}"; do ip link set "$port" master br1; done
+    all_follow 1 2 3
+    wait_for 30 "the cut" slowly online $((total - $(size 4) - $(size 5) - $(size 6) - voters / 2)) || fail "the other half is online, or this one is not"
+    for port in "${minority[@]}"; do ip link set "$port" master br0; done
+    since=$(milliseconds)
+    settled "the network is cut in half and mended"
+    recovered "the partition ends" "$since"
+fi
+
+if runs upgrade; then
+    for i in $(seq "$voters"); do
+        on "$i" bash -c 'kill $(cat /run/gd2-node/gd2-{store,etcd}.pid)'
+        all_follow "${groups[@]}"
+        wait_for 90 voters slowly voting || fail "$(cli_on 1 cluster members)"
+    done
+    for g in "${groups[@]}"; do group_kill "$g"; group_start "$g" 0.2.1; all_follow "$g"; done
+    settled "a rolling upgrade"
+fi

@@ -55,7 +55,9 @@ struct NodeRecord: Codable, Sendable {
     }
 
     /// Uses the same settings as gd2-store's `NodeConnections`.
-    func transport(to host: String, _ options: ScaleNodes) throws -> HTTP2ClientTransport.Posix {
+    func transport(to host: String, _ options: ScaleNodes, monitor: HostMonitor? = nil) throws
+        -> HTTP2ClientTransport.Posix
+    {
         try HTTP2ClientTransport.Posix(
             target: .ipv4(address: host, port: 24_008),
             transportSecurity: .mTLS(
@@ -73,6 +75,9 @@ struct NodeRecord: Codable, Sendable {
                 let ping = ClusterPace(peers: options.peers).ping
                 $0.connection.keepalive = .init(
                     time: ping.after, timeout: ping.timeout, allowWithoutCalls: true)
+                if let monitor {
+                    $0.channelDebuggingCallbacks.onCreateTCPConnection = { monitor.install(on: $0) }
+                }
             })
     }
 

@@ -24,6 +24,8 @@ final class SimulatedNode: Sendable {
     private let keys: StoreKeys
     private let pace: ClusterPace
     private let voters: [Client]
+    private let monitors: [HostMonitor]
+    private let hostEvents: HostEvents
     private let revision: Atomic<Int64>
     private let isTroubled = Atomic(false)
 
@@ -33,7 +35,14 @@ final class SimulatedNode: Sendable {
         )
         keys = StoreKeys(cluster: record.cluster ?? ClusterID(high: 0, low: 0))
         pace = ClusterPace(peers: options.peers)
-        voters = try options.voter.map { Client(transport: try record.transport(to: $0, options)) }
+        let events = HostEvents()
+        let monitors = options.voter.indices.map { index in
+            HostMonitor { events.send($0, of: index) }
+        }
+        (hostEvents, self.monitors) = (events, monitors)
+        voters = try zip(options.voter, monitors).map {
+            Client(transport: try record.transport(to: $0, options, monitor: $1))
+        }
         revision = Atomic(TextFile.read(options.directory + "/revision").flatMap { Int64($0) } ?? 0)
     }
 
@@ -42,17 +51,66 @@ final class SimulatedNode: Sendable {
             for voter in voters { group.addTask { try await voter.runConnections() } }
             group.addTask { try await self.serve() }
             group.addTask { try await self.probe() }
-            var (last, failures) = (voters.randomElement(), 0)
+            var next = voters.indices.randomElement()
             while true {
-                last = await find(last)
-                isTroubled.store(last == nil, ordering: .relaxed)
-                failures = last == nil ? failures + 1 : 0
-                if let last {
-                    do { try await use(last) } catch { say("lost \(record.address) \(error)") }
-                }
-                try await Task.sleep(for: pace.search(after: failures) * .random(in: 0.5..<1.5))
+                let voter = try await search(from: next)
+                monitors[voter].setProbing(true)
+                next = try await stay(with: voter)
+                monitors[voter].setProbing(false)
             }
         }
+    }
+
+    /// Returns the index of a voter that responds. Follows gd2-store's `Upstream`.
+    private func search(from last: Int?) async throws -> Int {
+        defer { isTroubled.store(false, ordering: .relaxed) }
+        let events = hostEvents.subscribe()
+        return try await withThrowingTaskGroup(of: Int.self) { group in
+            group.addTask { [self] in
+                var failures = 0
+                while true {
+                    if let voter = await find(failures == 0 ? last : nil) { return voter }
+                    try Task.checkCancellation()
+                    isTroubled.store(true, ordering: .relaxed)
+                    failures += 1
+                    try await pause(after: failures)
+                }
+            }
+            group.addTask { [self] in
+                for await (voter, event) in events
+                where event == .connected && isTroubled.load(ordering: .relaxed) {
+                    if let found = await first(of: [voter]) { return found }
+                }
+                throw CancellationError()
+            }
+            defer { group.cancelAll() }
+            guard let voter = try await group.next() else { throw CancellationError() }
+            return voter
+        }
+    }
+
+    /// Uses a voter until it fails. Returns the voter to try first after that.
+    private func stay(with voter: Int) async throws -> Int? {
+        let events = hostEvents.subscribe()
+        return try await withThrowingTaskGroup(of: Int?.self) { group in
+            group.addTask { [self] in
+                do { try await use(voter) } catch { say("lost \(record.address) \(error)") }
+                try await pause(after: 0)
+                return voter
+            }
+            group.addTask { [self] in
+                for await (host, event) in events where host == voter && event == .unreachable {
+                    return await first(of: voters.indices.filter { $0 != voter })
+                }
+                throw CancellationError()
+            }
+            defer { group.cancelAll() }
+            return try await group.next() ?? nil
+        }
+    }
+
+    private func pause(after failures: Int) async throws {
+        try await Task.sleep(for: pace.search(after: failures) * .random(in: 0.5..<1.5))
     }
 
     private static func within(_ timeout: Duration? = .seconds(4)) -> CallOptions {
@@ -71,21 +129,28 @@ final class SimulatedNode: Sendable {
     }
 
     /// Returns the previous voter if it is reachable, otherwise the first voter to respond.
-    private func find(_ last: Client?) async -> Client? {
-        let ask = { @Sendable [self] (voter: Client) async -> Client? in
-            (try? await read(keys.epoch, voter, within: pace.timeout)).map { _ in voter }
-        }
-        if let last, await ask(last) != nil { return last }
-        return await withTaskGroup(of: Client?.self) { group in
-            for voter in voters.shuffled() { group.addTask { await ask(voter) } }
+    private func find(_ last: Int?) async -> Int? {
+        if let last, await first(of: [last]) != nil { return last }
+        return await first(of: voters.indices.shuffled())
+    }
+
+    private func first(of candidates: [Int]) async -> Int? {
+        await withTaskGroup(of: Int?.self) { group in
+            for index in candidates {
+                group.addTask { [self] in
+                    let revision = try? await read(keys.epoch, voters[index], within: pace.timeout)
+                    return revision == nil ? nil : index
+                }
+            }
             defer { group.cancelAll() }
-            for await case let voter? in group { return voter }
+            for await case let index? in group { return index }
             return nil
         }
     }
 
     /// Runs until the voter fails.
-    private func use(_ voter: Client) async throws {
+    private func use(_ index: Int) async throws {
+        let voter = voters[index]
         let now = try await read(keys.epoch, voter)
         _ = revision.compareExchange(expected: 0, desired: now, ordering: .relaxed)
         for key in [keys.schemaVersion, keys.peer(record.peer)] { try await read(key, voter) }
@@ -96,7 +161,7 @@ final class SimulatedNode: Sendable {
             group.addTask { [self] in
                 while true {
                     try await Task.sleep(for: pace.quietCheck)
-                    guard await find(voter) === voter else { return }
+                    guard await find(index) == index else { return }
                 }
             }
             defer { group.cancelAll() }
@@ -195,5 +260,23 @@ final class SimulatedNode: Sendable {
             return StreamingServerResponse(single: ServerResponse(message: reply))
         }
         try await GRPCServer(transport: record.server(options), router: router).serve()
+    }
+}
+
+/// Passes the events of a node's connections, by voter index, to the latest subscriber.
+private final class HostEvents: Sendable {
+    typealias Stream = AsyncStream<(Int, HostMonitor.Event)>
+
+    private let subscriber = Mutex<Stream.Continuation?>(nil)
+
+    func subscribe() -> Stream {
+        let (stream, continuation) = Stream.makeStream()
+        subscriber.withLock { $0 = continuation }
+        return stream
+    }
+
+    func send(_ event: HostMonitor.Event, of voter: Int) {
+        let subscriber = subscriber.withLock { $0 }
+        subscriber?.yield((voter, event))
     }
 }
