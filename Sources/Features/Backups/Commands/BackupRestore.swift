@@ -38,8 +38,9 @@ struct BackupRestore: AsyncParsableCommand {
     @Option(parsing: .upToNextOption, help: "The bricks of a new volume, as HOST:/PATH.")
     var bricks: [String] = []
     @Option(
-        help: "Create a volume of this size on devices, such as 100G "
-            + "(default: the size saved in the backup).",
+        help: ArgumentHelp(
+            "Create a volume of this size on devices, such as 100G "
+                + "(default: the size saved in the backup)."),
         transform: { try SizeArgument($0).bytes })
     var size: UInt64?
     @Flag(help: "Create brick directories that don't exist.") var createBrickDir = false

@@ -22,8 +22,9 @@ struct BackupScheduleCommand: AsyncParsableCommand {
     var target: String?
     @Option(help: "The time between backups, such as 6h, 1d or 1w.") var every: String
     @Option(
-        help: "When to start the first backup of each day, as HH:MM in UTC. "
-            + "If omitted, 00:00 is used, and one additional backup starts immediately.")
+        help: ArgumentHelp(
+            "When to start the first backup of each day, as HH:MM in UTC. "
+                + "If omitted, 00:00 is used, and one additional backup starts immediately."))
     var at: String?
     @Option(help: "Time between test restores, or never (default: 1w).") var drillEvery: String?
     @Option(help: "Keep this many of the newest backups.") var keepLast: Int?
