@@ -16,8 +16,7 @@ struct GlusterPrograms: Sendable {
     let cli: CLIProgram
 
     /// Whether `peer` connected without TLS from a network that requires it.
-    private func refuses(_ peer: RPCPeer) -> Bool {
-        let origin = volfiles.origin(of: peer)
+    private func refuses(_ peer: RPCPeer, from origin: ClientOrigin) -> Bool {
         guard origin.isMissingTLS, let network = origin.network else { return false }
         refused.note(
             peer,
@@ -35,7 +34,10 @@ struct GlusterPrograms: Sendable {
     private var handshake: RPCProgram {
         let (volfiles, clients, topologies) = (volfiles, clients, topologies)
         let answer = { @Sendable (request: GetSpecRequest, connection: RPCConnection) in
-            if refuses(connection.peer) { return GetSpecReply.failed(.notPermitted).bytes }
+            let peer = connection.peer
+            if let origin = volfiles.originIfTLSIsUsed(of: peer), refuses(peer, from: origin) {
+                return GetSpecReply.failed(.notPermitted).bytes
+            }
             if let limit = volfiles.limit(on: request.key, for: connection.peer) {
                 refused.note(connection.peer, limit)
                 return GetSpecReply.failed(.notPermitted).bytes
@@ -100,8 +102,9 @@ struct GlusterPrograms: Sendable {
         let requestedName = { @Sendable (call: inout RPCCall) throws -> String? in
             let brick = try PortmapMessage.portByBrick(&call.arguments)
             let peer = call.connection.peer
-            if refuses(peer) { return nil }
-            return volfiles.origin(of: peer).encrypts ? PortEntry.encrypted(brick) : brick
+            guard let origin = volfiles.originIfTLSIsUsed(of: peer) else { return brick }
+            if refuses(peer, from: origin) { return nil }
+            return origin.encrypts ? PortEntry.encrypted(brick) : brick
         }
         let reply = { @Sendable (port: Int?, name: String?, connection: RPCConnection) in
             // The brick is running, but was started before TLS was enabled for a network.

@@ -19,7 +19,7 @@ public enum PortmapMessage {
 
     /// `pmap_port_by_brick_rsp`; nil when there is no such brick here.
     public static func portReply(_ port: Int?) -> [UInt8] {
-        var xdr = XDRWriter()
+        var xdr = XDRWriter(capacity: 16)
         xdr.put(Int32(port == nil ? -1 : 0))
         xdr.put(Int32(0))
         xdr.put(Int32(0))

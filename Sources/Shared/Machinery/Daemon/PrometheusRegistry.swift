@@ -23,7 +23,14 @@ final class PrometheusRegistry: MetricsFactory, Sendable {
         var buckets: [Int64] = []
     }
 
-    private let samples = Mutex<[Series: Sample]>([:])
+    /// The handles of a series share its cell, so an update does not look up the series.
+    private final class Cell: Sendable {
+        let sample: Mutex<Sample>
+
+        init(_ kind: Kind) { sample = Mutex(Sample(kind: kind)) }
+    }
+
+    private let cells = Mutex<[Series: Cell]>([:])
     /// Each adds text of its own to a scrape.
     let collectors = Mutex<[@Sendable () -> String]>([])
 
@@ -47,7 +54,7 @@ final class PrometheusRegistry: MetricsFactory, Sendable {
 
     /// Series in the order of their names.
     func text() -> String {
-        let all = samples.withLock { $0 }
+        let all = cells.withLock { $0 }.mapValues { $0.sample.withLock { $0 } }
             .sorted {
                 ($0.key.name, $0.key.labels.joined()) < ($1.key.name, $1.key.labels.joined())
             }
@@ -78,15 +85,15 @@ final class PrometheusRegistry: MetricsFactory, Sendable {
         let series = Series(
             name: Self.name(label),
             labels: dimensions.map { MetricText.label(Self.name($0.0), $0.1) })
-        samples.withLock { samples in
+        let cell = cells.withLock { cells in
+            if let known = cells[series] { return known }
+            let new = Cell(kind)
             // Bounded: a label that takes any value must not fill the memory.
-            if samples[series] == nil, samples.count < Limits.metricSeries {
-                samples[series] = Sample(kind: kind)
-            }
+            if cells.count < Limits.metricSeries { cells[series] = new }
+            return new
         }
-        return Handle { [weak self] update in
-            self?.samples.withLock { samples in
-                guard var sample = samples[series] else { return }
+        return Handle { update in
+            cell.sample.withLock { sample in
                 switch update {
                 case .add(let value): sample.sum += value
                 case .set(let value): sample.sum = value
@@ -100,7 +107,6 @@ final class PrometheusRegistry: MetricsFactory, Sendable {
                     }
                 case .reset: sample = Sample(kind: kind)
                 }
-                samples[series] = sample
             }
         }
     }

@@ -13,6 +13,8 @@ extension Limits {
     /// Responses are flushed when they reach this size, or when all calls from one read are
     /// handled.
     static let answerBytes = 64 << 10
+    /// A connection keeps a response buffer of up to this size for its next call.
+    static let reusedAnswerBytes = 256
     /// Reading from a connection pauses while its waiting calls total this many bytes.
     static let waitingBytes = 64 << 10
     static let backlog: Int32 = 4_096

@@ -18,13 +18,14 @@ enum RPCOutcome: Sendable {
     case later
 }
 
-/// One procedure. An ``XDRError`` results in GARBAGE_ARGS, any other error in SYSTEM_ERR.
-struct RPCProcedure: Sendable {
+/// One procedure. An ``XDRError`` results in GARBAGE_ARGS, any other error in SYSTEM_ERR. It is a
+/// class because every call copies it.
+final class RPCProcedure: Sendable {
     typealias Now = @Sendable (inout RPCCall) throws -> RPCOutcome
     typealias Later = @Sendable (inout RPCCall) async throws -> [UInt8]?
 
-    var number: UInt32
-    var name: String
+    let number: UInt32
+    let name: String
     let now: Now
     let later: Later
     let calls: Counter
@@ -39,7 +40,7 @@ struct RPCProcedure: Sendable {
     }
 
     /// Never waits.
-    init(
+    convenience init(
         _ number: UInt32, _ name: String,
         now: @escaping @Sendable (inout RPCCall) throws -> [UInt8]?
     ) {
@@ -51,7 +52,7 @@ struct RPCProcedure: Sendable {
     }
 
     /// Always waits.
-    init(_ number: UInt32, _ name: String, later: @escaping Later) {
+    convenience init(_ number: UInt32, _ name: String, later: @escaping Later) {
         self.init(number, name, now: { _ in .later }, later: later)
     }
 

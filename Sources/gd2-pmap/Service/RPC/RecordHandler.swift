@@ -84,9 +84,13 @@ final class RecordHandler: ChannelDuplexHandler {
 
     private func sendAnswers(_ context: ChannelHandlerContext) {
         guard answers.readableBytes > 0 else { return }
-        let bytes = answers
+        var bytes = answers
         answers = ByteBuffer()
         context.writeAndFlush(Self.wrapOutboundOut(bytes), promise: nil)
+        // Reuse a small buffer, unless the write has re-entered this handler and added responses.
+        guard answers.readableBytes == 0, bytes.capacity <= Limits.reusedAnswerBytes else { return }
+        bytes.clear()
+        answers = bytes
     }
 
     // MARK: Deferred calls

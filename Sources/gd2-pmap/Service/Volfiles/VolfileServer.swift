@@ -191,6 +191,11 @@ final class VolfileServer: Sendable {
 
     func origin(of peer: RPCPeer) -> ClientOrigin { state.withLock { $0.origin(of: peer) } }
 
+    /// Nil if no network uses TLS. Then no client encrypts, and none is required to.
+    func originIfTLSIsUsed(of peer: RPCPeer) -> ClientOrigin? {
+        state.withLock { $0.cluster.networks.hasTLS ? $0.origin(of: peer) : nil }
+    }
+
     /// Why `peer` may not have this volfile, if its volume is limited to other networks.
     func limit(on requested: String, for peer: RPCPeer) -> String? {
         state.withLock { state in
