@@ -149,6 +149,8 @@ let staticRuntime: [LinkerSetting] = [
         [
             "-static-stdlib", "-Xlinker", "-l_FoundationCollections", "-Xlinker",
             "-l_FoundationCShims", "-Xclang-linker", "-no-pie",
+            // -static-stdlib exports all symbols, and the runtime searches them at each start.
+            "-Xlinker", "--no-export-dynamic",
         ],
         .when(configuration: .release))
 ]
@@ -358,7 +360,7 @@ let package = Package(
         testSupport("TestTiming", ["EventLoops"]),
         tests("DisksTests", in: "Shared/Contracts", ["Disks", "NodeTesting"]),
         tests("FeatureTests", in: "Shared/Contracts", ["Feature", "TestTiming"]),
-        tests("GD2ClientTests", in: "Shared/Contracts", ["GD2Client"]),
+        tests("GD2ClientTests", in: "Shared/Contracts", ["GD2Client", "Seeded"]),
         tests("RESTAPITests", in: "Shared/Contracts", ["RESTAPI"]),
         tests("StoreAPITests", in: "Shared/Contracts", ["StoreAPI"]),
         tests(

@@ -1,6 +1,7 @@
 import Formats
 import GlusterRPC
 
+@testable import GD2Client
 @testable import PmapService
 
 /// Reads the XDR types that the first bytes select, then checks that the values round-trip.
@@ -184,5 +185,28 @@ enum FirstBytesTarget {
         let isHandshake = bytes.starts(with: [0x16, 3])
         check((known == .tls) == isHandshake, "a handshake's record is TLS, nothing else is")
         check(bytes[0] < 0x80 || known == .sunRPC, "a last fragment is SunRPC")
+    }
+}
+
+/// An HTTP response from a Unix socket.
+enum HTTPTarget {
+    static func seeds() -> [[UInt8]] {
+        [
+            "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}", "HTTP/1.1 204 No Content\r\n\r\n",
+            "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2;a\r\n{}\r\n0\r\n\r\n",
+        ].map { Array($0.utf8) }
+    }
+
+    static func run(_ bytes: [UInt8]) {
+        let responses = [1, bytes.count].map { size in
+            var rest = bytes[...]
+            var reader = HTTPResponseReader(bodyBytes: 64) {
+                defer { rest = rest.dropFirst(size) }
+                return Array(rest.prefix(size))
+            }
+            return try? reader.response()
+        }
+        check(responses[0] == responses[1], "the size of the reads does not matter")
+        check(responses[0]?.body.count ?? 0 <= 64, "the body is within its limit")
     }
 }

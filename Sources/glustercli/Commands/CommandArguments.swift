@@ -130,7 +130,7 @@ package enum CommandArguments {
 }
 
 extension ParsableCommand {
-    fileprivate static func isCalled(_ word: String) -> Bool {
+    static func isCalled(_ word: String) -> Bool {
         configuration.commandName == word || configuration.aliases.contains(word)
     }
 }

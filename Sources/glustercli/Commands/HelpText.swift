@@ -9,11 +9,15 @@ import Formats
 package enum HelpText {
     private static let pointer = "Run glustercli --help for common options, such as -o and --yes."
 
+    /// The output of `glustercli --help`.
+    package static var top: String {
+        Glustercli.helpMessage() + "\n\nCOMMON OPTIONS:\n" + commonOptions
+    }
+
     /// Rewrites help that ArgumentParser generated. Other text is returned unchanged.
     package static func shortened(_ help: String) -> String {
-        let common = commonOptions
-        if help == Glustercli.helpMessage() { return help + "\n\nCOMMON OPTIONS:\n" + common }
-        guard let range = help.firstRange(of: common) else { return help }
+        if help == Glustercli.helpMessage() { return top }
+        guard let range = help.firstRange(of: commonOptions) else { return help }
         return help[..<range.lowerBound] + help[range.upperBound...] + "\n" + pointer
     }
 

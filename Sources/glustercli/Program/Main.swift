@@ -15,6 +15,8 @@ enum Main {
                 GlusterFront.execOriginalIfNeeded(argv)
                 exit(await GlusterFront.run(argv))
             }
+            // This needs neither the parser nor another thread.
+            if argv == ["--help"] || argv == ["-h"] { exit(answered(HelpText.top)) }
             try await run(argv)
         } catch let error as GD2Error {
             exit(failed(error))
@@ -29,7 +31,11 @@ enum Main {
     }
 
     @concurrent private static func run(_ arguments: [String]) async throws {
-        var command = try await Glustercli.asyncParseAsRoot(try CommandArguments.ordered(arguments))
+        let ordered = try CommandArguments.ordered(arguments)
+        var command =
+            if let parsed = DirectParser.command(ordered) { parsed } else {
+                try await Glustercli.asyncParseAsRoot(ordered)
+            }
         guard var waiting = command as? any AsyncParsableCommand else { return try command.run() }
         let kind = type(of: command)
         try await CommandTrace.run(CommandArguments.name(of: kind)) { @concurrent in

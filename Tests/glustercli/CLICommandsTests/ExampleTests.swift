@@ -50,7 +50,13 @@ import Testing
             .prefix { $0.prefixMatch(of: /[#|&<>;]|2>/) == nil }
             .map { String($0.filter { $0 != "'" && $0 != "\"" }) }
         do {
-            _ = try Glustercli.parseAsRoot(CommandArguments.ordered(Array(arguments)))
+            let ordered = try CommandArguments.ordered(Array(arguments))
+            let direct = DirectParser.command(ordered)
+            let whole = Result { try Glustercli.parseAsRoot(ordered) }
+            if let direct, "\(direct)" != (try? "\(whole.get())") {
+                Issue.record("the two parsers disagree about \(example)")
+            }
+            _ = try whole.get()
             return nil
         } catch {
             return Glustercli.exitCode(for: error).isSuccess ? nil : Glustercli.message(for: error)

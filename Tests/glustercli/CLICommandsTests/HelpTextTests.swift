@@ -11,6 +11,7 @@ import Testing
 
     @Test func commonOptionsAreListedOnlyAtTheTopLevel() {
         let top = HelpText.shortened(Glustercli.helpMessage())
+        #expect(top == HelpText.top)
         #expect(top.ranges(of: "--token-file <file>").count == 1)
         for command in Self.commands() where command.configuration.subcommands.isEmpty {
             let help = HelpText.shortened(Glustercli.helpMessage(for: command))

@@ -23,6 +23,9 @@ public struct APIClient: Sendable {
     public var onTraced: @Sendable (APIClient) -> Void = { _ in }
     /// The caller's setting for the CA. Certificate errors name it instead of glustercli's flags.
     public var caSetting: String?
+    /// For programs that send only a few requests. On a Unix socket, each request then opens its
+    /// own connection, which is faster than starting a connection pool.
+    public var isShortLived = false
 
     /// Precedes the path of each request.
     private let base: String
@@ -31,7 +34,8 @@ public struct APIClient: Sendable {
     public static let localEndpoint = "unix:/run/gd2/rest.sock"
     /// Built-in retries are disabled, because only `execute` can tell which requests are safe to
     /// repeat.
-    private let http: HTTPClient
+    private var http: HTTPClient { get throws(GD2Error) { try tls.client() } }
+    private let tls: ClientTLS
     static let answerBytes = 64 << 20
     /// Retries for 5 s in total, which is enough for gd2-rest to restart.
     private static let connectTries = 20
@@ -47,7 +51,9 @@ public struct APIClient: Sendable {
     ) throws(GD2Error) {
         self.endpoint = endpoint
         base = try EndpointURL.base(endpoint)
-        http = try ClientTLS(trust, credentials).client()
+        tls = ClientTLS(trust, credentials)
+        // Report unreadable certificates now instead of at the first request.
+        if tls.hasFiles { _ = try tls.client() }
         self.credentials = credentials
         self.timeout = timeout
     }
@@ -80,6 +86,11 @@ public struct APIClient: Sendable {
     public struct Answer: Sendable {
         public var body: [UInt8]
         public var headers: [String: String]
+    }
+
+    private enum Transport: Sendable {
+        case pool(HTTPClientRequest)
+        case socket(SocketRequest)
     }
 
     public func get<Value: Decodable>(
@@ -122,19 +133,31 @@ public struct APIClient: Sendable {
     ) async throws -> Answer {
         var request = try await request(method, path)
         let isLocal = endpoint.hasPrefix("unix:")
+        var json: [UInt8]?
         if let body {
             request.headers.add(name: "Content-Type", value: "application/json")
             // gd2-rest recognizes a repeated request by its bytes, so their order must be stable.
             let encoder = JSONEncoder()
             encoder.outputFormatting = .sortedKeys
-            request.body = .bytes(ByteBuffer(bytes: try encoder.encode(body)))
+            json = Array(try encoder.encode(body))
         }
         if let ifMatch { request.headers.add(name: "If-Match", value: ifMatch) }
         if let key { request.headers.add(name: idempotencyHeader, value: key) }
+        let transport: Transport
+        if isLocal, isShortLived,
+            let direct = SocketRequest(
+                socketPath: String(endpoint.dropFirst("unix:".count)), method: method, path: path,
+                headers: request.headers, body: json)
+        {
+            transport = .socket(direct)
+        } else {
+            if let json { request.body = .bytes(ByteBuffer(bytes: json)) }
+            transport = .pool(request)
+        }
         let (status, answer) =
             if isLocal {
-                try await executeHere(request, isRepeatable: key != nil)
-            } else { try await execute(request, isRepeatable: key != nil) }
+                try await executeHere(transport, isRepeatable: key != nil)
+            } else { try await execute(transport, isRepeatable: key != nil) }
         if answer.headers[traceHeader.lowercased()] != nil { onTraced(self) }
         guard (200..<300).contains(status) else {
             throw Self.failure(status, answer.body, isMissingSecret: isMissingSecret)
@@ -178,7 +201,7 @@ public struct APIClient: Sendable {
     /// Executes a local request. Fails early if gd2-rest's unit has failed, and warns about other
     /// failed units.
     private func executeHere(
-        _ request: HTTPClientRequest, isRepeatable: Bool
+        _ request: Transport, isRepeatable: Bool
     ) async throws -> (status: Int, Answer) {
         try await withThrowingTaskGroup(of: (status: Int, Answer)?.self) { group in
             group.addTask { try await execute(request, isRepeatable: isRepeatable) }
@@ -209,22 +232,13 @@ public struct APIClient: Sendable {
     }
 
     /// Retries while the connection is refused, because nothing has been sent then. If it breaks
-    /// later, only reads and repeatable requests are sent again.
+    /// later, only repeatable requests are sent again.
     private func execute(
-        _ request: HTTPClientRequest, isRepeatable: Bool
+        _ request: Transport, isRepeatable: Bool
     ) async throws -> (status: Int, Answer) {
-        let limit = TimeAmount.nanoseconds(Int64(timeout / .nanoseconds(1)))
         for attempt in 1... {
             do {
-                let response = try await http.execute(request, timeout: limit)
-                let buffer = try await response.body.collect(upTo: Self.answerBytes)
-                let headers = Dictionary(
-                    response.headers.map { ($0.name.lowercased(), $0.value) }
-                ) { first, _ in first }
-                return (
-                    Int(response.status.code),
-                    Answer(body: Array(buffer.readableBytesView), headers: headers)
-                )
+                return try await executeOnce(request)
             } catch let error as HTTPClientError
                 where error == .deadlineExceeded || error == .readTimeout
             {
@@ -232,9 +246,7 @@ public struct APIClient: Sendable {
                     .timedOut,
                     "\(endpoint) did not respond within \(timeout); the request may still complete")
             } catch {
-                let isWorthIt =
-                    Self.isRefusal(error)
-                    || (isRepeatable || request.method == .GET) && Self.isBroken(error)
+                let isWorthIt = Self.isRefusal(error) || isRepeatable && Self.isBroken(error)
                 guard isWorthIt, attempt < Self.connectTries else {
                     throw GD2Error(.unavailable, unreached(error))
                 }
@@ -242,6 +254,25 @@ public struct APIClient: Sendable {
             }
         }
         throw GD2Error(.unavailable, "cannot connect to \(endpoint)")
+    }
+
+    private func executeOnce(_ transport: Transport) async throws -> (status: Int, Answer) {
+        switch transport {
+        case .socket(let request):
+            let response = try await request.execute(timeout: timeout, bodyBytes: Self.answerBytes)
+            return (response.status, Answer(body: response.body, headers: response.headers))
+        case .pool(let request):
+            let limit = TimeAmount.nanoseconds(Int64(timeout / .nanoseconds(1)))
+            let response = try await http.execute(request, timeout: limit)
+            let buffer = try await response.body.collect(upTo: Self.answerBytes)
+            let headers = Dictionary(
+                response.headers.map { ($0.name.lowercased(), $0.value) }
+            ) { first, _ in first }
+            return (
+                Int(response.status.code),
+                Answer(body: Array(buffer.readableBytesView), headers: headers)
+            )
+        }
     }
 
     private func unreached(_ error: any Error) -> String {
@@ -265,6 +296,7 @@ public struct APIClient: Sendable {
         if let error = error as? IOError {
             return error.errnoCode == ECONNRESET || error.errnoCode == EPIPE
         }
+        if let error = error as? HTTPResponseReader.Failure { return error != .tooLong }
         return error is HTTPParserError || error is ChannelError
     }
 

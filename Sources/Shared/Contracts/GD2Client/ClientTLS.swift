@@ -25,6 +25,10 @@ struct ClientTLS: Hashable {
         }
     }
 
+    var hasFiles: Bool {
+        if case .authority = trust { true } else { certificate != nil }
+    }
+
     func client() throws(GD2Error) -> HTTPClient {
         try Self.clients.withLock { clients throws(GD2Error) in
             if let known = clients[self] { return known }

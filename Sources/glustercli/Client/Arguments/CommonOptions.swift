@@ -113,6 +113,9 @@ package struct CommonOptions: ParsableArguments {
                 endpoint: endpoint, credentials: credentials(),
                 trust: insecure ? .anybody : cacert.map { .authority($0) } ?? .system,
                 timeout: .seconds(timeout))
+            // A command must finish its changes even if the reader of its output has exited.
+            signal(SIGPIPE, SIG_IGN)
+            client.isShortLived = true
             client.warn = writeError
             client.onTraced = CommandTrace.note
             return client
