@@ -151,6 +151,9 @@ let staticRuntime: [LinkerSetting] = [
             "-l_FoundationCShims", "-Xclang-linker", "-no-pie",
             // -static-stdlib exports all symbols, and the runtime searches them at each start.
             "-Xlinker", "--no-export-dynamic",
+            // swiftc names the shared libstdc++ first, so only a whole archive replaces it.
+            "-Xlinker", "--whole-archive", "-Xlinker", "-l:libstdc++.a",
+            "-Xlinker", "--no-whole-archive", "-Xclang-linker", "-static-libgcc",
         ],
         .when(configuration: .release))
 ]

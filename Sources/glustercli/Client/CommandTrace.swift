@@ -1,4 +1,3 @@
-import FoundationEssentials
 import RESTAPI
 import Synchronization
 import Traces
@@ -11,8 +10,7 @@ package enum CommandTrace {
     package static func run(_ name: @autoclosure () -> String, _ command: () async throws -> Void)
         async throws
     {
-        let parent = ProcessInfo.processInfo.environment["TRACEPARENT"].flatMap(
-            TraceContext.init(header:))
+        let parent = environmentValue("TRACEPARENT").flatMap(TraceContext.init(header:))
         let span = Span("", below: parent)
         var failure: (any Error)?
         do { try await Span.$current.withValue(span.context, operation: command) } catch {

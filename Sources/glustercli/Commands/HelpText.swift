@@ -7,6 +7,12 @@ import Formats
 /// Hiding them with ArgumentParser's `visibility` would also remove them from shell completion and
 /// from the manual pages.
 package enum HelpText {
+    /// Faster than the generic command that ArgumentParser would wrap the options in.
+    private struct Common: ParsableCommand {
+        static let configuration = CommandConfiguration(commandName: "common", usage: "")
+        @OptionGroup var options: CommonOptions
+    }
+
     private static let pointer = "Run glustercli --help for common options, such as -o and --yes."
 
     /// The output of `glustercli --help`.
@@ -23,7 +29,7 @@ package enum HelpText {
 
     /// The lines that describe ``CommonOptions``.
     private static var commonOptions: String {
-        CommonOptions.helpMessage().nonEmptyLines
+        Common.helpMessage().nonEmptyLines
             .drop { $0 != "OPTIONS:" }.dropFirst()
             .prefix { !$0.hasPrefix("  -h, --help") }
             .map { $0 + "\n" }.joined()

@@ -13,8 +13,13 @@ package struct CommonOptions: ParsableArguments {
                 + "yaml, or name (one name per line).", valueName: "format"))
     var format = Format.table
 
+    // ArgumentParser's generic defaults for these enums would add 10% to every command's start.
     enum Format: String, ExpressibleByArgument, CaseIterable {
         case table, wide, json, yaml, name
+
+        static var allValueStrings: [String] { allCases.map { $0.rawValue } }
+        static var allValueDescriptions: [String: String] { [:] }
+        var defaultValueDescription: String { rawValue }
 
         init?(argument: String) { self.init(rawValue: argument.lowercased()) }
     }
@@ -29,14 +34,19 @@ package struct CommonOptions: ParsableArguments {
         help: ArgumentHelp(
             "Address of gd2-rest: unix:/PATH, http://HOST:PORT or https://HOST:PORT.",
             valueName: "url"))
-    package var endpoint =
-        ProcessInfo.processInfo.environment["GLUSTERCLI_ENDPOINT"] ?? APIClient.localEndpoint
+    package var endpoint = environmentValue("GLUSTERCLI_ENDPOINT") ?? APIClient.localEndpoint
 
     @Option(
         help: ArgumentHelp("Seconds to wait for a response (1 to 86400).", valueName: "seconds"))
     package var timeout = 120
 
-    enum Mode: String, ExpressibleByArgument, CaseIterable { case script, interactive }
+    enum Mode: String, ExpressibleByArgument, CaseIterable {
+        case script, interactive
+
+        static var allValueStrings: [String] { allCases.map { $0.rawValue } }
+        static var allValueDescriptions: [String: String] { [:] }
+        var defaultValueDescription: String { rawValue }
+    }
 
     @Option(help: "For compatibility with gluster. --mode=script is the same as --yes.")
     var mode = Mode.interactive
@@ -124,7 +134,6 @@ package struct CommonOptions: ParsableArguments {
 
     /// Flags take precedence over environment variables.
     private func credentials() throws(GD2Error) -> APIClient.Credentials {
-        let environment = ProcessInfo.processInfo.environment
         if let clientCert {
             guard endpoint.hasPrefix("https:") else {
                 throw GD2Error(.invalid, "--client-cert requires an https:// endpoint")
@@ -137,10 +146,11 @@ package struct CommonOptions: ParsableArguments {
             }
             return try Self.token(bytes, from: tokenFile)
         }
-        if secretFile == nil, let token = environment["GD2_TOKEN"], !token.isEmpty {
+        if secretFile == nil, let token = environmentValue("GD2_TOKEN"), !token.isEmpty {
             return try Self.token(Array(token.utf8), from: "GD2_TOKEN")
         }
         if endpoint.hasPrefix("unix:") { return .none }
+        let environment = ProcessInfo.processInfo.environment
         let signer = try TokenSigner.find(user: user, file: secretFile, environment: environment)
         return signer.map { .secret($0) } ?? APIClient.Credentials.none
     }
@@ -180,6 +190,9 @@ package struct CommonOptions: ParsableArguments {
         }
     }
 }
+
+/// Unlike `ProcessInfo`, this does not copy the whole environment.
+func environmentValue(_ name: String) -> String? { getenv(name).map { String(cString: $0) } }
 
 /// Runs a command's body. An error becomes one line on standard error and its exit status.
 package func running(_ body: () async throws -> Void) async throws {
