@@ -2,6 +2,7 @@
 import calendar
 import os
 import random
+import socket
 import sys
 import tempfile
 import unittest
@@ -78,6 +79,18 @@ class Output(unittest.TestCase):
     def test_an_unknown_error_keeps_its_text(self):
         failure = restic.ResticFailure(["noise", '{"message_type":"exit_error","message":"Fatal: odd"}'], "t", "failed")
         self.assertEqual(failure.cause, "failed (odd)")
+
+
+class Outages(unittest.TestCase):
+    def test_only_a_lasting_outage_without_progress_ends_the_run(self):
+        with socket.socket() as server:
+            server.bind(("127.0.0.1", 0))
+            outage = restic.Outage(f"s3:http://127.0.0.1:{server.getsockname()[1]}/bucket")
+            self.assertEqual([outage.cause(0, seconds) for seconds in (10, 35)], ["", ""])
+            self.assertEqual([outage.cause(36, seconds) for seconds in (45, 70)], ["", ""])
+            self.assertEqual(restic.ResticFailure([outage.cause(36, 75)], "t", "").kind, "unreachable")
+            server.listen()
+            self.assertEqual(outage.cause(36, 80), "")
 
 
 class Placing(unittest.TestCase):

@@ -61,6 +61,14 @@ import Testing
         #expect(error?.message.replacing("AWS_SECRET", with: "").contains("SECRET") == false)
     }
 
+    @Test func filesThatAShellCannotReadAreRecognized() {
+        let good = "# keys\n\nexport AWS_ACCESS_KEY_ID=id\nRESTIC_PASSWORD='two words'\n"
+        #expect(BackupTargetOptions.isShellReadable(credentials: good))
+        for text in ["\u{feff}" + good, "RESTIC_PASSWORD=a\r\n", "RESTIC_PASSWORD = a", "[a]"] {
+            #expect(!BackupTargetOptions.isShellReadable(credentials: text))
+        }
+    }
+
     @Test func anyQuotedPasswordIsReadBack() throws {
         var random = SplitMix(seed: 58)
         let letters = Array("aZ9 \t$\"\\#=é;`")

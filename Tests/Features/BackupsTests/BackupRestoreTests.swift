@@ -48,6 +48,16 @@ import Testing
         #expect(choice(entries) == nil)
         #expect(choice(entries, local: volume) == "mine")
         #expect(choice(entries, until: 1, local: volume) == "past")
+        let notes = BackupRestoration.namesakeNotes(of: entries[0], among: entries)
+        #expect(notes.map { $0.hasSuffix("--id else") } == [true])
+        #expect(BackupRestoration.namesakeNotes(of: entries[0], among: [entries[0]]).isEmpty)
+    }
+
+    @Test func theTagsRecordAThinArbiter() throws {
+        var volume = BackupSite.volume
+        #expect(BackupShape(tags: BackupShape(of: volume).tags)?.hasThinArbiter == false)
+        volume.topology.thinArbiter = .elsewhere(host: "t", path: try BrickPath(validating: "/t"))
+        #expect(BackupShape(tags: BackupShape(of: volume).tags)?.hasThinArbiter == true)
     }
 
     @Test(

@@ -1,3 +1,4 @@
+import BrickFormat
 import Feature
 import FeatureModel
 import GD2Error
@@ -97,6 +98,55 @@ import Testing
         site.state.withLock { $0.report = BackupReport(.failed, "the job was stopped") }
         #expect(await runner.advance(key, site) == .stopped)
         #expect(try await site.records.plans.values.first?.backupFailure == nil)
+    }
+
+    @Test(arguments: [BackupReport.State.done, .failed])
+    func aRestoreThatIsCancelledOnADeadNodeIsCleanedUp(cleaning: BackupReport.State) async throws {
+        let site = try await BackupSite()
+        let (key, runner) = (try await site.begin(.restore), site.runner())
+        var restore = BackupRun.Restore(path: try #require(VolumePath("/")), label: "old")
+        (restore.isPrepared, restore.appliesDefinition) = (true, true)
+        try await BackupRecords.update(site) {
+            $0.runs[key]?.restore = restore
+            $0.targets["offsite"]?.nodes = [ExportSite.id(1)]
+        }
+        _ = await runner.advance(key, site)
+        site.state.withLock { $0.down = [1] }
+        try await runner.workflow(.restore).cancel?(key, site)
+        for wait in [.zero, BackupLimits.unreachableWait, BackupLimits.takeoverWait, .zero] {
+            site.pass(wait)
+            _ = await runner.advance(key, site)
+        }
+        #expect(site.nodes == [1, 2])
+        #expect(site.state.withLock { $0.started.map(\.spec.operation) } == [.restore, .clean])
+        site.state.withLock { $0.report = BackupReport(cleaning) }
+        let state = await runner.advance(key, site)
+        #expect((state == .stopped) == (cleaning == .done))
+        #expect("\(state)".contains("/.gd2-restore-*") == (cleaning == .failed))
+        #expect(try await site.records.runs.isEmpty)
+    }
+
+    @Test func unconfirmedQuotaPathsAreSavedWithAWarning() async throws {
+        let site = try await BackupSite()
+        let json = #"{"path": "/home", "size": {"hard": 1000}}"#
+        site.state.withLock {
+            $0.volumes[0].options[QuotaOption.enabled] = "on"
+            ($0.records, $0.report) = (["gfid": Array(json.utf8)], Self.success)
+        }
+        let state = await site.runner().advance(try await site.begin(), site)
+        #expect("\(state)".contains("quota limits may have outdated paths"))
+        let saved = site.state.withLock { $0.started.first?.spec.definition }
+        #expect(saved?.quota.map(\.path) == ["/home"] && saved?.quotaProblem != nil)
+    }
+
+    @Test func theDoctorSuggestsNoCommandThatMustFailAgain() async throws {
+        let site = try await BackupSite()
+        site.state.withLock {
+            $0.report = BackupReport(.failed, "/backups is on that volume")
+            $0.report.command = "unschedule"
+        }
+        _ = await site.runner().advance(try await site.begin(), site)
+        #expect(await BackupHealth.examine(site).map(\.command) == ["unschedule"])
     }
 
     @Test func deletingTheVolumeStopsItsBackup() async throws {

@@ -99,6 +99,19 @@ import Testing
         #expect(throws: GD2Error.self) { try BackupPlan.Schedule(spec, now: now) }
     }
 
+    @Test func aCapitalMIsNotTakenForMinutes() throws {
+        #expect(throws: GD2Error.self) { try plan(every: "1M") }
+        #expect(try plan(every: "30m").schedule?.intervalSeconds == 1_800)
+    }
+
+    @Test func sharingATargetWithTheStoreGivesAWarning() throws {
+        let (plan, store) = (try plan(), BackupPlan(volume: nil, target: "offsite"))
+        #expect(records(plan).sharingNotes(for: store).count == 1)
+        #expect(records(store).sharingNotes(for: plan).count == 1)
+        #expect(records(plan).sharingNotes(for: plan).isEmpty)
+        #expect(records(plan).sharingNotes(for: BackupPlan(volume: nil, target: "own")).isEmpty)
+    }
+
     @Test func theStoreNeverGoesToATargetByDefault() throws {
         let records = records(try plan())
         #expect(try records.target(nil, for: volume).name == "offsite")

@@ -1,3 +1,4 @@
+import BrickFormat
 import EventLoops
 import Feature
 import FeatureAPI
@@ -15,6 +16,7 @@ final class BackupSite: QuietCore {
     struct State {
         var volumes = [ExportSite.volume("gv0")]
         var settings: [String: String] = [:]
+        var records: [String: [UInt8]] = [:]
         var down: Set<UInt64> = []
         /// The workers that were started, with their nodes, and the report that all of them give.
         var started: [(node: UInt64, spec: BackupSpec)] = []
@@ -78,7 +80,7 @@ final class BackupSite: QuietCore {
     }
     func storedRecords(_ feature: String, of volume: Volume) async throws(GD2Error) -> [String:
         [UInt8]]
-    { [:] }
+    { feature == QuotaLimits.feature ? state.withLock { $0.records } : [:] }
     func storeRecords(_ changes: [String: [UInt8]?], _ feature: String, of volume: Volume)
         async throws(GD2Error)
     {}
@@ -115,6 +117,7 @@ final class BackupSite: QuietCore {
             case BackupCalls.poll.name:
                 let isKnown = state.started.contains { $0.spec.run == argument as? String }
                 return [isKnown ? state.report : nil]
+            case LimitCalls.usage.name: return [[String: LimitCalls.Usage]()]
             case SnapshotCalls.offers.name:
                 return [[Int(node) - 1: SnapshotSupport(problem: "not on btrfs")]]
             default: return [true]

@@ -1,7 +1,10 @@
+import FeatureAPI
 import FeatureModel
+import Formats
 import FoundationEssentials
 import GD2Error
 import Glibc
+import GlusterModel
 import TemporaryFolder
 import Testing
 
@@ -27,7 +30,31 @@ import Testing
             #expect(directory.report() == BackupReport(.done, "saved"))
             try write(BackupReport(.running, "reading"))
             #expect(directory.report().state == .dead)
+            try Data("{".utf8).write(to: URL(filePath: directory.path + "/report.json"))
+            #expect(directory.report().state == .failed)
         }
+    }
+
+    @Test func aBackupBecomesOverdueWhileTheStoreIsUnreadable() async {
+        var plan = BackupPlan(volume: nil, target: "offsite")
+        plan.good = GoodBackup(run: "1", origin: "o", seconds: 0)
+        plan.schedule = BackupPlan.Schedule(
+            spec: BackupSchedule(every: "1h"), intervalSeconds: 3_600, drillIntervalSeconds: nil,
+            sinceSeconds: 0)
+        let metrics = BackupMetrics()
+        func values(at now: Int64, _ plans: [String: BackupPlan]?) async -> [Double] {
+            await metrics.samples(now: now) {
+                guard let plans else { throw GD2Error(.unavailable, "down") }
+                return plans
+            } localName: { _ in
+                nil
+            }.filter { $0.labels["operation"] != "drill" }.map(\.value)
+        }
+        // Stale, overdue, failed and the age.
+        #expect(await values(at: 0, nil) == [1])
+        #expect(await values(at: 60, [plan.key: plan]) == [0, 0, 0, 60])
+        #expect(await values(at: 9_000, nil) == [1, 1, 0, 9_000])
+        #expect(await values(at: 9_000, [:]) == [])
     }
 
     @Test func aMissingResticIsNamed() throws {

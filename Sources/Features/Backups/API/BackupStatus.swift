@@ -16,6 +16,8 @@ public struct BackupStatus: Hashable, Sendable, Codable {
     public var failures: [BackupResult] = []
     /// ID of the job of the backup or drill that is running. Absent if there is none.
     public var job: String?
+    /// Warnings, after a schedule was set.
+    public var notes: [String]?
 
     public init(volume: String?, target: String) {
         self.volume = volume
@@ -23,7 +25,7 @@ public struct BackupStatus: Hashable, Sendable, Codable {
     }
 
     enum CodingKeys: String, CodingKey {
-        case volume, target, schedule, next, failures, job
+        case volume, target, schedule, next, failures, job, notes
         case lastGood = "last-good"
         case lastDrill = "last-drill"
     }

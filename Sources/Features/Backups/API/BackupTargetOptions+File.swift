@@ -2,7 +2,7 @@ import Formats
 package import GD2Error
 
 extension BackupTargetOptions {
-    /// Parses lines of `NAME=VALUE` with restic's variables. A shell can read the same file, so a
+    /// Parses lines of `NAME=VALUE` with restic's variables. A shell may read the same file, so a
     /// value that a shell would change is an error. Errors never quote the file.
     package init(credentials text: String) throws(GD2Error) {
         self.init()
@@ -35,6 +35,14 @@ extension BackupTargetOptions {
         (secrets.password, secrets.accessKeyID) = (values[Self.names[0]], values[Self.names[1]])
         (secrets.secretAccessKey, region) = (values[Self.names[2]], values[Self.names[3]])
         self.secrets = secrets
+    }
+
+    /// False for the forms that only gd2 accepts, such as CRLF or spaces around the equals sign.
+    package static func isShellReadable(credentials text: String) -> Bool {
+        !text.utf8.contains(UInt8(ascii: "\r"))
+            && text.allLines.allSatisfy {
+                $0.wholeMatch(of: /[ \t]*(#.*|(export +)?(RESTIC|AWS)_[A-Z_]+=\S.*)?/) != nil
+            }
     }
 
     private static let names = [

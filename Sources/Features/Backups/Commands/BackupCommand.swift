@@ -73,6 +73,20 @@ struct BackupJobOptions: ParsableArguments {
     }
 }
 
+/// The arguments that a backup and a drill share.
+struct BackupStartOptions: ParsableArguments {
+    @OptionGroup var subject: BackupSubject
+    @Option(help: "The target (required if there are several).", completion: .backupTargets)
+    var target: String?
+    @OptionGroup var bandwidth: BackupLimitOption
+
+    var body: BackupStartReq {
+        var body = BackupStartReq()
+        (body.target, body.limit) = (target, bandwidth.limit)
+        return body
+    }
+}
+
 struct BackupCreate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "create", abstract: "Back up a volume or the store now.",
@@ -83,20 +97,17 @@ struct BackupCreate: AsyncParsableCommand {
 
     @OptionGroup var common: CommonOptions
     @OptionGroup var job: BackupJobOptions
-    @OptionGroup var subject: BackupSubject
-    @Option(help: "The target (required if there are several).", completion: .backupTargets)
-    var target: String?
-    @OptionGroup var bandwidth: BackupLimitOption
+    @OptionGroup var start: BackupStartOptions
 
     func run() async throws {
         try await running {
-            var body = BackupStartReq()
-            (body.target, body.limit) = (target, bandwidth.limit)
+            let (subject, body) = (start.subject, start.body)
             let request =
                 try subject.volume.map { try API.volumeBackupCreate($0, body: body) }
                 ?? API.storeBackupCreate(body: body)
             try await job.run(
-                request, common, confirming: subject.store ? BackupCommand.storePrompt(target) : nil
+                request, common,
+                confirming: subject.store ? BackupCommand.storePrompt(body.target) : nil
             )
         }
     }
@@ -114,15 +125,11 @@ struct BackupDrill: AsyncParsableCommand {
 
     @OptionGroup var common: CommonOptions
     @OptionGroup var job: BackupJobOptions
-    @OptionGroup var subject: BackupSubject
-    @Option(help: "The target (required if there are several).", completion: .backupTargets)
-    var target: String?
-    @OptionGroup var bandwidth: BackupLimitOption
+    @OptionGroup var start: BackupStartOptions
 
     func run() async throws {
         try await running {
-            var body = BackupStartReq()
-            (body.target, body.limit) = (target, bandwidth.limit)
+            let (subject, body) = (start.subject, start.body)
             try await job.run(
                 subject.volume.map { try API.volumeBackupDrill($0, body: body) }
                     ?? API.storeBackupDrill(body: body), common)

@@ -52,6 +52,7 @@ struct BackupScheduleCommand: AsyncParsableCommand {
                 API.backupScheduleSet(body: request), change,
                 confirming: subject.store ? BackupCommand.storePrompt(target) : nil)?.value
             guard let status, let schedule = status.schedule else { return }
+            for note in status.notes ?? [] { writeError("note: \(note)") }
             try render(status, as: common.output, names: [status.target]) {
                 "\(subject.text) is backed up to \(status.target) \(schedule.text)\n"
                     + (status.next.map { "the next backup is due at \($0)\n" } ?? "")

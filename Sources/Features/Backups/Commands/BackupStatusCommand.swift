@@ -18,7 +18,11 @@ struct BackupStatusCommand: AsyncParsableCommand {
             let all = try await common.client.get(
                 volume.map { try API.volumeBackupStatus($0) } ?? API.backupStatusList())
             try render(all, as: common.output, names: all.map(\.subject)) {
-                guard !all.isEmpty else { return "no backups; see glustercli backup --help\n" }
+                guard !all.isEmpty else {
+                    return "no backups of \(volume.map { "volume \($0)" } ?? "existing volumes"); "
+                        + "for those of deleted volumes or other clusters, run "
+                        + "glustercli backup list TARGET\n"
+                }
                 return all.map(\.details).joined(separator: "\n")
             }
         }

@@ -54,7 +54,13 @@ struct BackupTargetFlags: ParsableArguments {
     func options() throws(GD2Error) -> BackupTargetOptions {
         var options = BackupTargetOptions()
         if let credentials {
-            options = try BackupTargetOptions(credentials: Self.read(credentials, "--credentials"))
+            let text = try Self.read(credentials, "--credentials")
+            options = try BackupTargetOptions(credentials: text)
+            if !BackupTargetOptions.isShellReadable(credentials: text) {
+                writeError(
+                    "note: a shell cannot read the credentials file; to use it with plain restic, "
+                        + "save it as NAME=VALUE lines without CRLF or a byte order mark")
+            }
         }
         if let sshKey {
             options.secrets = options.secrets ?? BackupSecrets()

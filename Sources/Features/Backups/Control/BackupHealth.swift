@@ -58,7 +58,7 @@ enum BackupHealth {
                 code: "BACKUP_FAILED", isError: operation != .prune, volume,
                 why: "the last \(operation) \(place) failed: \(outcome.text); \(ages)",
                 next: outcome.next ?? "fix the cause, then run the \(operation) again",
-                command: "glustercli backup \(commands[operation] ?? "")")
+                command: outcome.command ?? "glustercli backup \(commands[operation] ?? "")")
         }
         let late: [(BackupRun.Operation, Bool)] = [
             (.backup, plan.isBackupOverdue(at: now)), (.drill, plan.isDrillOverdue(at: now)),

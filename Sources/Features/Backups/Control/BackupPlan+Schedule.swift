@@ -40,6 +40,12 @@ extension BackupPlan.Schedule {
     private static func turns(_ every: String, at: String? = nil) throws(GD2Error)
         -> SnapshotSchedule
     {
+        guard every.last(where: { !$0.isWhitespace }) != "M" else {
+            throw GD2Error(
+                .invalid,
+                "invalid interval \(String(every.prefix(50)).debugDescription): M could mean "
+                    + "minutes or months; use m for minutes, or weeks such as 4w")
+        }
         let spec = SnapSchedule(volume: "", name: "backup", every: every, at: at, keep: 1)
         do { return try SnapshotSchedule(spec, now: .now) } catch {
             throw GD2Error(error.code, error.message.replacing("snapshot", with: "backup"))

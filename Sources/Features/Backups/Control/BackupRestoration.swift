@@ -26,7 +26,12 @@ struct BackupRestoration {
         guard request.path?.isEmpty != true else {
             throw GD2Error(.invalid, "--path must not be empty; omit it to restore all files")
         }
-        let path = try VolumePath(validating: text.hasPrefix("/") ? text : "/" + text)
+        guard let path = VolumePath("/" + text) else {
+            throw GD2Error(
+                .invalid,
+                "invalid path \(String(text.prefix(200)).debugDescription): expected a path from "
+                    + "the volume's root, without . or .. and shorter than 4,096 bytes")
+        }
         let (limit, moment) = (try BackupRun.valid(limit: request.limit), try Self.moment(request))
         let local = try await Self.find(request.volume, core)
         let entries = try await BackupNodes(target: target, core: core)
@@ -40,6 +45,7 @@ struct BackupRestoration {
             action: "restore \(subject) from \(target.name)")
         (run.backup, run.limit) = (entry.id, limit)
         notes = ["using backup \(entry.id.prefix(8)) from \(entry.seconds.utcText)"]
+        if request.id == nil { notes += Self.namesakeNotes(of: entry, among: entries) }
         if entry.receipt == nil {
             notes.append("the selected backup is incomplete: some files are missing")
         }
@@ -109,6 +115,11 @@ struct BackupRestoration {
                     "the backup does not record the volume's layout; create the volume first")
             }
             creation = try shape.request("\(try Snapshot.name(name, of: "volume"))", request)
+            if shape.hasThinArbiter {
+                notes.append(
+                    "the original volume had a thin arbiter, which is not restored; to have one, "
+                        + "create the volume with --thin-arbiter and restore with --with-options")
+            }
             return
         }
         guard request.bricks?.isEmpty != false, request.size == nil else {
@@ -156,6 +167,24 @@ struct BackupRestoration {
                     + "such as different clusters; choose a backup with --id (\(see))")
         }
         return newest
+    }
+
+    /// After a volume was deleted and created again, the user may want the old one's files.
+    static func namesakeNotes(of chosen: BackupReport.Entry, among entries: [BackupReport.Entry])
+        -> [String]
+    {
+        let others = entries.filter {
+            $0.receipt != nil && $0.tags["origin"] != chosen.tags["origin"]
+        }
+        // Another cluster's store cannot be restored.
+        guard chosen.host != BackupReport.storeHost,
+            let newest = others.max(by: { $0.seconds < $1.seconds })
+        else { return [] }
+        let source = "another volume named \(newest.host)"
+        return [
+            "the target also has backups of \(source); to restore the newest, from "
+                + "\(newest.seconds.utcText), pass --id \(newest.id.prefix(8))"
+        ]
     }
 
     /// A date without a time includes that whole day.

@@ -23,6 +23,15 @@ enum BackupRoutes {
         return try await BackupRecords(core)
     }
 
+    /// Until the gate opens, there are no backups.
+    static func isAvailable(_ core: any VolumeCore) async throws(GD2Error) -> Bool {
+        do { try await core.require(.backups) } catch {
+            guard error.code == .conflict else { throw error }
+            return false
+        }
+        return true
+    }
+
     static func requireOneSubject(_ volume: String?, store: Bool) throws(GD2Error) {
         guard (volume != nil) != store else {
             throw GD2Error(.invalid, "name a volume or pass --store, but not both")
@@ -55,12 +64,17 @@ enum BackupRoutes {
             let text =
                 "\(volume.backupSubject) would be backed up to \(plan.target) every "
                 + (plan.schedule?.spec.every ?? "")
-            return DryRunInfo(changes: [PendingChange(.set, object(volume), text)])
+            return DryRunInfo(
+                changes: [PendingChange(.set, object(volume), text)],
+                notes: records.sharingNotes(for: plan))
         },
         answer: { body, _, core in
             try await BackupRecords.update(core) { records in
                 let (plan, volume) = try await scheduling(body, &records, core)
-                return plan.status(of: volume, records, now: .unixSeconds)
+                var status = plan.status(of: volume, records, now: .unixSeconds)
+                let notes = records.sharingNotes(for: plan)
+                status.notes = notes.isEmpty ? nil : notes
+                return status
             }
         })
 
@@ -112,8 +126,9 @@ enum BackupRoutes {
                     .conflict, "there is no good backup to test; run glustercli backup create")
             }
             _ = try await BackupNodes(target: target, core: core).choose(near: volume)
-            guard operation == .backup, let volume else { return (run, volume, []) }
-            return (run, volume, try await sourceNotes(of: volume, core))
+            let notes = operation == .backup ? records.sharingNotes(for: plan) : []
+            guard operation == .backup, let volume else { return (run, volume, notes) }
+            return (run, volume, try await notes + sourceNotes(of: volume, core))
         } catch { throw GD2Error(error.code, "cannot \(run.action): \(error.message)") }
     }
 
@@ -166,11 +181,7 @@ enum BackupRoutes {
     }
 
     private static func statuses(_ core: any VolumeCore) async throws(GD2Error) -> [BackupStatus] {
-        // Until the gate opens, there are no backups.
-        do { try await core.require(.backups) } catch {
-            guard error.code == .conflict else { throw error }
-            return []
-        }
+        guard try await isAvailable(core) else { return [] }
         let records = try await BackupRecords(core)
         return try await records.existingPlans(core).map {
             $0.status(of: $1, records, now: .unixSeconds)
@@ -205,6 +216,18 @@ extension BackupRecords {
             guard let id = plan.volume else { return (plan, nil) }
             return volumes[id].map { (plan, $0) }
         }
+    }
+
+    /// A warning if the plan's target would hold both the store and volumes.
+    func sharingNotes(for plan: BackupPlan) -> [String] {
+        let isShared = plans.values.contains {
+            $0.target == plan.target && ($0.volume == nil) != (plan.volume == nil)
+        }
+        guard isShared else { return [] }
+        return [
+            "target \(plan.target) is used for both volumes and the store, so its password also "
+                + "unlocks the cluster's secrets; give the store a target with its own password"
+        ]
     }
 
     /// One transaction of the store has room for 128 changes. Plans that remain are ignored.

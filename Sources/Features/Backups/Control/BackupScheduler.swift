@@ -21,7 +21,7 @@ final class BackupScheduler: Sendable {
             let peers = Set(try await core.peers().values.filter { !$0.isWitness }.map(\.id))
             let place = try await core.workers(Self.nodes, among: peers).firstIndex(of: node)
             guard let place, place == 0 || pass.isMultiple(of: Self.passesPerStandbyCheck),
-                (try? await core.require(.backups)) != nil
+                try await BackupRoutes.isAvailable(core)
             else { return }
             try await Self.startDue(core, now: .unixSeconds)
         }

@@ -9,9 +9,11 @@ struct BackupShape: Hashable {
     var layout: SubvolumeLayout
     /// Nil unless gd2 created the bricks.
     var capacity: UInt64?
+    var hasThinArbiter: Bool
 
     init(of volume: Volume) {
         (layout, capacity) = (volume.topology.layout, volume.topology.capacity)
+        hasThinArbiter = volume.topology.thinArbiter != nil
     }
 
     init?(tags: [String: String]) {
@@ -26,6 +28,7 @@ struct BackupShape: Hashable {
         default: return nil
         }
         capacity = tags["capacity"].flatMap { UInt64($0) }
+        hasThinArbiter = tags["thin-arbiter"] != nil
     }
 
     var tags: [String: String] {
@@ -35,7 +38,11 @@ struct BackupShape: Hashable {
             case .replicate(let copies, let arbiter): "replica-\(copies)-\(arbiter ? 1 : 0)"
             case .disperse(let bricks, let redundancy): "disperse-\(bricks)-\(redundancy)"
             }
-        return ["layout": text, "capacity": capacity?.description].compactMapValues(\.self)
+        let tags: [String: String?] = [
+            "layout": text, "capacity": capacity?.description,
+            "thin-arbiter": hasThinArbiter ? "yes" : nil,
+        ]
+        return tags.compactMapValues(\.self)
     }
 
     /// As in `volume create`.

@@ -111,6 +111,10 @@ struct BackupTargetChange {
                 : "\(target.url) already has a repository; see "
                     + "glustercli backup list \(target.name)"
         )
+        if let volume = report.volume {
+            notes.append(
+                "\(target.url) is on volume \(volume), so that volume cannot be backed up to it")
+        }
         if location.kind == .directory, target.nodes.count == 1 {
             notes.append(
                 "only \(core.peerName(node)) uses this backup directory; "

@@ -19,7 +19,7 @@ package enum BackupCalls {
 /// The input of Node/Worker/worker.py.
 package struct BackupSpec: Hashable, Sendable, Codable {
     package enum Operation: String, Sendable, Codable {
-        case open, list, voters, backup, inspect, restore, drill, prune
+        case open, list, voters, backup, inspect, restore, clean, drill, prune
     }
 
     package struct Mount: Hashable, Sendable, Codable {
@@ -110,6 +110,8 @@ package struct BackupReport: Hashable, Sendable, Codable {
     package var percent = 0
     package var text: String
     package var next: String?
+    /// The command for the doctor to suggest, if repeating the run cannot help.
+    package var command: String?
     /// The ``BackupTarget/deadWorkers`` whose locks are removed.
     package var unlocked: [String] = []
     package var good: GoodBackup?
@@ -121,6 +123,8 @@ package struct BackupReport: Hashable, Sendable, Codable {
     package var isNew: Bool?
     package var hostKeys: String?
     package var fingerprint: String?
+    /// The GlusterFS volume that a directory target is on.
+    package var volume: String?
 
     package init(_ state: State, _ text: String = "") { (self.state, self.text) = (state, text) }
 }
@@ -134,9 +138,13 @@ package struct VolumeDefinition: Hashable, Sendable, Codable {
     package var bricks: [String]
     package var options: [String: String]
     package var quota: [QuotaLimits]
+    /// Why the limits have the paths from when they were set, instead of the current ones.
+    package var quotaProblem: String?
+    package var hasThinArbiter: Bool?
 
     package init(_ volume: Volume, bricks: [String], quota: [QuotaLimits]) {
         (name, layout, options) = ("\(volume.name)", volume.topology.layout, volume.options)
         (self.bricks, self.quota) = (bricks, quota)
+        hasThinArbiter = volume.topology.thinArbiter != nil
     }
 }

@@ -147,6 +147,8 @@ package struct BackupOutcome: Hashable, Sendable, Codable {
     package var text: String
     /// What to do about the failure.
     package var next: String?
+    /// ``BackupReport/command``.
+    package var command: String?
     package var good: GoodBackup?
 
     package init(_ state: State, _ text: String, next: String? = nil, at seconds: Int64) {

@@ -61,6 +61,10 @@ package struct BackupRun: BackupRecord {
     /// The outcome for a run that must stop early.
     package var stop: BackupOutcome?
     package var outcome: BackupOutcome?
+    /// A restore's outcome, while a last worker deletes the files that a lost worker has left.
+    package var deferredOutcome: BackupOutcome?
+    /// ``VolumeDefinition/quotaProblem`` of the current worker.
+    package var quotaProblem: String?
 
     package init(_ operation: Operation, target: String, volume: VolumeID?, action: String) {
         key = String(UInt64.random(in: (1 << 44)..<(1 << 48)), radix: 16)

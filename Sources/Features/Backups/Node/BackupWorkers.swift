@@ -158,6 +158,7 @@ struct BackupWorkers {
         return ["-BEs", "-X", "utf8", program + "/worker.py", directory(name).path]
     }
 
+    /// `follow` and `prepare` try again to remove whatever remains.
     private func remove(_ name: String) {
         for path in ["\(state)/scratch/\(name)", directory(name).path] {
             try? FileManager.default.removeItem(atPath: path)

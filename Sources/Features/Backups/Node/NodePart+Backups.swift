@@ -4,6 +4,7 @@ import FeatureModel
 import Formats
 import GD2Error
 import GlusterModel
+import Synchronization
 
 extension NodePart {
     static let backups = NodePart(
@@ -35,20 +36,39 @@ extension NodePart {
                 return [ReconcilerRun { try await BackupWorkers(node: node).follow() }]
             }
         ],
-        measureNode: { await BackupMetrics.samples($0, now: ServiceClock.system.unixMs() / 1_000) })
+        measureNode: { node in
+            await BackupMetrics.shared.samples(now: ServiceClock.system.unixMs() / 1_000) {
+                try await BackupPlan.all(node)
+            } localName: { id in
+                await node.volume(id).flatMap { $0.bricks(of: node.peer).isEmpty ? nil : $0.name }
+            }
+        })
 }
 
-enum BackupMetrics {
+final class BackupMetrics: Sendable {
+    static let shared = BackupMetrics()
+
+    /// While the plans cannot be read, the last ones go on aging, so that the alert still fires.
+    private let known = Mutex<[BackupPlan]>([])
+
     /// A volume's nodes report its backups, and all nodes report those of the store. An age is
     /// absent until there is a good backup or drill.
-    static func samples(_ node: any NodeTools, now: Int64) async -> [MetricSample] {
-        var samples: [MetricSample] = []
-        for plan in ((try? await BackupPlan.all(node)) ?? [:]).values {
+    func samples(
+        now: Int64, read: () async throws -> [String: BackupPlan],
+        localName: (VolumeID) async -> VolumeName?
+    ) async -> [MetricSample] {
+        let current = try? await read()
+        let plans = known.withLock { known in
+            if let current { known = Array(current.values) }
+            return known
+        }
+        guard current?.isEmpty != true else { return [] }
+        var samples = [MetricSample("gd2_backup_stale", current == nil)]
+        for plan in plans {
             var labels = ["target": plan.target]
             if let id = plan.volume {
-                guard let volume = await node.volume(id), !volume.bricks(of: node.peer).isEmpty
-                else { continue }
-                labels["volume"] = "\(volume.name)"
+                guard let name = await localName(id) else { continue }
+                labels["volume"] = "\(name)"
             }
             let kinds = [
                 ("backup", plan.good?.seconds, plan.isBackupOverdue(at: now), plan.backupFailure),

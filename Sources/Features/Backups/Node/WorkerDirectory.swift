@@ -41,9 +41,7 @@ struct WorkerDirectory: Sendable {
     /// A result counts only once the worker has exited, because its mounts end with it.
     func report() -> BackupReport {
         let isRunning = isRunning
-        let bytes = try? DurableFile.read(path + "/report.json", atMost: Self.reportBytes)
-        let report = bytes.flatMap { try? JSONDecoder().decode(BackupReport.self, from: Data($0)) }
-        switch (report, isRunning) {
+        switch (savedReport(), isRunning) {
         case (let report?, _) where (report.state == .running) == isRunning: return report
         case (nil, true): return BackupReport(.running, "starting")
         case (_?, true): return BackupReport(.running, "finishing")
@@ -54,5 +52,17 @@ struct WorkerDirectory: Sendable {
     func age(of file: String) -> TimeInterval? {
         let attributes = try? FileManager.default.attributesOfItem(atPath: "\(path)/\(file)")
         return (attributes?[.modificationDate] as? Date).map(Date.now.timeIntervalSince)
+    }
+
+    private func savedReport() -> BackupReport? {
+        let file = path + "/report.json"
+        guard access(file, F_OK) == 0 else { return nil }
+        do {
+            let bytes: [UInt8]? = try DurableFile.read(file, atMost: Self.reportBytes)
+            return try bytes.map { try JSONDecoder().decode(BackupReport.self, from: Data($0)) }
+        } catch {
+            return BackupReport(
+                .failed, "the backup worker's report is unreadable (\("\(error)".prefix(200)))")
+        }
     }
 }

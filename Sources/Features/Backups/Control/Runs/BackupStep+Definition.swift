@@ -37,6 +37,11 @@ extension BackupStep {
         do throws(GD2Error) {
             notes += try await setQuota(of: definition)
             notes += try await setOptions(of: definition, hasFiles: true)
+            if definition?.hasThinArbiter == true,
+                try await existingVolume().topology.thinArbiter == nil
+            {
+                notes.append("the thin arbiter")
+            }
         } catch {
             return failure(
                 "the files were restored, but some volume settings were not (\(error.message))",
@@ -44,6 +49,9 @@ extension BackupStep {
                     + "which you can read with restic dump")
         }
         if !notes.isEmpty { outcome.text += "; not restored: " + notes.joined(separator: ", ") }
+        if definition?.quotaProblem != nil {
+            outcome.text += "; check the quota limits, because their saved paths may be outdated"
+        }
         return outcome
     }
 

@@ -58,6 +58,7 @@ extension BackupStep {
         case .backup:
             (spec.host, spec.tags) = (BackupReport.storeHost, ["source": "snapshot"])
             if let volume { try await describe(volume, in: &spec) }
+        case .restore where run.deferredOutcome != nil: spec.operation = .clean
         case .restore:
             spec.operation = run.restore?.isPrepared == false ? .inspect : .restore
             (spec.backup, spec.restore) = (run.backup, run.restore)
@@ -75,23 +76,34 @@ extension BackupStep {
         (spec.host, spec.origin) = ("\(volume.name)", "\(volume.id)")
         spec.tags = BackupShape(of: volume).tags.merging(["source": "live"]) { $1 }
         if case .snapshot(let id, let seconds) = run.source {
-            guard let serving = try? await core.volume("\(id)") else {
+            guard let serving = try await BackupRestoration.find("\(id)", core) else {
                 throw GD2Error(.notFound, "snapshot \(run.snapshotName) is no longer active")
             }
             (spec.mount, spec.takenSeconds) = (BackupSpec.Mount(serving, of: volume), seconds)
             spec.tags["source"] = "snapshot"
         }
+        let (limits, problem) = try await quota(of: volume)
         spec.definition = VolumeDefinition(
-            volume, bricks: volume.topology.allBricks.map(core.name(of:)),
-            quota: try await quota(of: volume))
+            volume, bricks: volume.topology.allBricks.map(core.name(of:)), quota: limits)
+        spec.definition?.quotaProblem = problem
     }
 
-    private func quota(of volume: Volume) async throws(GD2Error) -> [QuotaLimits] {
-        guard QuotaOption.isOn(volume) else { return [] }
+    private func quota(of volume: Volume) async throws(GD2Error)
+        -> ([QuotaLimits], problem: String?)
+    {
+        guard QuotaOption.isOn(volume) else { return ([], nil) }
         let list = LimitList(volume, core)
         var limits = try await list.records().filter { !$1.isEmpty }
         // A record has the path from when its limit was set. Only the quota daemon knows renames.
-        for usage in (try? await list.all()) ?? [] { limits[usage.gfid]?.path = usage.path }
-        return limits.values.sorted { $0.path < $1.path }
+        var problem: String?
+        do throws(GD2Error) {
+            let usages = try await list.all()
+            for usage in usages { limits[usage.gfid]?.path = usage.path }
+            // While it starts, the daemon responds as if every directory had been deleted.
+            if !usages.isEmpty, usages.allSatisfy({ $0.size == nil }) {
+                problem = "the quota daemon found none of the directories"
+            }
+        } catch { problem = String(error.message.prefix(200)) }
+        return (limits.values.sorted { $0.path < $1.path }, problem)
     }
 }

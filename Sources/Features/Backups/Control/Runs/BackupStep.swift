@@ -15,7 +15,7 @@ struct BackupStep {
 
     /// Returns the job's progress, or nil if the next step can follow immediately.
     func take() async throws(GD2Error) -> Workflow.State? {
-        if let outcome = run.outcome { return try await finish(outcome) }
+        if let outcome = run.outcome { return try await conclude(outcome) }
         if run.isWithdrawn { return try await awaitLease() }
         if run.node == nil, let stop = run.stop { return try await end(stop) }
         if run.stop == nil, let cause = try await volumeProblem() {
@@ -76,9 +76,10 @@ struct BackupStep {
     }
 
     private func assign() async throws(GD2Error) -> Workflow.State? {
-        let (target, volume) = (
-            try await BackupRecords(core).target(run.target), try await volume()
-        )
+        var target = try await BackupRecords(core).target(run.target)
+        // Cleaning up needs no target, whose only node may be the one that was lost.
+        if run.deferredOutcome != nil { target.nodes = [] }
+        let volume = try await volume()
         let isForStore = run.volume == nil && [.backup, .restore].contains(run.operation)
         let node: PeerID
         do {
@@ -130,7 +131,10 @@ struct BackupStep {
         }
         let name = core.peerName(node)
         switch await core.perform(BackupCalls.start, spec, on: [node])[node] {
-        case .success: return try await update { run, _ in run.isWorkerStarted = true }
+        case .success:
+            return try await update { run, _ in
+                (run.isWorkerStarted, run.quotaProblem) = (true, spec.definition?.quotaProblem)
+            }
         case .failure(let error) where ![.unavailable, .timedOut].contains(error.code):
             return try await end(failure("on \(name), \(error.message)"))
         case .failure, nil: return try await awaitNode(name)
@@ -171,7 +175,8 @@ struct BackupStep {
         outcome.good = report.good
         if report.state == .failed {
             outcome = run.stop ?? failure("on \(name), \(report.text)", next: report.next)
-        } else if let restore = run.restore, restore.appliesDefinition {
+            outcome.command = report.command
+        } else if let restore = run.restore, restore.appliesDefinition, run.deferredOutcome == nil {
             guard restore.isPrepared else { return try await prepareVolume(report.definition) }
             outcome = await completeVolume(report.definition, outcome)
         } else if case .live(let reason) = run.source {
@@ -179,11 +184,36 @@ struct BackupStep {
         } else if run.volume == nil, run.operation == .restore {
             outcome.text += " on \(name)"
         }
+        if outcome.state == .done, let problem = run.quotaProblem {
+            outcome.text += "; the saved quota limits may have outdated paths (\(problem))"
+        }
         return try await update { run, records in
             records.targets[run.target]?.deadWorkers.removeAll(where: report.unlocked.contains)
             // restic cannot remove its lock from a target that has disappeared.
             if report.state == .failed { records.bury(workerOf: run) }
             (run.outcome, run.node) = (outcome, nil)
+        }
+    }
+
+    /// A restore that has lost a worker may have left its staging directory in the volume. Unless
+    /// a later worker has succeeded, one more runs only to delete that directory.
+    private func conclude(_ outcome: BackupOutcome) async throws(GD2Error) -> Workflow.State? {
+        if let original = run.deferredOutcome {
+            guard outcome.state != .done, try await volume() != nil else {
+                return try await finish(original)
+            }
+            let cause = original.state == .cancelled ? "the job was cancelled" : original.text
+            return try await finish(
+                failure(
+                    "\(cause), and partly restored files may remain in /.gd2-restore-*"
+                        + (outcome.text.isEmpty ? "" : " (\(outcome.text))"),
+                    next: "delete that directory, or the next restore into the volume will"))
+        }
+        guard outcome.state != .done, run.losses > 0, run.volume != nil,
+            run.restore?.isPrepared == true
+        else { return try await finish(outcome) }
+        return try await update { run, _ in
+            (run.deferredOutcome, run.outcome, run.stop, run.losses) = (outcome, nil, nil, 0)
         }
     }
 
@@ -200,7 +230,7 @@ struct BackupStep {
             records.finish(run, outcome, results: results, now: now)
             return true
         }
-        // Failed and cancelled jobs have their own events.
+        // Failed and cancelled jobs have their own events. A lost event must not fail the job.
         if isFirst, outcome.state == .done {
             let data = ["operation": "\(run.operation)", "target": run.target, "job.id": run.job]
             try? await core.emit(

@@ -146,7 +146,8 @@ def back_up(job: Job) -> Json:
     backup, spec = Backup(job, job.spec["origin"]), job.spec["mount"]
     location = job.spec["location"]
     if location["kind"] == "directory" and target.mounted_volume(location["path"]) == spec["name"]:
-        raise Failure(f"{location['path']} is on that volume", "choose a target on other disks")
+        raise Failure(f"{location['path']} is on that volume", "choose a target on other disks",
+                      f"glustercli backup unschedule {spec['name']} --target {job.spec['target']['name']}")
     excluded = ["/" + STAGING_PREFIX]
     with Mount(job, backup.files, is_writable=False) as mount:
         space = os.statvfs(mount.path)

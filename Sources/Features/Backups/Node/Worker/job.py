@@ -24,11 +24,11 @@ OPEN_DIRECTORY = os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW
 
 
 class Failure(Exception):
-    """An expected error. Both texts are clauses for the administrator."""
+    """An expected error. The cause and the advice are clauses for the administrator."""
 
-    def __init__(self, cause: str, advice: Optional[str] = None) -> None:
+    def __init__(self, cause: str, advice: Optional[str] = None, command: Optional[str] = None) -> None:
         super().__init__(cause)
-        self.cause, self.advice = cause, advice
+        self.cause, self.advice, self.command = cause, advice, command
 
 
 class Stopped(Failure):

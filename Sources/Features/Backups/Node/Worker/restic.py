@@ -5,7 +5,9 @@ import re
 import selectors
 import shutil
 import signal
+import socket
 import subprocess
+import urllib.parse
 from typing import Callable, Optional, Union
 
 from job import OPEN_DIRECTORY, Failure, Job, Json, Stopped, bind, now, spawn
@@ -14,6 +16,8 @@ PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 LOCK_WAIT_SECONDS = 3600
 # How long restic may make no progress, and how long after an error. It would retry a request for up to 15 minutes.
 STALL_SECONDS, RETRY_SECONDS = 1200, 90
+# How long an S3 server may accept no connections while restic makes no progress, and how often that is tested.
+OUTAGE_SECONDS, PROBE_SECONDS = 30, 5
 LINE_BYTES = 64 << 20
 
 # Before 0.17, restic exits with 1 for all of these (cmd/restic/main.go). The first match wins.
@@ -89,6 +93,32 @@ class Enough(Exception):
     """Raised by a callback to end restic early."""
 
 
+class Outage:
+    """Detects that an S3 server is gone. restic's S3 library retries for minutes before it prints an error."""
+
+    def __init__(self, url: str) -> None:
+        parts = urllib.parse.urlsplit(url[len("s3:"):])
+        self._name = parts.netloc
+        self._address = (parts.hostname or "", parts.port or (443 if parts.scheme == "https" else 80))
+        self._probed, self._since = 0.0, None
+
+    def cause(self, active: float, seconds: float) -> str:
+        """`active` is when restic last made progress. Returns an empty string unless the outage has lasted too long."""
+        if self._since is not None and active > self._since:
+            self._since = None
+        if seconds - max(active, self._probed) < PROBE_SECONDS:
+            return ""
+        self._probed = seconds
+        try:
+            socket.create_connection(self._address, timeout=PROBE_SECONDS).close()
+            self._since = None
+        except OSError as error:
+            self._since = seconds if self._since is None else self._since
+            if seconds - self._since >= OUTAGE_SECONDS:
+                return f"{self._name} is not responding: {error.strerror or error}"
+        return ""
+
+
 class Restic:
     def __init__(self, job: Job) -> None:
         self.job, self.target = job, job.spec["target"]
@@ -108,6 +138,7 @@ class Restic:
         self._ssh_log = job.private + "/ssh.log"
         # Bytes that the running restic has written to files.
         self.written = 0
+        self._outage: Optional[Outage] = None
         self._options: list[str] = []
         self._environment = {
             "PATH": PATH, "LC_ALL": "C", "TZ": "UTC", "HOME": job.private, "TMPDIR": job.scratch,
@@ -130,6 +161,8 @@ class Restic:
             raise Failure("the target has no S3 keys")
         self._environment.update(
             AWS_ACCESS_KEY_ID=secrets["access-key-id"], AWS_SECRET_ACCESS_KEY=secrets["secret-access-key"])
+        # A short operation has a deadline instead.
+        self._outage = None if self.deadline else Outage(self.target["url"])
         if self.target.get("region"):
             self._environment["AWS_DEFAULT_REGION"] = self.target["region"]
         if self.target.get("caCertificates"):
@@ -174,9 +207,10 @@ class Restic:
             for name in self.target["deadWorkers"]:
                 self._unlock(name)
                 self.job.unlocked.append(name)
-        except ResticFailure:
+        except ResticFailure as failure:
             # A restore must work with read-only credentials.
-            pass
+            if failure.kind == "unreachable":
+                raise
 
     def _remove_own_lock(self) -> None:
         """If this fails, the next worker removes the lock."""
@@ -255,8 +289,12 @@ class Restic:
         self.job.check()
         with open(self._ssh_log, encoding="utf-8", errors="replace") as log:
             errors += log.readlines()[-50:]
-        raise ResticFailure(
-            errors, self.target["name"], problem or f"restic {arguments[0]} exited with status {process.returncode}")
+        failure = ResticFailure(errors + [problem] if "not responding" in problem else errors, self.target["name"],
+                                problem or f"restic {arguments[0]} exited with status {process.returncode}")
+        if failure.kind == "unreachable":
+            # The next worker removes the lock.
+            self.job.clean_up = lambda: None
+        raise failure
 
     def _read(self, process: "subprocess.Popen[bytes]", on_data: Callable[[bytes], None],
               on_errors: Callable[[bytes], None], on_tick: Optional[Callable[[], None]]) -> str:
@@ -290,6 +328,9 @@ class Restic:
                     self.note_activity()
                 if now() - self._active > (RETRY_SECONDS if self.job.trouble else STALL_SECONDS):
                     return f"restic made no progress for {now() - self._active:.0f} s"
+                outage = self._outage.cause(self._active, now()) if self._outage else ""
+                if outage:
+                    return outage
                 if on_tick:
                     on_tick()
         return ""

@@ -89,13 +89,29 @@ def restore(job: Job) -> Json:
     return {"text": f"restored {counted(count, 'file')} ({size_text(size)}) {placement.summary}", "definition": saved}
 
 
-def remove_staging(root: str) -> None:
-    """Removes what dead workers have left. Only one restore at a time writes to a volume."""
+def clean(job: Job) -> Json:
+    job.progress("deleting the partly restored files", 99)
+    with Mount(job, job.private + "/volume", is_writable=True) as mount:
+        is_clean = remove_staging(mount.path)
+        mount.check()
+    if not is_clean:
+        raise Failure("some of the files cannot be deleted")
+    return {}
+
+
+def remove_staging(root: str) -> bool:
+    """Removes what dead workers have left, and returns True if nothing remains.
+
+    Only one restore at a time writes to a volume.
+    """
+    is_clean = True
     for name in os.listdir(root):
         if re.fullmatch(re.escape(STAGING_PREFIX) + r"gd2-[0-9a-f-]+", name):
             status = os.lstat(f"{root}/{name}")
             if stat.S_ISDIR(status.st_mode) and status.st_uid == 0:
                 shutil.rmtree(f"{root}/{name}", ignore_errors=True)
+                is_clean = is_clean and not os.path.lexists(f"{root}/{name}")
+    return is_clean
 
 
 def check_space(restic: Restic, root: str, size: int, used: int) -> None:

@@ -15,18 +15,23 @@ def open_target(job: Job) -> Json:
     path = restic.location["path"]
     if restic.location["kind"] == "directory" and not os.path.isfile(path + "/config"):
         if not creation:
-            raise Failure(f"{path} has no repository", "check that its disk is mounted")
+            raise Failure(f"{path} has no repository",
+                          "all nodes of a target must mount the same directory, for example over NFS"
+                          if len(restic.target["nodes"]) > 1 else "check that its disk is mounted")
         check_new_directory(job, path)
+    volume = None
+    if restic.location["kind"] == "directory":
+        volume = mounted_volume(path if os.path.exists(path) else os.path.dirname(os.path.realpath(path))) or None
     try:
         config, is_new = restic.output("cat", "config", "--no-lock"), False
     except ResticFailure as failure:
         if failure.kind != "missing" or not creation:
             raise
         if creation == "dry-run":
-            return {"isNew": True}
+            return {"isNew": True, "volume": volume}
         restic.run(["init"])
         config, is_new = restic.output("cat", "config", "--no-lock"), True
-    result = {"repository": json.loads(config)["id"], "isNew": is_new}
+    result = {"repository": json.loads(config)["id"], "isNew": is_new, "volume": volume}
     if restic.location["kind"] == "sftp":
         with open(restic.known_hosts, encoding="ascii") as file:
             keys = result["hostKeys"] = file.read()

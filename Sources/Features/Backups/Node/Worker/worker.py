@@ -20,7 +20,7 @@ from job import Failure, Job, Json
 
 OPERATIONS = {"open": target.open_target, "list": catalog.list_backups, "voters": store.voters,
               "backup": backup.back_up, "inspect": restore.inspect, "restore": restore.restore,
-              "drill": drill.drill, "prune": catalog.prune}
+              "clean": restore.clean, "drill": drill.drill, "prune": catalog.prune}
 
 
 def main(directory: str) -> None:
@@ -33,7 +33,7 @@ def main(directory: str) -> None:
         job.begin()
         result = {"state": "done", **OPERATIONS[job.spec["operation"]](job)}
     except Failure as failure:
-        result = {"state": "failed", "text": failure.cause, "next": failure.advice}
+        result = {"state": "failed", "text": failure.cause, "next": failure.advice, "command": failure.command}
     except OSError as error:
         place = f"{error.filename}: " if error.filename else ""
         result = {"state": "failed", "text": f"{place}{error.strerror or error}"}
