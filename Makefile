@@ -148,8 +148,7 @@ conformance: setup build
 # Benchmarks need a release build.
 bench: CONFIGURATION = release
 bench: setup build
-	swift build --configuration release --package-path Tests/bench/bare --scratch-path .build/bare
-	BARE=$(CURDIR)/.build/bare/release BIN=$(CURDIR)/.build/release Tests/bench/run
+	BIN=$(CURDIR)/.build/release Tests/bench/run
 	BIN=$(CURDIR)/.build/release Tests/bench/stalls
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/hosts/run Tests/bench/gateway.sh
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/$(if $(KUBERNETES),kubernetes,e2e)/run Tests/bench/claims.sh

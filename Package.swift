@@ -353,7 +353,6 @@ let package = Package(
         testProgram(
             "gd2-other-build", in: "OtherBuild",
             ["BrickService", "PmapService", "RESTGateway", "StoreService"]),
-        testProgram("gd2-bench-calls", in: "bench/calls", ["BrickAPI", "StoreAPI"]),
         testProgram("gd2-scale-nodes", in: "scale/nodes", ["StoreService"]),
         .target(name: "CJobs", path: "Tests/CJobs"),
         testSupport("NodeTesting", ["Feature"]),

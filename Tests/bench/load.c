@@ -4,7 +4,6 @@
 
      load [OPTIONS] ADDRESS getspec VOLUME         SunRPC, as sent by a GlusterFS client
      load [OPTIONS] ADDRESS portbybrick BRICK-PATH
-     load [OPTIONS] ADDRESS http PATH              HTTP/1.1 GET with keep-alive
 
      ADDRESS          HOST:PORT, or the path of a Unix socket
      -c CONNECTIONS   1
@@ -48,7 +47,6 @@ struct connection {
 static const char *address, *what, *key;
 static uint8_t call[CALL_MAX];
 static size_t call_size;
-static bool is_http;
 static int connections = 1, depth = 1, runs = 3, pids[PIDS_MAX], pid_count;
 static double seconds = 2, wait_seconds;
 static struct connection all[CONNECTIONS_MAX];
@@ -148,16 +146,11 @@ static bool make_call(void) {
     if (strlen(key) > CALL_MAX / 2) return bad("too long");
     if (!strcmp(what, "getspec")) make_rpc(14398633, 2, 2, true);
     else if (!strcmp(what, "portbybrick")) make_rpc(34123456, 1, 1, false);
-    else if (!strcmp(what, "http")) {
-        is_http = true;
-        call_size = (size_t)snprintf((char *)call, CALL_MAX,
-            "GET %s HTTP/1.1\r\nHost: localhost\r\nAccept: */*\r\n\r\n", key);
-    } else return bad("is no call");
+    else return bad("is no call");
     return true;
 }
 
-/* Responses. Both parsers return the size of the first response, 0 if it is incomplete, or -1 if it is invalid. */
-
+/* Returns the size of the first response, 0 if it is incomplete, or -1 if it is invalid. */
 static ssize_t rpc_answer(const struct connection *c) {
     size_t at = 0;
     bool is_last = false;
@@ -177,22 +170,6 @@ static ssize_t rpc_answer(const struct connection *c) {
     if ((int32_t)word_at(r + 24) < 0)
         return bad("refused: op_ret %d, op_errno %d", word_at(r + 24), word_at(r + 28)), -1;
     return (ssize_t)at;
-}
-
-static ssize_t http_answer(const struct connection *c) {
-    const char *text = (const char *)c->in;
-    const char *stop = memmem(text, c->filled, "\r\n\r\n", 4);
-    if (!stop) return 0;
-    if (c->filled < 12 || memcmp(text + 9, "200", 3)) return bad("answered %.32s", text), -1;
-    char head[4096];
-    size_t size = (size_t)(stop + 2 - text);
-    if (size >= sizeof head) return bad("a head of %zu bytes", size), -1;
-    memcpy(head, text, size);
-    head[size] = 0;
-    const char *length = strcasestr(head, "\r\ncontent-length:");
-    if (!length) return bad("an answer without Content-Length"), -1;
-    size = (size_t)(stop + 4 - text) + strtoul(length + 17, NULL, 10);
-    return c->filled < size ? 0 : (ssize_t)size;
 }
 
 /* Connections. */
@@ -226,10 +203,8 @@ static bool open_connection(struct connection *c) {
 
 static bool send_call(struct connection *c) {
     c->xid++;
-    if (!is_http) {
-        uint32_t xid = htonl(c->xid);
-        memcpy(call + 4, &xid, 4);
-    }
+    uint32_t xid = htonl(c->xid);
+    memcpy(call + 4, &xid, 4);
     c->sent[(c->first + c->under_way++) % DEPTH_MAX] = now();
     /* DEPTH_MAX calls fit into any socket's buffer. */
     if (send(c->fd, call, call_size, MSG_NOSIGNAL) != (ssize_t)call_size) return bad("not sent: %s", strerror(errno));
@@ -247,7 +222,7 @@ static bool take(struct connection *c, bool goes_on) {
     if (count <= 0) return bad("the connection was closed");
     c->filled += (size_t)count;
     while (c->under_way) {
-        ssize_t size = is_http ? http_answer(c) : rpc_answer(c);
+        ssize_t size = rpc_answer(c);
         if (size <= 0) return size == 0;
         memmove(c->in, c->in + size, c->filled -= (size_t)size);
         double took = now() - c->sent[c->first];
@@ -360,7 +335,7 @@ int main(int argc, char **argv) {
     }
     if (argc - optind != 3 || connections < 1 || connections > CONNECTIONS_MAX || depth < 1 || depth > DEPTH_MAX) {
         fprintf(stderr, "usage: load [-c CONNECTIONS] [-d DEPTH] [-s SECONDS] [-r RUNS] [-p PID]... "
-                        "[-w SECONDS] ADDRESS getspec|portbybrick|http KEY\n");
+                        "[-w SECONDS] ADDRESS getspec|portbybrick KEY\n");
         return 2;
     }
     address = argv[optind];

@@ -1,6 +1,6 @@
 # A common interface to gd2 and glusterd, for Tests/bench/inside:
 #   manager_start; manager_ready; manager_stop; volume VERB ARGS...; cli_start; manager_processes
-#   server_process WHAT; api_operations; api_calls; keep_volfile
+#   server_process
 case $MANAGER in
 gd2)
     . Tests/e2e/node.sh
@@ -23,13 +23,7 @@ gd2)
             echo "$name $(cat "$RUN/$name.pid")"
         done
     }
-    server_process() { # BENCHMARK: prints the PID of the process under load
-        case $1 in
-        rest/*) cat "$RUN/gd2-rest.pid" ;;
-        *) cat "$RUN/gd2-pmap.pid" ;;
-        esac
-    }
-    keep_volfile() { :; }
+    server_process() { cat "$RUN/gd2-pmap.pid"; } # Prints the PID of the SunRPC server.
     ;;
 gd1)
     # glusterd rejects a loopback address for a brick.
@@ -47,19 +41,9 @@ gd1)
     cli_start() { gluster --help; }
     manager_processes() { echo "glusterd $GLUSTERD"; }
     server_process() { echo "$GLUSTERD"; }
-    # glusterd has no API other than its CLI.
-    api_operations() { :; }
-    api_calls() { :; }
-    # Saves the volfile for the brick that bare_brick starts.
-    keep_volfile() {
-        sed s,/run/bricks/base,/run/bricks/bare,g /var/lib/glusterd/vols/base/base.*.run-bricks-base.vol \
-            >"$BENCH_VOLFILE"
-    }
     ;;
 *) echo "no manager called $MANAGER: gd1 or gd2" >&2; exit 1 ;;
 esac
-
-[ "$MANAGER" != gd2 ] || . Tests/bench/api.sh
 
 # Waits until a client gets the volfile of $AWAITED, the CLI responds, and a change succeeds. Records the times of
 # the first and last step in microseconds. Without a volume, a CLI response is enough.
