@@ -46,6 +46,18 @@ if selected takeover; then
     wait_for 60 cancel job 1 '.state == "cancelled"' || fail "$(cli_on 1 job show "$JOB")"
     [ -z "$(snapshots 1)$(restic -r "$R" list locks --no-lock -q)" ] || fail "a snapshot or a lock is left"
     must backup drill gv0
+
+    say "a restore that is cancelled while its node is dead leaves no files"
+    must backup target set shared --nodes h2
+    JOB=$(cli_on 1 backup restore shared gv0 --async --limit 200K) || fail "the restore does not start"
+    wait_for 60 writing job 1 '.progress.text | test("writing")' || fail "$(cli_on 1 job show "$JOB")"
+    staging() { on 1 find $B/gv0 -maxdepth 1 -name '.gd2-restore-*'; }
+    [ -n "$(staging)" ] || fail "the restore has no staging directory"
+    on 2 sh -c 'kill -9 $(pgrep -f "worker[.]py")' & off 2
+    wait_for 60 "the request" cli_on 1 job cancel "$JOB" || fail "cannot cancel the restore"
+    wait_for 120 cancel job 1 '.state == "cancelled"' || fail "$(cli_on 1 job show "$JOB")"
+    [ -z "$(staging)" ] || fail "$(staging) is left"
+    boots 2; settle
     on 1 rm $M/slow
     settle
 fi

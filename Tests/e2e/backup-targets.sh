@@ -41,8 +41,9 @@ test_mistakes() {
     mount --bind /dev/null /usr/bin/restic
     refused "restic is not installed" add /run/new
     umount /usr/bin/restic
-    target "$M/repository"
+    prints "is on volume $V" target "$M/repository"
     refused "is on that volume" backup
+    prints "glustercli backup unschedule $V" cli doctor
     refused "there is no good backup" drill
     refused "password is wrong" cli backup target set "$V" --credentials <(echo RESTIC_PASSWORD=other)
     refused "same repository" cli backup target add twin "$M/repository" --credentials "$CREDENTIALS"
@@ -261,6 +262,38 @@ test_s3() {
     backup || fail "no backup with the new key"
     AWS_SECRET_ACCESS_KEY=rotated nothing_left
     kill -9 $S3_PID
+}
+
+test_tls() {
+    [ -n "$WEED" ] || { say "skipped: set WEED"; return; }
+    local name url=s3:https://127.0.0.1:8443/encrypted
+    for name in server other; do
+        openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "/CN=$name" \
+            -addext subjectAltName=IP:127.0.0.1 -keyout "$B/$name.key" -out "$B/$name.pem" || fail "no certificate"
+    done
+    volume; s3_start 127.0.0.1 -s3.port.https=8443 -s3.cert.file="$B/server.pem" -s3.key.file="$B/server.key"
+    refused "TLS connection failed.*--ca-cert" target $url
+    refused "TLS connection failed" target $url --ca-cert "$B/other.pem"
+    target $url --ca-cert <(sed 's/$/\r/' "$B/server.pem")
+    backup && drill || fail "backup and drill"
+    slow_backup 2M
+    kill -9 $S3_PID
+    ended failed "the target is unreachable"
+}
+
+test_sized() {
+    volume; on_disk; backup || fail backup
+    refused "pass --bricks or --size" cli backup restore "$V" "$V" --to grown
+    refused "pass --bricks" cli backup restore "$V" "$V" --to grown --size 300M
+    device xfs device
+    prints "restored 20 files" cli backup restore "$V" "$V" --to grown --size 300M
+    # The backup of a volume on devices has its size.
+    must backup create grown --target "$V"
+    must backup restore "$V" grown --to twin
+    umount "$M"; mount -t glusterfs 127.0.0.1:/twin "$M" || fail "cannot mount twin"
+    intact "$M/a"
+    equal "the capacity" $((300 << 20)) "$(cli volume info twin -o json | jq '.. | .capacity? // empty')"
+    must volume stop grown --yes; must volume stop twin --yes
 }
 
 test_secrets() {

@@ -12,6 +12,7 @@ import Testing
     private static var success: BackupReport {
         var report = BackupReport(.done, "backup 1")
         report.good = GoodBackup(run: "1", origin: "o", seconds: 5)
+        report.good?.files = 7
         return report
     }
 
@@ -40,6 +41,7 @@ import Testing
         let records = try await site.records
         let plan = try #require(records.plans.values.first)
         #expect(plan.good?.run == "1")
+        #expect(site.state.withLock { $0.started.map(\.spec.expectedFiles) } == [nil, 7])
         let findings = BackupHealth.findings(of: plan, BackupSite.volume, records, now: 65)
         #expect(findings.map(\.code) == ["BACKUP_FAILED"])
         #expect(findings.first?.why.contains("the last good backup is 1 min old") == true)

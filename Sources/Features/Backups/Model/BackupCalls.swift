@@ -69,6 +69,8 @@ package struct BackupSpec: Hashable, Sendable, Codable {
     /// When the mounted snapshot was taken. Nil if the mount is of the volume itself.
     package var takenSeconds: Int64?
     package var definition: VolumeDefinition?
+    /// The files in the last good backup, from which the progress is estimated.
+    package var expectedFiles: Int64?
     /// The restic snapshot to restore, or the ``GoodBackup/run`` to drill.
     package var backup: String?
     package var restore: BackupRun.Restore?

@@ -131,6 +131,7 @@ package struct GoodBackup: Hashable, Sendable, Codable {
     package var run: String
     package var origin: String
     package var seconds: Int64
+    package var files: Int64?
 
     package init(run: String, origin: String, seconds: Int64) {
         (self.run, self.origin, self.seconds) = (run, origin, seconds)

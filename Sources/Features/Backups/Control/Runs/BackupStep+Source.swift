@@ -57,6 +57,7 @@ extension BackupStep {
         switch run.operation {
         case .backup:
             (spec.host, spec.tags) = (BackupReport.storeHost, ["source": "snapshot"])
+            spec.expectedFiles = records[run.volume, run.target].good?.files
             if let volume { try await describe(volume, in: &spec) }
         case .restore where run.deferredOutcome != nil: spec.operation = .clean
         case .restore:

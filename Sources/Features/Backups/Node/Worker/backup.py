@@ -33,6 +33,8 @@ class Backup:
         self.errors: list[tuple[str, Optional[int], str]] = []
         self.errors_count = 0
         self._files_done = 0
+        # restic lists every directory a second time, only to show a total. Version 0.15 can omit that scan.
+        self._expected = job.spec.get("expectedFiles") if self.restic.version >= (0, 15) else None
         os.makedirs(self.files)
         os.chdir(self.directory)
         job.aliases += [(self.files + "/", "/"), (self.files, "/")]
@@ -50,6 +52,8 @@ class Backup:
         # `shard_update_file_size`). So only reading a sharded file shows whether it has changed.
         if self.job.spec.get("definition", {}).get("options", {}).get("features.shard", "off") != "off":
             command.append("--force")
+        if self._expected:
+            command.append("--no-scan")
         # Status 3 means that the snapshot was saved without some files.
         status = self.restic.messages(
             command + ["--cleanup-cache"] + sorted(os.listdir(".")), self._on_message, self._on_error,
@@ -69,6 +73,12 @@ class Backup:
             if done != self._files_done:
                 self._files_done = done
                 self.restic.note_activity()
+            if self._expected:
+                self.job.progress(
+                    "reading", 100 * done // self._expected,
+                    lambda: f"{counted(done, 'file')}, {size_text(message.get('bytes_done', 0))}; "
+                            f"the last backup had {counted(self._expected, 'file')}")
+                return
             self.job.progress(
                 "reading", int(100 * message.get("percent_done", 0)),
                 lambda: f"{done:,} of {counted(message.get('total_files', 0), 'file')}, "
@@ -132,7 +142,7 @@ class Backup:
                         + ["--stdin", "--stdin-filename=sample.json"], stdin=file.name)
         return {"text": f"backup {short} has {counted(counts['files'], 'file')} ({size_text(counts['size'])}), "
                         f"and added {size_text(counts['added'])}",
-                "good": {"run": self.run, "origin": self.origin, "seconds": self.seconds}}
+                "good": {"run": self.run, "origin": self.origin, "seconds": self.seconds, "files": counts["files"]}}
 
 
 def back_up(job: Job) -> Json:

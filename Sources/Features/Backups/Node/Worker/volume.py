@@ -10,7 +10,9 @@ from job import Failure, Job, now, spawn, unmount
 MOUNT_SECONDS = 60
 # A backup visits each file twice, and needs no change that is made after it has started.
 READ_OPTIONS = ["--read-only", "--attribute-timeout=600", "--entry-timeout=600",
-                "--xlator-option=*-md-cache.md-cache-timeout=60"]
+                "--xlator-option=*-md-cache.md-cache-timeout=60",
+                # An unchanged file costs one listxattr(2), which no xlator caches, so shorten the path of a request.
+                "--no-mem-accounting", "--xlator-option=*-write-behind.pass-through=true"]
 # With flush-behind, close(2) returns before the bricks have reported a failed write.
 WRITE_OPTIONS = ["--xlator-option=*-write-behind.flush-behind=off"]
 # The messages of protocol/client, cluster/afr and cluster/ec for a set that has become unusable.
