@@ -88,7 +88,7 @@ grep -A 3 '^Option: cluster.min-free-disk$' /run/help | grep -q '^Default Value:
 grep -A 3 '^Option: cluster.min-free-disk$' /run/help | grep -q '^Accepts: .*percentage' || fail "set help: does not say what cluster.min-free-disk takes"
 
 say "groups"
-[ "$(cli volume group list -o name | tr '\n' ' ')" = "db-workload distributed-virt gluster-block metadata-cache nl-cache samba tls virt " ] || fail "group list"
+[ "$(cli volume group list -o name | tr '\n' ' ')" = "db-workload distributed-virt fast-failover gluster-block metadata-cache nl-cache samba tls virt " ] || fail "group list"
 for group in $(cli volume group list -o name); do
     volume=rep; [ $group != distributed-virt ] || volume=dist
     cli volume set $volume group $group || fail "group $group"

@@ -31,8 +31,9 @@ struct DoctorCommand: AsyncParsableCommand {
 enum DoctorText {
     static func text(_ found: DoctorInfo) -> String {
         let checks = "(\(found.checks) checks, as seen by \(found.node))"
-        guard !found.findings.isEmpty else { return "no problems found \(checks)\n" }
-        return FindingText.problems(found.findings).joined()
+        let notes = (found.notes ?? []).map(FindingText.text).joined()
+        guard !found.findings.isEmpty else { return notes + "no problems found \(checks)\n" }
+        return FindingText.problems(found.findings).joined() + notes
             + "\(FindingText.counts(found.findings)) \(checks)\n"
     }
 }

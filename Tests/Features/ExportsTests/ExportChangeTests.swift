@@ -7,6 +7,7 @@ import GlusterModel
 import RESTAPI
 import Synchronization
 import Testing
+import VolumeOptions
 
 @testable import FeatureControl
 
@@ -92,6 +93,15 @@ import Testing
         #expect(try site.records == before)
         #expect(try await site.volume("gv0").options.isEmpty)
         #expect(site.state.withLock { $0.calls } == ["gateways.site", "exports.directory"])
+    }
+
+    @Test func anExportShortensTheTimeoutsOfANewVolume() async throws {
+        let site = try await ExportSite.withGateway()
+        site.state.withLock {
+            $0.volumes[0].options = CreateOptions.options(for: $0.volumes[0].topology.layout)
+        }
+        try await site.add(ExportSite.share("/"))
+        #expect(FailoverOptions.slow(in: try await site.volume("gv0")).isEmpty)
     }
 
     @Test func anExportKeepsTheAdministratorsTimeouts() async throws {

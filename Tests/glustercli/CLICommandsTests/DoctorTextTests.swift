@@ -26,6 +26,22 @@ import Testing
                 """)
     }
 
+    @Test func aNoteIsShownButIsNotAProblem() {
+        var found = DoctorInfo(node: "h1", checks: 47, findings: [])
+        found.notes = [
+            FindingInfo(
+                code: "OLD_DEFAULTS", severity: "note", kind: "cluster", name: nil,
+                why: "gv0 is slow", next: "run", command: "glustercli volume set gv0 a 1")
+        ]
+        #expect(
+            DoctorText.text(found) == """
+                note OLD_DEFAULTS cluster: gv0 is slow
+                    run: glustercli volume set gv0 a 1
+                no problems found (47 checks, as seen by h1)
+
+                """)
+    }
+
     @Test func consequencesAreListedBelowTheirCauseAndNotCounted() {
         var consequence = FindingInfo(
             code: "BRICK_UNKNOWN", severity: "warning", kind: "volume", name: "gv0",

@@ -1,6 +1,7 @@
 import Feature
 import GlusterModel
 import RESTAPI
+import VolumeOptions
 
 /// The volume options that a failover depends on.
 enum FailoverOptions {
@@ -29,11 +30,13 @@ enum FailoverOptions {
 }
 
 extension ExportChange {
-    /// Sets each option in `defaults` that is still unset, and every option in `required`.
+    /// Sets each option in `defaults` that is unset or still has a new volume's value, and every
+    /// option in `required`.
     mutating func tune(
         _ volume: Volume, defaults: [String: String], required: [String: String] = [:]
     ) {
-        let changes = defaults.filter { volume.options[$0.key] == nil }
+        let initial = CreateOptions.options(for: volume.topology.layout)
+        let changes = defaults.filter { [nil, initial[$0.key]].contains(volume.options[$0.key]) }
             .merging(required.filter { volume.options[$0.key] != $0.value }) { $1 }
         guard !changes.isEmpty else { return }
         for (key, value) in changes.sorted(by: <) {

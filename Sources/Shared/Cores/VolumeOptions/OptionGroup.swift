@@ -23,7 +23,7 @@ public struct OptionGroup: Hashable, Sendable {
             && !name.hasPrefix(".") && !["all", "group", "modified"].contains(name)
     }
 
-    /// The groups of GlusterFS 10.3 (`/var/lib/glusterd/groups`), and GD2's `tls`.
+    /// The groups of GlusterFS 10.3 (`/var/lib/glusterd/groups`), GD2's `tls`, and `fast-failover`.
     public static let builtIn = [
         OptionGroup(
             name: "db-workload",
@@ -57,6 +57,17 @@ public struct OptionGroup: Hashable, Sendable {
                 "server.event-threads": "4",
                 "performance.client-io-threads": "on",
                 "cluster.lookup-optimize": "off",
+            ]),
+        OptionGroup(
+            name: "fast-failover",
+            description: "disconnects a brick or client that is dead or paused for 7 s",
+            options: [
+                "client.tcp-user-timeout": "7",
+                "client.keepalive-time": "2",
+                "client.keepalive-interval": "1",
+                "server.tcp-user-timeout": "7",
+                "server.keepalive-time": "2",
+                "server.keepalive-interval": "1",
             ]),
         OptionGroup(
             name: "gluster-block",

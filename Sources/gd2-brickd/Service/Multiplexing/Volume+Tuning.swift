@@ -3,7 +3,8 @@ import GlusterModel
 extension Volume {
     /// The defaults that depend on the layout.
     private static let layoutKeys = [
-        "cluster.granular-entry-heal", "performance.client-io-threads",
+        "cluster.granular-entry-heal", "performance.client-io-threads", "cluster.shd-max-threads",
+        "disperse.shd-max-threads", "performance.least-prio-threads",
     ]
 
     /// Whether the volumes have the same options, apart from access rules, event threads, logging

@@ -60,6 +60,7 @@ struct DoctorRoute: Sendable {
         }
         info.findings = Causes(info.findings, found.volumes, failed: found.failedBricks)
             .link(info.findings)
+        if isThorough { info.notes = DefaultsNote.note(for: state.volumes.values).map { [$0] } }
         let byVolume = Dictionary(grouping: info.findings, by: \.volume)
         info.volumes = found.volumes.filter { $0.volume.head.snapshot == nil }.map { surveyed in
             let codes = byVolume["\(surveyed.volume.name)"]?.map(\.code) ?? []

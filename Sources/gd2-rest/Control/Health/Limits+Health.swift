@@ -36,6 +36,7 @@ extension Limits {
     static let unevenPoints = 30
     static let bricksNamed = 3
     static let filesNamed = 5
+    static let volumesNamed = 5
     /// The number of volumes in the health summary.
     static let worstVolumes = 10
     /// The number of volumes with pending heals that one run searches for split brain.

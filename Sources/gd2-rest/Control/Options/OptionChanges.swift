@@ -76,7 +76,7 @@ struct OptionChanges: Sendable {
         guard !spec.set.isEmpty || !spec.reset.isEmpty else {
             throw GD2Error(.invalid, "no options specified: expected KEY VALUE pairs")
         }
-        let standard = CreateOptions.options(for: volume.topology.layout)
+        let standard = CreateOptions.afterReset(of: volume)
         return { volume in
             var volume = volume
             for key in spec.reset { volume.options[key] = standard[key] }
@@ -125,7 +125,7 @@ struct OptionChanges: Sendable {
             try tables.owned.refuse(given, of: "\(volume.name)", table)
             keys = given
         }
-        let standard = CreateOptions.options(for: volume.topology.layout)
+        let standard = CreateOptions.afterReset(of: volume)
         return { [keys] volume in
             var options = volume.options
             let dependencies = dependencies(of: volume)

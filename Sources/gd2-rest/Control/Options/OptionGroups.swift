@@ -135,7 +135,7 @@ struct OptionGroups: Sendable {
 
     func deletable(_ name: String) throws -> OptionGroup {
         guard OptionGroup.builtIn(named: name) == nil else {
-            throw GD2Error(.invalid, "cannot delete group \(name): it is built into GlusterFS")
+            throw GD2Error(.invalid, "cannot delete group \(name): it is built in")
         }
         guard let group = try group(named: name) else { throw unknown(name) }
         return group

@@ -57,6 +57,8 @@ extension SupervisorTests {
     @Test(arguments: [
         ("server.root-squash", [2, 2]), ("features.acl", [2, 2]), ("auth.allow", [4]),
         ("performance.io-cache", [2, 2]), ("performance.client-io-threads", [4]), ("user.a", [4]),
+        ("cluster.shd-max-threads", [4]), ("disperse.shd-max-threads", [4]),
+        ("performance.least-prio-threads", [4]),
     ])
     func differentOptionsKeepVolumesApart(key: String, counts: [Int]) async throws {
         let supervisor = supervisor([])

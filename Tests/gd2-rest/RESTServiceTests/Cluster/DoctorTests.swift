@@ -44,6 +44,22 @@ import Testing
         }
     }
 
+    @Test func olderVolumesShareOneNoteThatIsNotAFinding() async throws {
+        try await RESTFixture.with { rest in
+            #expect(try await Self.doctor(rest).notes == nil)
+            for number in 0..<7 { try await rest.addVolume("gv\(number)", bricksOn: [Self.own]) }
+            let found = try await Self.doctor(rest)
+            #expect(found.notes?.map(\.code) == ["OLD_DEFAULTS"])
+            #expect(!found.findings.contains { $0.code == "OLD_DEFAULTS" })
+            let note = try #require(found.notes?.first)
+            #expect(note.why.hasSuffix("(gv0, gv1, gv2, gv3, gv4 and 2 more)"))
+            #expect(
+                note.command == "glustercli volume set gv0 client.keepalive-time 10 "
+                    + "client.tcp-user-timeout 22 server.keepalive-time 10 "
+                    + "server.tcp-user-timeout 22")
+        }
+    }
+
     private struct Outage: Error {}
 
     @Test func reportsAnUnresponsiveDaemonAndAnUnreadableRecord() async throws {

@@ -6,6 +6,8 @@ public struct DoctorInfo: Hashable, Sendable, Codable {
     public var checks: Int
     /// The problems that were found, errors first.
     public var findings: [FindingInfo]
+    /// Suggestions that do not affect health. Absent if there are none.
+    public var notes: [FindingInfo]?
     /// The health and capacity of each volume, by name.
     public var volumes: [VolumeHealthInfo]?
 
@@ -21,6 +23,7 @@ public struct FindingInfo: Hashable, Sendable, Codable {
     /// Identifier of the problem, such as `TASK_STUCK`. The operator's manual lists the codes.
     public var code: String
     /// `error` if something is failing now, or `warning` if one more fault would cause a failure.
+    /// A suggestion has `note`.
     public var severity: String
     /// Type of the affected object: `cluster`, `node`, `volume`, `brick` or `job`.
     public var kind: String

@@ -1,0 +1,26 @@
+import Formats
+import GlusterModel
+import RESTAPI
+import VolumeOptions
+
+/// The doctor's suggestion to give older and imported volumes the defaults of a new volume.
+enum DefaultsNote {
+    /// Returns one note for all volumes, with the command for the first by name.
+    static func note(for volumes: some Sequence<Volume>) -> FindingInfo? {
+        let older = volumes.filter {
+            $0.head.snapshot == nil && !CreateOptions.suggestions(for: $0).isEmpty
+        }.sorted { $0.name < $1.name }
+        guard let first = older.first else { return nil }
+        let names = older.prefix(Limits.volumesNamed).map { "\($0.name)" }.joined(separator: ", ")
+        let more = older.count - Limits.volumesNamed
+        let pairs = CreateOptions.suggestions(for: first).sorted { $0.key < $1.key }
+            .map { "\($0.key) \($0.value)" }.joined(separator: " ")
+        return FindingInfo(
+            code: "OLD_DEFAULTS", severity: "note", kind: "cluster", name: nil,
+            why: "\(older.count.counted("volume fails", "volumes fail")) over or "
+                + "\(older.count == 1 ? "heals" : "heal") more slowly than a new volume "
+                + "(\(names)\(more > 0 ? " and \(more) more" : ""))",
+            next: "to update \(first.name), run this command and then remount its clients",
+            command: "glustercli volume set \(first.name) \(pairs)")
+    }
+}
