@@ -150,6 +150,8 @@ bench: CONFIGURATION = release
 bench: setup build
 	BIN=$(CURDIR)/.build/release Tests/bench/run
 	BIN=$(CURDIR)/.build/release Tests/bench/stalls
+	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/e2e/run Tests/bench/failover/stalls.sh Tests/bench/failover/heal.sh
+	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/hosts/run Tests/bench/failover/reboot.sh
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/hosts/run Tests/bench/gateway.sh
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/$(if $(KUBERNETES),kubernetes,e2e)/run Tests/bench/claims.sh
 	BIN=$(CURDIR)/.build/release VERBOSE=1 LIMIT=7200 Tests/e2e/run Tests/bench/backups.sh
