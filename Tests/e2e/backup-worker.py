@@ -82,15 +82,14 @@ class Output(unittest.TestCase):
 
 
 class Outages(unittest.TestCase):
-    def test_only_a_lasting_outage_without_progress_ends_the_run(self):
+    def test_a_lasting_outage_ends_the_run_although_retries_look_like_progress(self):
         with socket.socket() as server:
             server.bind(("127.0.0.1", 0))
             outage = restic.Outage(f"s3:http://127.0.0.1:{server.getsockname()[1]}/bucket")
-            self.assertEqual([outage.cause(0, seconds) for seconds in (10, 35)], ["", ""])
-            self.assertEqual([outage.cause(36, seconds) for seconds in (45, 70)], ["", ""])
-            self.assertEqual(restic.ResticFailure([outage.cause(36, 75)], "t", "").kind, "unreachable")
+            self.assertEqual([outage.cause(*times) for times in ((9, 10), (9, 45), (69, 70))], ["", "", ""])
+            self.assertEqual(restic.ResticFailure([outage.cause(74, 75)], "t", "").kind, "unreachable")
             server.listen()
-            self.assertEqual(outage.cause(36, 80), "")
+            self.assertEqual(outage.cause(74, 80), "")
 
 
 class Placing(unittest.TestCase):

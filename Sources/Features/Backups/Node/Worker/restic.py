@@ -16,7 +16,7 @@ PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 LOCK_WAIT_SECONDS = 3600
 # How long restic may make no progress, and how long after an error. It would retry a request for up to 15 minutes.
 STALL_SECONDS, RETRY_SECONDS = 1200, 90
-# How long an S3 server may accept no connections while restic makes no progress, and how often that is tested.
+# How long an S3 server may accept no connections once restic has stalled, and how often that is tested.
 OUTAGE_SECONDS, PROBE_SECONDS = 30, 5
 LINE_BYTES = 64 << 20
 
@@ -103,10 +103,11 @@ class Outage:
         self._probed, self._since = 0.0, None
 
     def cause(self, active: float, seconds: float) -> str:
-        """`active` is when restic last made progress. Returns an empty string unless the outage has lasted too long."""
-        if self._since is not None and active > self._since:
-            self._since = None
-        if seconds - max(active, self._probed) < PROBE_SECONDS:
+        """`active` is when restic last made progress. Returns an empty string unless the outage has lasted too long.
+
+        Each retry reads its data again, which looks like progress. So only a connection ends an outage.
+        """
+        if seconds - max(active if self._since is None else 0, self._probed) < PROBE_SECONDS:
             return ""
         self._probed = seconds
         try:
@@ -328,7 +329,7 @@ class Restic:
                     self.note_activity()
                 if now() - self._active > (RETRY_SECONDS if self.job.trouble else STALL_SECONDS):
                     return f"restic made no progress for {now() - self._active:.0f} s"
-                outage = self._outage.cause(self._active, now()) if self._outage else ""
+                outage = self._outage.cause(0 if self.job.trouble else self._active, now()) if self._outage else ""
                 if outage:
                     return outage
                 if on_tick:
