@@ -127,6 +127,7 @@ same() {
         -e 's/[0-9]+\.00</TIME</' -e 's/0:00:[0-9]+$/TIME/' -e 's/ +$//' -e 's/_[0-9]{8}_[0-9]{6}$/_TIME/' \
         -e 's/port: [4-6][0-9]{4}$/port: PORT/' -e 's/(space[a-z]+): [1-9][0-9]+Bytes/\1: SIZE/'
 }
+with_defaults
 both "$player$commands"
 [ "$(grep -c '^= ' "$E2E_DISK/theirs")" -gt 50 ] || { tail "$E2E_DISK/theirs"; fail "glusterd did not answer"; }
 diff <(same <"$E2E_DISK/theirs") <(same <"$E2E_DISK/ours") || fail "it differs from glusterd"

@@ -27,6 +27,7 @@ describe() {
     gluster --version | head -n 1
 }
 
+with_defaults
 both "$(declare -f describe); describe"
 [ "$(grep -c 'type storage/posix' "$E2E_DISK/theirs")" = 5 ] || fail "glusterd: $(tail "$E2E_DISK/theirs")"
 diff "$E2E_DISK/theirs" "$E2E_DISK/ours" || fail "gd2 (>) differs from glusterd (<)"
