@@ -73,9 +73,10 @@ measure() { # TITLE
 
 began=$(milliseconds)
 joined() { [ "$(grep -c ^joined "$folder/$1.out")" = "$(size "$1")" ]; }
+joined_or_exited() { joined "$1" || ! kill -0 "${pids[$1]}"; }
 for g in "${groups[@]}"; do
     group_start "$g"
-    wait_for 120 "joins" slowly joined "$g" || fail "group $g does not join: $(tail -n 5 "$folder/$g.out")"
+    wait_for 120 "joins" slowly joined_or_exited "$g" && joined "$g" || fail "group $g does not join: $(tail -n 5 "$folder/$g.out")"
 done
 wait_for 60 "all nodes" slowly online "$total" || fail "not all nodes are online"
 echo "$total nodes have joined after $((($(milliseconds) - began) / 1000)) s"

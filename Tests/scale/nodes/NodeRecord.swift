@@ -19,7 +19,7 @@ struct NodeRecord: Codable, Sendable {
     var certificate: String
     var key: String
 
-    static let schema = FeatureGate.events.schema
+    static let schema = SuiteBuild.current.newest
 
     /// Loads the record from its file, or joins the cluster if the file does not exist.
     static func joined(at address: String, _ options: ScaleNodes) async throws -> NodeRecord {
