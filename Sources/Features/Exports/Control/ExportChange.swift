@@ -78,7 +78,7 @@ struct ExportChange {
             let known = try await core.allPeers()
             return try core.requireAll(
                 results.filter { known.contains($0.key) },
-                or: "the gateway was deleted, but these nodes may keep its IP address "
+                or: "the gateway was deleted, but these nodes might still hold its IP address "
                     + "until gd2-brickd reconnects to the store")
         }
         let start = clock.now()

@@ -187,7 +187,7 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
         }
         if summary.hasOlderBlocks {
             caveats.append(
-                "most of the block size statistics were collected before profiling started; "
+                "most of the block size statistics cover the time before profiling was enabled; "
                     + "to reset them, run glustercli volume profile \(volume) info clear")
         }
     }

@@ -7,6 +7,6 @@ extension API {
         defaultBody: AttachReq())
     public static let volumeAbandon = APIRoute<String, AttachReq, Void>(
         "VolumeAbandon", .post, "/v1/former-volumes/{name}/abandon",
-        "Stop using the bricks that were added after the restored store snapshot was taken.",
+        "After a store restore, abandon the bricks that the restored configuration omits.",
         defaultBody: AttachReq())
 }

@@ -282,8 +282,8 @@ struct JoinAcceptance: Sendable {
         throw GD2Error(
             .conflict,
             own.map {
-                "etcd-endpoints on \(request.name) points to the etcd with ID \(requested), "
-                    + "but this cluster uses the etcd with ID \($0); "
+                "etcd-endpoints on \(request.name) points to etcd cluster \(requested), "
+                    + "but this cluster uses etcd cluster \($0); "
                     + "set etcd-endpoints on that node to this cluster's endpoints, "
                     + "or remove the setting to connect through other nodes"
             }

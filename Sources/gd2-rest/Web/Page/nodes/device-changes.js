@@ -148,7 +148,7 @@ export function removeDevice(device) {
   open({
     title: `Remove device ${device.device}`,
     verb: "Remove device",
-    intro: "Bricks in the device's trash are deleted with their files.",
+    intro: "Deleted bricks that gd2 still keeps on this device are erased, with their files.",
     request: () => ({
       method: "DELETE",
       path: pathOf(device),
