@@ -39,7 +39,7 @@ extension BackupTargetOptions {
 
     /// False for the forms that only gd2 accepts, such as CRLF or spaces around the equals sign.
     package static func isShellReadable(credentials text: String) -> Bool {
-        !text.utf8.contains(UInt8(ascii: "\r"))
+        !text.unicodeScalars.contains { $0 == "\r" || $0 == "\u{feff}" }
             && text.allLines.allSatisfy {
                 $0.wholeMatch(of: /[ \t]*(#.*|(export +)?(RESTIC|AWS)_[A-Z_]+=\S.*)?/) != nil
             }
