@@ -134,7 +134,7 @@ test_removal_before_copy() {
 test_evacuation_before_copy() {
     device btrfs old; create_sized; start; secondary; paused_with_changes; device btrfs new
     cli device evacuate "$(cli peer list -o name)" "$B/old" --yes & local evacuation=$!
-    is_held_or_over() { ! kill -0 $evacuation || prints "has not copied" cli device moves; }
+    is_held_or_over() { ! kill -0 $evacuation || prints "have not been copied" cli device moves; }
     eventually 90 is_held_or_over
     equal "bricks while the changes are not copied" 2 "$(bricks | wc -l)"
     geo resume || fail "cannot resume"
