@@ -48,7 +48,7 @@ extension NodePart {
 final class BackupMetrics: Sendable {
     static let shared = BackupMetrics()
 
-    /// While the plans cannot be read, the last ones go on aging, so that the alert still fires.
+    /// The last plans that were read. They keep the alert working while the store is unreadable.
     private let known = Mutex<[BackupPlan]>([])
 
     /// A volume's nodes report its backups, and all nodes report those of the store. An age is
