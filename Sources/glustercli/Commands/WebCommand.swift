@@ -5,12 +5,13 @@ import RESTAPI
 
 struct WebCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "web", abstract: "Print a link that signs in to the web page.",
+        commandName: "web", abstract: "Print a sign-in link for the web interface.",
         discussion: """
             Example:
               glustercli web
               glustercli web --as ann --host storage.example.org
-            The link works once, within 10 minutes. The session has your rights and lasts 12 hours.
+            The link can be used once and expires in 10 minutes. The browser session has your \
+            permissions and lasts 12 hours.
             """)
     @OptionGroup var common: CommonOptions
     @Option(

@@ -68,7 +68,9 @@ package enum GlusterFront {
             if let host = call.remoteHost, host != "localhost", await cluster.peer(host) == nil {
                 runOriginal(arguments)
                 throw Refusal(
-                    "\(host) is not in this cluster, and \(original) is not installed; use "
+                    "\(host) is not in this cluster; to reach another cluster, --remote-host "
+                        + "needs the original gluster program (\(original)), which is not "
+                        + "installed. For a gd2 cluster, use "
                         + "glustercli --endpoint https://HOST:PORT"
                 )
             }

@@ -88,7 +88,7 @@ struct GlusterPeers {
             guard shown == nil, probed.isEmpty else { return }
             try await cluster.give(cluster.newNames(among: [host]))
         } catch {
-            writeError("warning: cannot save host name \(host): \(error)")
+            writeError("warning: cannot save \(host) as a host name of the peer: \(error)")
         }
     }
 
@@ -107,7 +107,9 @@ struct GlusterPeers {
             return quorum.voters.count >= wanted || quorum.votersSilent?.isEmpty == false
         }
         if isSettled { return }
-        writeError("warning: the store is still adding voters; see glustercli cluster status")
+        writeError(
+            "warning: the configuration store (etcd) is still being extended to more nodes "
+                + "and may not tolerate a node failure yet; see glustercli cluster status")
     }
 
     static func probeRefusal(_ error: GD2Error, host: String) -> Refusal {

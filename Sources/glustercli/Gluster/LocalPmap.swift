@@ -69,6 +69,8 @@ enum LocalPmap {
     }
 
     private static func failure(_ code: Int32 = errno) -> Refusal {
-        Refusal("cannot call gd2-pmap at \(path): \(String(cString: strerror(code)))")
+        Refusal(
+            "cannot query the port mapper (gd2-pmap) at \(path): \(String(cString: strerror(code)))"
+        )
     }
 }

@@ -9,7 +9,8 @@ struct UserSet: AsyncParsableCommand {
               glustercli user set prometheus --role viewer
               glustercli user set ann --role operator --volume 'web-*' --volume logs
             A viewer has read-only access. An operator can also start, stop, tune and heal \
-            volumes. An admin has full access. This replaces the user's current role and volumes.
+            volumes. An admin has full access. For an existing user, this command replaces both \
+            the role and the list of allowed volumes.
             """)
     @OptionGroup var user: UserOptions
 

@@ -12,7 +12,7 @@ struct SizeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "With --size, the number of replica or disperse sets to distribute files over. "
-                + "Defaults to the smallest number for which the bricks fit on the devices."))
+                + "By default, gd2 uses as few sets as the space on its devices allows."))
     var distribute: Int?
     @Option(help: "With --size, the maximum size of a brick.", transform: { try SizeArgument($0) })
     var maxBrickSize: SizeArgument?

@@ -15,13 +15,16 @@ struct VolumeCreate: AsyncParsableCommand {
               glustercli volume create gv4 replica 2 thin-arbiter 1 h1:/b5 h2:/b5 h3:/ta
               glustercli volume create gv3 disperse 6 redundancy 2 h{1..6}:/b4
               glustercli volume create gv5 --size 100G replica 3
-            With --size, gd2 creates the bricks on its devices (see glustercli device --help). \
-            Without replica or disperse, each file is stored on a single brick. If you list more \
-            bricks than one set needs, they form sets in the order listed, and files are \
-            distributed over the sets. With arbiter, the last brick of each set is the arbiter. \
-            List a thin arbiter after all other bricks. gd2 runs the thin arbiter if HOST is in \
-            the cluster; otherwise, set it up on HOST with setup-thin-arbiter.sh. force implies \
-            all brick flags and skips the confirmation prompt.
+            With --size, gd2 creates the bricks for you, on disks that it manages (see glustercli \
+            device --help).
+            Without replica or disperse, each file is stored on a single brick. With replica N or \
+            disperse N, every N bricks form a set, in the order listed. Files are distributed over \
+            the sets.
+            With arbiter, each set has three bricks, and the last one is the arbiter. List a thin \
+            arbiter after all other bricks. gd2 runs the thin arbiter if its host is in the \
+            cluster; otherwise, set it up on that host with setup-thin-arbiter.sh.
+            The force argument skips the confirmation prompt. It also implies --reuse-bricks, \
+            --allow-root-dir, --allow-mount-as-brick and --create-brick-dir.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions

@@ -7,8 +7,9 @@ struct VolumeList: AsyncParsableCommand {
         commandName: "list", abstract: "List volumes, with their health and capacity.",
         discussion: """
             Example: glustercli volume list -o name
-            TOLERATES is the number of nodes that can still fail before a file becomes \
-            unavailable. FULL BY assumes the last week's rate of growth.
+            The TOLERATES column shows how many more nodes can fail without making any file \
+            unavailable. The FULL BY column estimates when the volume will be full, based on its \
+            growth over the last week.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var watch: WatchOption

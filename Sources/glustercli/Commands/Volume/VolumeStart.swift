@@ -10,8 +10,8 @@ struct VolumeStart: AsyncParsableCommand {
             Example:
               glustercli volume start gv0
               glustercli volume start gv0 force
-            Waits until all bricks are online. gd2-rest's convergence-seconds setting limits the \
-            wait.
+            The command waits up to 20 seconds for all bricks to come online. To change this \
+            limit, set convergence-seconds in the gd2-rest configuration.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions

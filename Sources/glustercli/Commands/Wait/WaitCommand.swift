@@ -11,14 +11,16 @@ struct WaitCommand: AsyncParsableCommand {
               glustercli wait volume gv0 --for healed --timeout 3600
               glustercli wait peer h2 --for online
               glustercli wait cluster --for healthy
-            Volume states: started, stopped, online (all bricks), healed, deleted. Peer states: \
-            online, offline. Cluster states: writable, healthy (doctor finds no problems). The \
-            command keeps waiting if the object does not exist yet or is unreachable. If --timeout \
-            expires, it exits with status 7.
+            Volume states: started, stopped, online (all bricks are online), healed, deleted.
+            Peer states: online, offline.
+            Cluster states: writable (accepts configuration changes), healthy (the doctor command \
+            finds no problems).
+            The command keeps waiting if the object does not exist yet or is unreachable. If \
+            --timeout expires, the exit status is 7.
             """)
     @OptionGroup var common: CommonOptions
     @Argument(
-        help: "volume, peer or cluster.",
+        help: "What to wait for: volume, peer or cluster.",
         completion: .list(WaitCondition.Kind.allCases.map(\.rawValue))) var kind: String
     @Argument(
         help: "The volume's or node's name.",

@@ -111,7 +111,8 @@ extension GlusterVerb {
         if lists.joined().contains(where: { !$0.kind.hasPrefix("gd2-") }) {
             return "clients have mounted it"
         }
-        return lists.count < running ? "some bricks did not report their clients" : nil
+        return lists.count < running
+            ? "clients may be using it (not all bricks could be checked)" : nil
     }
 
     /// With glusterd, a volume whose brick fails stays stopped, and scripts repeat the command
@@ -133,7 +134,8 @@ extension GlusterVerb {
         } catch let error as GD2Error where error.code == .preconditionFailed {
             return Refusal(
                 "\(failure.message); "
-                    + "the volume was not stopped because another request has since changed it")
+                    + "the start was not rolled back because another command "
+                    + "changed the volume in the meantime")
         } catch {
             return Refusal("\(failure.message); cannot stop the volume to undo the start: \(error)")
         }

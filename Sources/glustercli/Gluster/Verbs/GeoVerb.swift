@@ -72,7 +72,9 @@ enum GlusterGeo {
         if let name = arguments.first, name.hasPrefix("!") || arguments.count > 1 {
             let value = name.hasPrefix("!") ? nil : arguments.dropFirst().joined(separator: " ")
             if name == "ignore-deletes", value == "true" {
-                try given.confirmOnTerminal("Stop replicating deletions to \(names[1])?")
+                try given.confirmOnTerminal(
+                    "Enable ignore-deletes? Files that you delete on the primary "
+                        + "will no longer be deleted on \(names[1]).")
             }
             let body: [String: String?] = [String(name.trimmingPrefix("!")): value]
             try await given.common.change(API.georepConfigSet(names[0], names[1], body: body))

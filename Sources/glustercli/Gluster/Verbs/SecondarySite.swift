@@ -64,7 +64,7 @@ struct SecondarySite {
         guard outcome.end != .status(0) else { return }
         throw Refusal(
             "cannot copy the SSH key to \(address.host) (\(Self.lastLine(Self.text(outcome)))); "
-                + "the session already exists, so add force when you try again")
+                + "the session was created anyway, so add force when you run create again")
     }
 
     /// Starts with glusterd's phrase, which scripts match.
@@ -83,8 +83,8 @@ struct SecondarySite {
         }
         guard !text.nonEmptyLines.contains("Suspended \(found.id)") else {
             throw Refusal(
-                "cannot replicate to \(name): a failover has made it the primary; run glustercli "
-                    + "geo-replication failback at that site")
+                "cannot replicate to \(name): that volume became the primary in a failover; "
+                    + "run glustercli geo-replication failback on \(address.host) first")
         }
         return found
     }

@@ -124,7 +124,9 @@ extension GlusterVerb {
     private static func verifiedOutput(of request: ToolRunReq) throws -> String {
         let names = try FileManager.default.contentsOfDirectory(atPath: ToolRunReq.directory)
             .filter { $0.hasPrefix(request.verifiedPrefix) }
-        guard !names.isEmpty else { throw Refusal("no node has returned signed keys") }
+        guard !names.isEmpty else {
+            throw Refusal("cannot collect SSH keys: no node returned keys with a valid signature")
+        }
         var text = ""
         for name in names.sorted() {
             let path = "\(ToolRunReq.directory)/\(name)"

@@ -60,6 +60,6 @@ struct CreateSyntax {
                 + "Create the volume anyway?"
         }
         guard redundancy > 1, !tokens.contains("redundancy") else { return nil }
-        return "Create the volume with redundancy \(redundancy)?"
+        return "No redundancy was specified. Create the volume with redundancy \(redundancy)?"
     }
 }

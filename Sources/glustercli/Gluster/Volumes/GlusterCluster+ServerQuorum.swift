@@ -18,14 +18,22 @@ extension GlusterCluster {
             guard !current.contains(where: { $0.name == action && $0.modified }) else { return }
             let others = try await volumes(nil).filter { $0.name != name }
             if let other = others.first(where: { $0.options[type] == "server" }) {
-                if !call.isXML { writeError("\(warning), which also affects volume \(other.name)") }
+                if !call.isXML {
+                    writeError("\(warning); that command also enforces it on volume \(other.name)")
+                }
                 return
             }
             try await OptionChange(setting: [action: "stop-bricks"], of: "all")
                 .run(common, mayAsk: false)
-            if !call.isXML { writeError("note: \(action) is now stop-bricks") }
+            if !call.isXML {
+                writeError(
+                    "note: to enforce server quorum, the cluster-wide option \(action) "
+                        + "was also set to stop-bricks")
+            }
         } catch {
-            if !call.isXML { writeError("\(warning) (\(error))") }
+            if !call.isXML {
+                writeError("\(warning) (setting this option automatically failed: \(error))")
+            }
         }
     }
 }

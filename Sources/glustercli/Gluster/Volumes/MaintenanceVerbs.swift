@@ -15,7 +15,8 @@ extension GlusterVerb {
             try await cluster.requireSyncSource(arguments[0])
             let response = try await cluster.common.client.send(API.getPeers(), key: nil)
             guard response.headers[viewAgeHeader.lowercased()] == nil else {
-                throw Refusal("this node cannot reach the store; run glustercli doctor")
+                throw Refusal(
+                    "this node cannot reach the configuration store (etcd); run glustercli doctor")
             }
             if arguments.count == 2, arguments[1] != "all" {
                 _ = try await cluster.volume(arguments[1])

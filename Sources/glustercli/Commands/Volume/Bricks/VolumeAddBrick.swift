@@ -14,17 +14,19 @@ struct VolumeAddBrick: AsyncParsableCommand {
               glustercli volume add-brick gv0 h{4..6}:/disk1/b --dry-run
               glustercli volume add-brick gv0 replica 3 h3:/disk1/b
               glustercli volume add-brick gv0 replica 3 arbiter 1 h3:/disk1/b
-            To expand a replicated or dispersed volume, add whole sets: the number of bricks must \
-            be a multiple of the set size. Bricks form sets in the order listed.
+            To expand a replicated or dispersed volume, add complete replica or disperse sets, \
+            such as 3 or 6 bricks for replica 3. Bricks form sets in the order listed.
             To add a replica or an arbiter to each set, specify a higher replica count. List the \
             new bricks for the first set, then for the second set, and so on. The new bricks must \
             be empty; they heal from the existing bricks.
             Clients stay connected, and use the new bricks for new directories. Until you \
             rebalance, files in existing directories are stored only on the old bricks.
-            If another node with bricks of this volume is unreachable, bring it back first. If you \
-            cannot, power it off or isolate it from all clients, and pass it to --fence. If that \
-            node started in isolation, it would direct clients to the old bricks only.
-            force allows several bricks of a set on one node, and implies all brick flags.
+            If a node with bricks of this volume is unreachable, bring it back online first. A \
+            node that misses this change could later direct clients to the old bricks only. If you \
+            cannot bring the node back, power it off or block all clients from reaching it, then \
+            add --fence HOST.
+            The force argument allows several bricks of the same set on one node. It also implies \
+            --reuse-bricks, --allow-root-dir, --allow-mount-as-brick and --create-brick-dir.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions

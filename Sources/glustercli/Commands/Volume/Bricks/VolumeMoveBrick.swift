@@ -5,15 +5,16 @@ import RESTAPI
 struct VolumeMoveBrick: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "move-brick",
-        abstract: "Update a brick's location after you move it to another path or node.",
+        abstract: "Update a volume after you have moved a brick to another path or node.",
         discussion: """
             Example:
               glustercli volume reset-brick gv0 h3:/disk1/b start
               glustercli volume move-brick gv0 h3:/disk1/b h4:/disk1/b
-            First stop the brick or its volume. Then move the disk to the other node, mount it \
-            elsewhere, or rename the directory. This command copies no data; the brick only heals \
-            the writes that it missed. To rebuild a brick in an empty directory, use \
-            replace-brick. Its help also explains --fence.
+            First stop the volume, or stop only the brick with reset-brick as shown above. Next, \
+            move the disk to another node, mount it at another path, or rename the directory. Then \
+            run move-brick. It copies no data; the brick only heals the writes that it missed.
+            To rebuild a brick in an empty directory, use replace-brick instead. For details of \
+            --fence, see replace-brick --help.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions

@@ -11,15 +11,18 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
             Example:
               glustercli volume replace-brick gv0 h3:/disk1/b h3:/disk2/b
               glustercli volume replace-brick gv0 h3:/disk1/b h4:/disk1/b --fence h3 --yes
-            The volume must be started, and the other bricks in the set must have all the data. \
-            The command returns when the new brick is online; healing continues in the background. \
-            Files on the old brick are kept, unless gd2 created the brick (--size). The new \
-            directory must be empty, even with --reuse-bricks.
-            If another node with bricks of this volume is unreachable, bring it back first. If you \
-            cannot, power it off or isolate it from all clients, and pass it to --fence. If that \
-            node started in isolation, it would direct clients to the old brick.
-            force allows two bricks of a set on one node, and implies all brick flags. It never \
-            discards data.
+            The volume must be started, and the other bricks in the same replica or disperse set \
+            must have all the data. The command returns when the new brick is online; healing \
+            continues in the background. Files on the old brick are kept, unless gd2 created the \
+            brick (volume create --size). The new directory must be empty, even with \
+            --reuse-bricks.
+            If a node with bricks of this volume is unreachable, bring it back online first. A \
+            node that misses this change could later direct clients to the old brick. If you \
+            cannot bring the node back, power it off or block all clients from reaching it, then \
+            add --fence HOST.
+            The force argument allows two bricks of the same set on one node, but never discards \
+            data. It also implies --reuse-bricks, --allow-root-dir, --allow-mount-as-brick and \
+            --create-brick-dir.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions

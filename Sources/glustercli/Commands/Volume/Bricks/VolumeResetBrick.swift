@@ -12,12 +12,13 @@ struct VolumeResetBrick: AsyncParsableCommand {
               glustercli volume reset-brick gv0 h3:/disk1/b start
               glustercli volume reset-brick gv0 h3:/disk1/b commit
             Actions:
-              start    stop the brick, and keep it stopped across reboots
-              commit   start the brick; if it is empty, heal it from the rest of its set
-              stop     cancel the reset, and start the brick with its existing files
-            If the brick is already offline, for example after a disk failure, run only commit. \
-            The other bricks in the set must have all the data. force only allows files to be \
-            unavailable while the brick is stopped. To accept data loss, use --discard-data.
+              start    begin the reset: stop the brick, which stays stopped after a reboot
+              commit   finish the reset: start the brick, and heal it if it is empty
+              stop     cancel the reset: start the brick with its existing files
+            If the brick is already offline, for example after a disk failure, skip start and run \
+            commit. The other bricks in the same replica or disperse set must have all the data.
+            With force, the brick is stopped even if that makes files unavailable. Adding force \
+            does not allow data loss; that requires --discard-data.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
@@ -29,7 +30,7 @@ struct VolumeResetBrick: AsyncParsableCommand {
     @Argument(
         help: ArgumentHelp(
             "The action: start, stop or commit. "
-                + "The gluster syntax (BRICK BRICK commit) is also accepted.",
+                + "As in gluster, you can repeat the brick before commit.",
             valueName: "action"))
     var arguments: [String]
 

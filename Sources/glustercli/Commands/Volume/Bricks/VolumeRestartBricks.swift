@@ -9,9 +9,10 @@ struct VolumeRestartBricks: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli volume restart-bricks gv0 --yes
-            Use this for volumes that cannot tolerate an offline brick. Their clients get errors \
-            for a few seconds. The bricks of other volumes restart automatically, one at a time. \
-            glustercli cluster restarts lists all pending restarts.
+            After a brick multiplexing change, gd2 restarts bricks automatically, one at a time. \
+            It skips volumes where a restart would interrupt clients, such as volumes without \
+            replication. Use this command for those volumes. Their clients get errors for a few \
+            seconds. To list pending restarts, run glustercli cluster restarts.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -38,9 +39,9 @@ struct VolumeRestartBricks: AsyncParsableCommand {
                 try await restart(name, common, step: "restart \(name)")
             } else {
                 writeError(
-                    "note: restarting a brick of volume \(name) would interrupt its clients, "
-                        + "so the change takes effect the next time the volume starts; "
-                        + "to apply the change now, run glustercli volume restart-bricks \(name)"
+                    "note: the change takes effect on volume \(name) the next time it starts; "
+                        + "to apply the change now, which briefly interrupts clients, "
+                        + "run glustercli volume restart-bricks \(name)"
                 )
             }
         }

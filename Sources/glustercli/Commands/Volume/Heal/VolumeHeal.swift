@@ -14,14 +14,18 @@ struct VolumeHeal: AsyncParsableCommand {
             starts healing all pending entries now.
             Actions:
               info           list each brick's files and directories that need healing
-              info summary   count each brick's pending entries; the volume name can be all
+              info summary   count each brick's pending entries
+                             (use "all" as the volume name to check every volume)
               file FILE      heal this file or directory now
               info split-brain
                              list files in split brain; to resolve them, use one of:
               split-brain latest-mtime FILE
+                             keep the most recently modified replica of FILE
               split-brain bigger-file FILE
+                             keep the largest replica of FILE
               split-brain source-brick HOST:BRICK [FILE]
-                             keep that replica of FILE, or of all such files without FILE
+                             keep this brick's replica of FILE; if you omit FILE, do so
+                             for all files in split brain
               full           scan the whole volume, for example after a disk lost files
               enable, disable
                              enable or disable the self-heal daemons

@@ -77,8 +77,9 @@ package struct OptionChange {
         guard let keys = answer.headers[brickRestartHeader.lowercased()] else { return }
         writeError(
             "note: the change to \(keys) takes effect when the bricks restart; "
-                + "run glustercli volume stop \(name), then start the volume "
-                + "again (if cluster.brick-multiplex is on, see glustercli cluster restarts)"
+                + "run glustercli volume stop \(name), then start the volume again. "
+                + "If cluster.brick-multiplex is on, the bricks may restart automatically; "
+                + "check with glustercli cluster restarts"
         )
     }
 }

@@ -9,7 +9,8 @@ struct VolumeReset: AsyncParsableCommand {
             Example:
               glustercli volume reset gv0 performance.cache-size
               glustercli volume reset gv0
-            Without an option, this resets all options that are not protected.
+            If you name no option, the command resets all options except protected ones, such as \
+            features.shard. To reset those too, add force.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

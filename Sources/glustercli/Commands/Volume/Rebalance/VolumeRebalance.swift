@@ -13,12 +13,12 @@ struct VolumeRebalance: AsyncParsableCommand {
               glustercli volume rebalance gv0 status
             Clients stay connected. The rebalance resumes if a daemon or node restarts.
             Actions:
-              start              extend directories to all bricks, and migrate files
+              start              spread existing and new files over all bricks
               start force        also migrate files to bricks that have less free space
-              fix-layout start   extend directories to all bricks, but migrate no files
+              fix-layout start   let new files use all bricks, but move no existing files
               stop               stop the rebalance, and leave files where they are
               status             show the progress on each node
-              wait               wait with a progress bar; also works for remove-brick
+              wait               show progress until the rebalance or remove-brick ends
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

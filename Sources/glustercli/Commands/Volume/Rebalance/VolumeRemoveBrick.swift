@@ -13,7 +13,8 @@ struct VolumeRemoveBrick: AsyncParsableCommand {
               glustercli volume remove-brick gv0 status
               glustercli volume remove-brick gv0 h4:/disk1/b h5:/disk1/b h6:/disk1/b commit
               glustercli volume remove-brick gv0 replica 2 h3:/disk1/b force
-            Clients stay connected. For a replicated or dispersed volume, list whole sets.
+            Clients stay connected. For a replicated or dispersed volume, list every brick of each \
+            replica or disperse set that you want to remove.
             Actions:
               start    migrate files off the bricks, and store no new files on them
               status   show the progress on each node
@@ -21,13 +22,15 @@ struct VolumeRemoveBrick: AsyncParsableCommand {
               commit   remove the bricks after all files have migrated
               force    remove the bricks now; the volume loses files stored only on them
             To reduce the replica count, specify replica N, list the bricks to remove from each \
-            set, and use commit. The remaining bricks must be online and fully healed. force also \
-            removes bricks that cannot be checked for unhealed changes, such as those on a failed \
-            node. Bricks that gd2 created (volume create --size) go to the trash. The directories \
-            of other bricks are kept.
-            If another node with bricks of this volume is unreachable, bring it back first. If you \
-            cannot, power it off or isolate it from all clients, and pass it to --fence. If that \
-            node started in isolation, it would still direct clients to the removed bricks.
+            set, and use commit. The remaining bricks must be online and fully healed. If a brick \
+            cannot be checked for unhealed changes, for example because its node has failed, use \
+            force instead of commit.
+            If gd2 created a removed brick (volume create --size), the brick goes to the trash. \
+            Otherwise, its directory is kept.
+            If a node with bricks of this volume is unreachable, bring it back online first. A \
+            node that misses this change could later direct clients to the removed bricks. If you \
+            cannot bring the node back, power it off or block all clients from reaching it, then \
+            add --fence HOST.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions

@@ -39,7 +39,8 @@ enum GlusterQuota {
             throw Refusal(
                 volume.options["features.inode-quota"] == "on"
                     ? "Inode Quota is already enabled"
-                    : "inode quota is off; disable and re-enable quota, then set all limits again"
+                    : "inode quota can only be enabled together with quota; disable quota "
+                        + "(this removes all limits), enable it again, then set the limits again"
             )
         } catch { throw failure(error, of: .enable) }
     }
