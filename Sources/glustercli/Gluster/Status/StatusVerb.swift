@@ -165,6 +165,6 @@ extension GlusterCluster {
     /// Reports what is missing from the output. With `--xml` it prints nothing, because callers
     /// such as Salt parse standard error together with the document.
     func warn(omitting subject: String, _ reason: String) {
-        if !call.isXML { writeError("warning: cannot show the status of \(subject): \(reason)") }
+        if !call.isXML { writeError("warning: the output does not include \(subject): \(reason)") }
     }
 }
