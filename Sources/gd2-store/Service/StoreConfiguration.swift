@@ -53,10 +53,9 @@ public struct StoreConfiguration: DaemonConfiguration {
             + "If systemd starts glustereventsd, gd2-store releases the port automatically.",
         "open-join":
             "Allow nodes to join without a pairing code or token, as glusterd and GlusterD2 do. "
-            + "While this node has no peers, any other node can add this node to a cluster. "
-            + "This node also needs no code to add other nodes that have open-join enabled. "
-            + "Anyone who can reach this node's node-listen port (24008 by default) "
-            + "can join its cluster.",
+            + "Anyone who can reach the node-listen port (24008 by default) can then join this "
+            + "node's cluster or, if this node has no peers, add it to their own. To add a node "
+            + "without a code, enable open-join on both nodes.",
         "probe-token-file":
             "Path of the file with the probe token, a shared secret of at least 32 random "
             + "characters. A node with the same secret can add this node without a pairing code, "
@@ -70,10 +69,10 @@ public struct StoreConfiguration: DaemonConfiguration {
             "Seconds to wait before replacing an unreachable etcd voter with another node. "
             + "At least 10.",
         "exchange-after-removal-seconds":
-            "Seconds (0 to 86400) between removing a node that held the CA keys and rotating the "
-            + "CAs. Each membership change restarts the timer, "
-            + "so several removals cause only one rotation. "
-            + "Only the etcd leader's value is used, so set the same value on every node.",
+            "Seconds (0 to 86400) to wait before rotating the CAs after a node that held "
+            + "the CA keys is removed. Each membership change restarts the timer, so several "
+            + "removals cause only one rotation. Only the etcd leader's value is used, so "
+            + "set the same value on every node.",
         "snapshot-hours":
             "Hours between store snapshots, or 0 to disable them. "
             + "Each node that runs etcd keeps them "

@@ -10,9 +10,9 @@ struct DoctorCommand: AsyncParsableCommand {
             Example:
               glustercli doctor
               glustercli doctor -o json
-            docs/operators/doctor.md explains each code.
-            Exit status: 0 no problems, 1 warnings or errors. Other statuses are the same as for \
-            all commands.
+            docs/operators/doctor.md explains each problem code in the output.
+            Exit status: 0 no problems, 1 warnings or errors. For other exit statuses, see \
+            glustercli --help.
             """)
     @OptionGroup var common: CommonOptions
 

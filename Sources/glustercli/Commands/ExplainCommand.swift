@@ -11,14 +11,14 @@ struct ExplainCommand: AsyncParsableCommand {
             Example:
               glustercli explain volume.options.performance.cache-size
               glustercli explain volume.subvols.bricks
-            These are the fields that -o json prints and --fields accepts.
+            The fields listed are the ones that -o json prints and --fields accepts.
             """)
     @OptionGroup var common: CommonOptions
     @Argument(
         help:
             """
-            volume, brick, peer, cluster, network, job, event or user, optionally followed by a \
-            dotted field path.
+            What to explain: volume, brick, peer, cluster, network, job, event or user, or a field \
+            of one, such as volume.subvols.
             """,
         completion: .live { _, client in
             try await schemas.keys

@@ -15,7 +15,7 @@ struct FirewallCommand: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @Flag(help: "Print nftables rules to include in a chain.") var nft = false
-    @Argument(help: "Show only this node's ports.", completion: .peers) var node: String?
+    @Argument(help: "Show only the ports of the given node.", completion: .peers) var node: String?
 
     func validate() throws {
         guard !nft || node != nil else { throw ValidationError("--nft requires a node name") }

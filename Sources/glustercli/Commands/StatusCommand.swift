@@ -11,8 +11,8 @@ struct StatusCommand: AsyncParsableCommand {
             Example:
               glustercli status
               glustercli status --watch
-            Exit status: 0 no problems, 1 warnings or errors. Other statuses are the same as for \
-            all commands.
+            Exit status: 0 no problems, 1 warnings or errors. For other exit statuses, see \
+            glustercli --help.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var watch: WatchOption

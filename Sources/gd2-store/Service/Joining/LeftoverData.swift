@@ -26,11 +26,11 @@ enum LeftoverData {
         let hasGlusterdVolumes = copies.contains { $0.digest != nil }
         let hasFormerBricks = try !JSONDecoder().decode([Former].self, from: former).isEmpty
         guard hasGlusterdVolumes || hasFormerBricks else { return }
-        let data = hasGlusterdVolumes ? "glusterd volumes" : "bricks of former volumes"
+        let data = hasGlusterdVolumes ? "glusterd volumes" : "bricks left over from earlier volumes"
         throw GD2Error(
             .conflict,
-            "this node has \(data), so it cannot be added with a probe token; use a pairing code "
-                + "(run glustercli peer pair on the node to be added) or a join token",
+            "cannot add the new node with a probe token: the node has \(data). To add it "
+                + "anyway, use a pairing code (run glustercli peer pair on it) or a join token",
             because: .inUse)
     }
 
@@ -51,7 +51,8 @@ enum LeftoverData {
         }
         throw GD2Error(
             .unavailable,
-            "cannot check this node for bricks (see systemctl status gd2-brickd): \(cause)",
+            "cannot check this node for existing bricks (see systemctl status gd2-brickd): "
+                + "\(cause)",
             because: .busy)
     }
 }

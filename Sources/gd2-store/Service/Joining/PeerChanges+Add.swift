@@ -147,9 +147,10 @@ extension PeerChanges {
     ) async throws -> JoinSecret? {
         let mismatch = GD2Error(
             .notAllowed,
-            "cannot add \(address.host): it does not have this node's probe token; "
-                + "copy \(node.probeToken.path) to that node (owner root:gd2-store, mode 640). "
-                + "If the error persists, see journalctl -u gd2-store on that node",
+            "cannot add \(address.host): it does not have this node's probe token (the "
+                + "shared secret for adding nodes); copy \(node.probeToken.path) to that node "
+                + "(owner root:gd2-store, mode 640). If the error persists, see journalctl -u "
+                + "gd2-store on that node",
             because: .token)
         let seen = SeenAuthorities()
         let response: Gd2_Node_V1_JoinRequest

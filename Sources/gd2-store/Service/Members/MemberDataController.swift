@@ -76,7 +76,7 @@ final class MemberDataController: Service {
         // The other members have all of this member's data, and its votes no longer matter once
         // they have removed it.
         if isServedByOthers(), now - since > Limits.dataGone {
-            log.notice("discarding store member with missing data")
+            log.notice("resetting this node's etcd member because its data is missing")
             try await role.discard()
         } else if !state.status.available {
             state.status.message = text

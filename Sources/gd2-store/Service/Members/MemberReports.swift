@@ -71,8 +71,8 @@ struct MemberReports: Sendable {
             why = "there is no reachable etcd leader (see glustercli peer status)"
         }
         missing.append(
-            "plan: \(why); the target voter count is based on the settings "
-                + "of \(peers.name(of: peers.own))"
+            "plan: \(why). The target voter count shown uses the "
+                + "settings of \(peers.name(of: peers.own))"
         )
         return missing
     }

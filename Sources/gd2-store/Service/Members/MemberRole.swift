@@ -97,7 +97,8 @@ actor MemberRole {
             ? "at \(configuration.etcdEndpoints.joined(separator: ", "))"
             : "(reached through other nodes)"
         try RoleFile(
-            absence: "etcd does not run on this node: the store is the external etcd \(place)"
+            absence: "etcd does not run on this node because the cluster uses an external etcd "
+                + "\(place)"
         )
         .save(to: roleFile)
         await life.end()

@@ -177,7 +177,7 @@ final class MembershipController: Service {
 
     private func addLearner(_ peer: PeerID) async throws {
         guard let known = node.peers.peer(peer) else { return }
-        leadership.plan("adding \(known.name) as a learner")
+        leadership.plan("adding \(known.name) as a learner (non-voting etcd member)")
         let prepared = try await assigner.prepare(known)
         let member = try await engine.addLearner(at: prepared.url)
         node.log.notice(

@@ -213,7 +213,8 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
             throw GD2Error(
                 .notAllowed,
                 "node \(peer) is not an etcd member, "
-                    + "so it is not allowed to change the membership of other nodes")
+                    + "so it is not allowed to manage etcd on other nodes or remove them from "
+                    + "the cluster")
         }
     }
 

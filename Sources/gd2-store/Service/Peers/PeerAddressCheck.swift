@@ -30,8 +30,9 @@ struct PeerAddressCheck: Sendable {
         guard !causes.isEmpty else { return }
         throw GD2Error(
             .conflict,
-            "\(peer.name) would become unreachable (\(causes.sorted().joined(separator: "; "))); "
-                + "specify at least one working address for the node")
+            "\(peer.name) would become unreachable with the new addresses "
+                + "(\(causes.sorted().joined(separator: "; "))); specify at least one working "
+                + "address for the node")
     }
 
     /// Returns why `peer` is unreachable at `place`, or nil if it responds.

@@ -109,8 +109,8 @@ struct PeerChanges: Sendable {
             guard node.peers.isMember(peer) else { return "" }
             return
                 "; the node held the CA key that secures traffic between nodes (TCP port 24008). "
-                + "That CA cannot be rotated when the store is an external etcd, so keep the "
-                + "node's disk secure"
+                + "Keep the node's disk secure, because that CA cannot be rotated in a cluster "
+                + "that uses an external etcd"
         }
         guard try !holders.had(by: peer).isEmpty else { return "" }
         return "; it held the cluster's CA keys, so the CAs "

@@ -46,7 +46,9 @@ struct EpochFollower: Sendable {
             state.identity = identity
             peers.members = StoredMembers(members: [.init(id: 0, peer: peer, isLearner: false)])
             try await role.becomeExternal()
-        } catch { log.error("failed to switch to the new epoch", metadata: ["error": "\(error)"]) }
+        } catch {
+            log.error("failed to switch to the external etcd", metadata: ["error": "\(error)"])
+        }
     }
 
     /// Follows a restore on another node. This node's etcd still has the data from before it.
@@ -65,6 +67,8 @@ struct EpochFollower: Sendable {
                 peers.members = StoredMembers(members: [recovered])
             }
             if isFirst { try state.identity.save(directory: stateDirectory) }
-        } catch { log.error("failed to switch to the new epoch", metadata: ["error": "\(error)"]) }
+        } catch {
+            log.error("failed to switch to the recovered store", metadata: ["error": "\(error)"])
+        }
     }
 }

@@ -28,9 +28,10 @@ struct Recovery: Sendable {
         guard !quorum.isElecting else {
             throw GD2Error(
                 .conflict,
-                "cannot recover the store while a majority of the etcd voters is reachable; "
-                    + "\(quorum.text). If no leader is elected, run systemctl stop gd2-etcd on "
-                    + "the other voters (glustercli cluster members) and try again"
+                "cannot recover the store while a majority of the etcd voters is "
+                    + "reachable; \(quorum.text). Wait for the election. If no leader is "
+                    + "elected, run systemctl stop gd2-etcd on the other voters (see glustercli "
+                    + "cluster members) and try again"
             )
         }
         let source = try await source(snapshot)
@@ -46,8 +47,8 @@ struct Recovery: Sendable {
             : " Other nodes (\(others.joined(separator: ", "))) switch to the recovered store "
                 + "when they reconnect."
         let what =
-            "the store from \(source.what) (recovery epoch \(epoch)), "
-            + "with this node as the only etcd voter, discarding any \(loss).\(rest)"
+            "the store from \(source.what), discarding any \(loss). This node becomes the "
+            + "only etcd voter, and the epoch (recovery counter) becomes \(epoch).\(rest)"
         guard !isDryRun else { return (epoch, "would recover " + what) }
         try await make(source.path, isCopy: snapshot == nil, epoch: epoch)
         node.restart.soon()
@@ -64,7 +65,8 @@ struct Recovery: Sendable {
             "cannot restore a snapshot while the store has quorum: "
             + "all nodes would lose the changes made since the snapshot. To restore anyway, "
             + "run systemctl stop gd2-etcd on the voters (see glustercli cluster members), "
-            + "restore the snapshot on this node, then run systemctl start gd2-etcd on the voters"
+            + "then restore the snapshot on this node. When glustercli cluster status shows a "
+            + "higher epoch, run systemctl start gd2-etcd on the voters"
     }
 
     private func source(_ snapshot: String?) async throws -> (path: String, what: String) {

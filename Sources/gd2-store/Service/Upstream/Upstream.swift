@@ -115,10 +115,9 @@ final class Upstream: Service, StoreRoute {
             throw RPCError(
                 code: .unavailable,
                 message:
-                    "this node can reach only an outdated copy of the store, "
-                    + "from before the store was recovered, restored or moved "
-                    + "(recovery epoch \(found), expected \(wanted)); "
-                    + "check the connection to the other nodes"
+                    "this node can reach only an outdated copy of the store (epoch "
+                    + "\(found), expected \(wanted)). The store has since been recovered, "
+                    + "restored or moved; check the connection to the other nodes"
             )
         }
     }

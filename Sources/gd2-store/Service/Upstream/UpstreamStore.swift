@@ -84,7 +84,7 @@ struct UpstreamStore: KeyValueStore {
     func keepAlive(lease: Int64) async throws {
         while true {
             let left = try await Self.translating { try await renew(lease) }
-            guard left > 0 else { throw StoreError.unavailable("lease \(lease) has expired") }
+            guard left > 0 else { throw StoreError.unavailable("etcd lease \(lease) has expired") }
             try await Task.sleep(for: .milliseconds(max(200, left * 1_000 / 3)))
         }
     }

@@ -100,8 +100,8 @@ struct StoreSource: WatchSource {
         guard epoch == current else {
             throw RPCError(
                 code: .aborted,
-                message: "the store is at recovery epoch \(current), "
-                    + "but the local cache is from epoch \(epoch), so the cache will be reloaded"
+                message: "the store was recovered, restored or moved, so the local cache will be "
+                    + "reloaded (store epoch \(current), cache epoch \(epoch))"
             )
         }
     }

@@ -59,7 +59,9 @@ final class WatchFeed: Sendable {
         // Two voters must not feed each other, and etcd could not feed all nodes itself.
         guard answersDirectly() else {
             throw RPCError(
-                code: .unavailable, message: "the node that relays store changes cannot reach etcd")
+                code: .unavailable,
+                message: "cannot get configuration updates: the node that forwards them cannot "
+                    + "reach etcd")
         }
         let epoch = state.identity.epoch.number
         followers.withLock { $0[peer] = Follower() }

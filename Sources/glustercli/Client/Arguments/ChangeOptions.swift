@@ -10,7 +10,9 @@ package struct ChangeOptions: ParsableArguments {
 
 /// The flag equivalent of a trailing `force` argument.
 package struct ForceOption: ParsableArguments {
-    @Flag(name: [.customShort("f"), .long], help: "Same as ending the command with \"force\".")
+    @Flag(
+        name: [.customShort("f"), .long],
+        help: "Force the operation. Same as ending the command with \"force\".")
     package var force = false
 
     package init() {}

@@ -4,8 +4,9 @@ package import ArgumentParser
 package struct FenceOption: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Make the change even though the given host is unreachable. You must keep clients "
-                + "from connecting to the host until it has received the change. Can be repeated.",
+            "Make the change even though the given host is unreachable. Keep the host "
+                + "powered off or cut off from clients until it can receive the change from the "
+                + "other nodes; otherwise, writes can be lost. Can be repeated.",
             valueName: "host"))
     package var fence: [String] = []
 

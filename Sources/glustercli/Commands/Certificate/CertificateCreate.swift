@@ -12,7 +12,8 @@ struct CertificateCreate: AsyncParsableCommand {
               glustercli certificate create client1
               glustercli certificate create client1 --directory /root/client1
             Writes the three files that GlusterFS needs, and shows how to install them on the \
-            client. Use them on TLS networks, where the nodes have certificates from the same CA.
+            client. The client uses these files on networks that have TLS enabled (see glustercli \
+            network list). The same CA signs the nodes' certificates.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

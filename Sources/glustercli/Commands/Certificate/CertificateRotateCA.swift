@@ -10,8 +10,8 @@ struct CertificateRotateCA: AsyncParsableCommand {
               glustercli certificate rotate-ca
               glustercli certificate create client1
               glustercli certificate rotate-ca --finish
-            Both CAs are trusted until you run --finish. Before that, install a new certificate \
-            on each client. Volumes can stay mounted.
+            The old and new CAs are both trusted until you run the command with --finish. Before \
+            that, install a new certificate on each client. Volumes can stay mounted.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

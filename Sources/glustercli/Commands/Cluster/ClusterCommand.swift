@@ -2,7 +2,8 @@ import ArgumentParser
 
 struct ClusterCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "cluster", abstract: "Manage the cluster and its store.",
+        commandName: "cluster",
+        abstract: "Manage the cluster and its store (the configuration database).",
         discussion: """
             Example:
               glustercli cluster status

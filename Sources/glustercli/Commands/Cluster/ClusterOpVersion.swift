@@ -10,8 +10,8 @@ struct ClusterOpVersion: AsyncParsableCommand {
             Example:
               glustercli cluster op-version
               glustercli volume set all cluster.op-version 100000
-            You cannot set options that need a higher op-version than the cluster's. The oldest \
-            nodes and clients are listed first.
+            You cannot set options that need a higher op-version than the cluster's. The nodes and \
+            clients with the lowest op-version are listed first.
             """)
     @OptionGroup var common: CommonOptions
 

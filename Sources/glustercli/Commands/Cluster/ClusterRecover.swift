@@ -10,10 +10,10 @@ struct ClusterRecover: AsyncParsableCommand {
               glustercli cluster recover --dry-run
               glustercli cluster recover
               glustercli cluster recover --snapshot NAME
-            Use this only if more than half of the etcd voters will never come back. This node \
-            becomes the only voter and starts a new recovery epoch from its own copy of the store \
-            or a snapshot. Changes missing from that copy are lost. Files on volumes are not \
-            affected.
+            Use this only if so many etcd voters are permanently lost that the rest cannot form a \
+            majority. The store is rebuilt from this node's etcd data or from a snapshot, and this \
+            node becomes the only voter. Any newer configuration changes are lost. Files on \
+            volumes are not affected.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -10,13 +10,14 @@ struct ClusterRoles: AsyncParsableCommand {
             Example:
               glustercli cluster roles
               glustercli cluster roles --exclude h3
-            An excluded node is assigned a role only if no other node is eligible.
+            A role is a task that one node runs for a volume, such as taking scheduled snapshots. \
+            A node that you exclude gets a task only if no other node can run it.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Option(help: "Move roles off this node.", completion: .peers)
+    @Option(help: "Move per-volume tasks off the given node.", completion: .peers)
     var exclude: String?
-    @Option(help: "Allow an excluded node to hold roles again.", completion: .peers)
+    @Option(help: "Let an excluded node run per-volume tasks again.", completion: .peers)
     var include: String?
 
     func validate() throws {

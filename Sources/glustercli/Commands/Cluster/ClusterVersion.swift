@@ -9,8 +9,9 @@ struct ClusterVersion: AsyncParsableCommand {
         abstract: "Show the versions of all nodes, and which features require a node upgrade.",
         discussion: """
             Example: glustercli cluster version
-            The store uses the newest schema that every node supports. Each feature requires a \
-            minimum schema. For a node that is down, the last reported versions are used.
+            The schema is the data format of the store (etcd). The cluster uses the newest schema \
+            that every node supports, so some features are unavailable until all nodes are \
+            upgraded. For a node that is down, the last reported versions are used.
             """)
     @OptionGroup var common: CommonOptions
 

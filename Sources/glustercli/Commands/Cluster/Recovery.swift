@@ -8,7 +8,7 @@ struct Recovery {
 
     func run(isDryRun: Bool) async throws {
         try common.refuseKey(
-            because: "recovery replaces the store (etcd), which holds the idempotency keys")
+            because: "the keys are saved in the store (etcd), which this command replaces")
         let request = API.recover(body: RecoverReq(snapshot: snapshot))
         if isDryRun { return try await common.plan(request) }
         // Throws if recovery isn't possible, which avoids a pointless prompt.

@@ -8,7 +8,8 @@ struct JobCancel: AsyncParsableCommand {
         discussion: """
             Example: glustercli job cancel 3f1c0f0e-5d57-4f0e-9d0a-0f3c5d8e7a11
             Cancelling a volume creation rolls it back. A deletion cannot be cancelled. Cancelling \
-            a start or stop only stops waiting for the bricks. Files on bricks are always kept.
+            a volume start or stop does not undo it; the job just stops waiting for the bricks. \
+            Files on bricks are always kept.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

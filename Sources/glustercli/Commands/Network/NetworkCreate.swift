@@ -9,8 +9,8 @@ struct NetworkCreate: AsyncParsableCommand {
             Example:
               glustercli network create back --subnet 10.0.1.0/24 --subnet fd00:1::/64
               glustercli network create office --subnet 192.168.7.0/24 --clients 172.16.0.0/12
-            The network named "back" carries traffic between nodes. Each node's address on a \
-            network is detected automatically.
+            The name "back" is special: that network carries the traffic between nodes. Each \
+            node's address on a network is detected automatically.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -20,7 +20,7 @@ struct NetworkEdit: AsyncParsableCommand {
     var subnet: [String] = []
     @Option(help: "Also use this network for clients in the given subnet; can be repeated.")
     var clients: [String] = []
-    @Flag(help: "Remove all additional client subnets.") var noClients = false
+    @Flag(help: "Remove all subnets that were set with --clients.") var noClients = false
     @Option(help: "TLS mode for clients on this network: off, optional or required.")
     var tls: String?
     @Option(

@@ -9,8 +9,8 @@ struct PeerJoin: AsyncParsableCommand {
             Example:
               glustercli peer join TOKEN --dry-run
               glustercli peer join TOKEN
-            To get this command with a token, run glustercli peer token create on a node of the \
-            cluster. The new node must not be in a cluster or have volumes.
+            To get a token, run glustercli peer token create on a node of the cluster. The new \
+            node must not be in a cluster or have volumes.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -19,7 +19,7 @@ struct PeerJoin: AsyncParsableCommand {
     func run() async throws {
         try await running {
             try common.refuseKey(
-                because: "joining replaces this node's store, where idempotency keys are kept")
+                because: "the keys are saved in this node's etcd data, which joining replaces")
             let request = API.join(body: JoinReq(token: token))
             if change.dryRun { return try await common.plan(request) }
             let joined = try await common.client.send(request).value

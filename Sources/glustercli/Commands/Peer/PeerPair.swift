@@ -10,8 +10,9 @@ struct PeerPair: AsyncParsableCommand {
             Example:
               glustercli peer pair
               glustercli peer pair --valid 10m
-            The node must not be in a cluster or have volumes. The command contains a pairing \
-            code, without which the node cannot be added.
+            The node must not be in a cluster or have volumes. Run the printed command on a node \
+            that is already in the cluster. It includes a pairing code that authorizes adding this \
+            node.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -12,7 +12,7 @@ struct PeerRemove: AsyncParsableCommand {
               glustercli peer remove h3 --force
             A node that still has bricks cannot be removed. Use --force only for a node that is \
             permanently gone, because the node is not notified.
-            If the node was a store member, it held the cluster's CA keys, so the CAs are rotated. \
+            Nodes that run etcd hold the cluster's CA keys, so removing one starts a CA rotation. \
             Follow the progress with glustercli cluster ca show.
             """, aliases: ["detach"])
     @OptionGroup var common: CommonOptions

@@ -12,8 +12,8 @@ struct PeerReplace: AsyncParsableCommand {
             Example:
               glustercli peer replace h3 h4                 # h4 is already in the cluster
               glustercli peer replace h3 h3 --code CODE     # a new node with the same name
-            The new bricks have the same paths, and heal from the other bricks in their sets. If \
-            the command is interrupted, run it again to resume.
+            The new bricks have the same paths, and heal from the other bricks in their replica or \
+            disperse sets. If the command is interrupted, run it again to resume.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

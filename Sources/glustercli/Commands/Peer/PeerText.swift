@@ -47,9 +47,9 @@ enum PeerText {
     private static func fences(_ peer: PeerInfo) -> [String] {
         (peer.fences ?? []).map { fence in
             "fenced because \(fence.by) changed volume \(fence.volume) at \(fence.since) "
-                + "while this node was unreachable (job \(fence.job)), "
-                + "so the node must not serve the volume until it has received the change; "
-                + "before you start the node, make sure that it can reach the other nodes"
+                + "while this node was unreachable (job \(fence.job)). A fenced node must not "
+                + "serve the volume until it has received the change. Before you start the node, "
+                + "make sure that it can reach the other nodes"
         }
     }
 
@@ -58,7 +58,7 @@ enum PeerText {
         (peer.leftToClean ?? []).map { left in
             let since = left.since.map { ", pending since \($0)" } ?? ""
             return "will clean up \(left.bricks.joined(separator: ", ")) of volume "
-                + "\(left.volume) when it is back online (job \(left.job)\(since))"
+                + "\(left.volume) when the node is back online (job \(left.job)\(since))"
         }
     }
 

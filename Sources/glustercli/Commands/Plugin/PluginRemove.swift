@@ -13,7 +13,10 @@ struct PluginRemove: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try common.refuseKey(because: "plugins are not kept in the store")
+            try common.refuseKey(
+                because:
+                    "the option applies only to changes saved in etcd, and plugins are not saved "
+                    + "there")
             let request = API.pluginRemove().query("name", name)
             if change.dryRun { return try await common.plan(request) }
             try await common.client.send(request)

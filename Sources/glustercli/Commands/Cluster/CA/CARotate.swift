@@ -4,7 +4,7 @@ import RESTAPI
 
 struct CARotate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "rotate", abstract: "Replace both CAs without downtime.",
+        commandName: "rotate", abstract: "Replace the cluster's CAs without downtime.",
         discussion: """
             Example:
               glustercli cluster ca rotate --dry-run

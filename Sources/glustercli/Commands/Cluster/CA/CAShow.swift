@@ -7,7 +7,7 @@ struct CAShow: AsyncParsableCommand {
         commandName: "show", abstract: "Show the CAs that this node trusts.",
         discussion: """
             Example: glustercli cluster ca show
-            During a rotation, the node trusts two CAs for each use. The output then also shows \
+            During a rotation, both the old and the new CAs are listed. The output then also shows \
             the progress and the nodes that the rotation is waiting for.
             """)
     @OptionGroup var common: CommonOptions

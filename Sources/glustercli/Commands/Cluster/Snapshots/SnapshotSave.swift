@@ -4,7 +4,7 @@ import RESTAPI
 
 struct SnapshotSave: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "save", abstract: "Take a snapshot and verify it.",
+        commandName: "save", abstract: "Take a snapshot of the store (etcd) and verify it.",
         discussion: "Example: glustercli cluster snapshot save")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
