@@ -44,7 +44,7 @@ def clean(name: str) -> None:
         host.run("systemctl", "stop", *units)
     except host.Failure as error:
         # systemd rejects this during a shutdown. The fence has killed the servers in any case.
-        host.log("failed to stop the servers", error=error)
+        host.log("failed to stop the gateway's services", error=error)
     if os.path.exists(directory + "/address"):
         address = network.Address(host.read(directory + "/address"), "")
         address.drop()
@@ -180,7 +180,7 @@ class Agent:
     def _tick(self) -> None:
         self.ticked = host.now()
         if self.fence.has_fired:
-            raise host.Failure("the lease has expired")
+            raise host.Failure("this node did not renew its lease on the gateway address in time")
         self._follow_config()
         config = self.config
         failed = self._failed_exports(config)
@@ -206,7 +206,7 @@ class Agent:
         if (stamp.st_ino, stamp.st_mtime_ns) != (self._stamp.st_ino, self._stamp.st_mtime_ns):
             self._stamp, config = stamp, Config.load(self.name)
             if any(getattr(config, key) != getattr(self.config, key) for key in ("id", "node", "address", "interface")):
-                raise host.Failure("the gateway was replaced")
+                raise host.Failure("the gateway was recreated, or its address or interface changed")
             self.config = config
         self.volumes = {name: volume for name, volume in self.volumes.items() if not volume.is_finished}
         for name in {export["volume"] for export in self.config.exports} - set(self.volumes):
@@ -231,13 +231,13 @@ class Agent:
         if os.path.exists(host.BRICKD_STATE + "/maintenance"):
             return "maintenance", ""
         if self.newest_revision > config.revision:
-            return "outdated", "another node has a newer configuration"
+            return "outdated", "this node has not received the latest gateway configuration"
         checked, storage = self.storage_state
         problems = [
             "" if self.address.has_link() else f"interface {config.interface} is down",
             storage or ("shared storage is not responding" if host.now() - checked > LEASE_SECONDS else ""),
             *(server.problem for server in self.servers), self.election.problem,
-            "" if self._is_applied(config) else "applying the configuration"]
+            "" if self._is_applied(config) else "the gateway configuration is still being applied"]
         return next((("unready", problem) for problem in problems if problem), ("standby", ""))
 
     def _take_over(self, config: Config) -> None:
@@ -257,9 +257,11 @@ class Agent:
         for is_met, reason in (
             (state == "maintenance", "the node is in maintenance"),
             (not self.address.has_link(), f"interface {config.interface} is down"),
-            (self._count_failures() > self._failures, "a server failed"),
-            (timers["outdated"].seconds(state == "outdated") > GRACE_SECONDS, "the configuration is outdated"),
-            (timers["outranked"].seconds(is_outranked) > GRACE_SECONDS, "another node can serve all exports"),
+            (self._count_failures() > self._failures, "NFS-Ganesha, Samba or a volume mount failed"),
+            (timers["outdated"].seconds(state == "outdated") > GRACE_SECONDS,
+             "this node has not received the latest gateway configuration"),
+            (timers["outranked"].seconds(is_outranked) > GRACE_SECONDS,
+             "some exports have failed on this node, and another node can serve all of them"),
         ):
             if is_met:
                 raise host.Failure(reason)
@@ -361,7 +363,7 @@ class Agent:
             return
         lease.observe()
         if lease.is_superseded:
-            return self.request_exit("another node has taken the lease")
+            return self.request_exit("another node has taken over the gateway")
         lease.renew(self.config.revision)
         assert lease.deadline is not None
         self.fence.extend(lease.deadline)

@@ -39,7 +39,7 @@ class Fence:
         with self._lock:
             self._guard.stdin.write(line.encode() + b"\n")
             if not self._guard.stdout.read(1):
-                raise BrokenPipeError("the lease has expired")
+                raise BrokenPipeError("this node did not renew its lease on the gateway address in time")
 
 
 def guard() -> None:

@@ -124,12 +124,13 @@ class Volume:
         except OSError as error:
             if error.errno in (errno.ENOENT, errno.ENOTDIR, errno.ELOOP):
                 self._unbind(export["id"])
-            return f"cannot open its directory: {error.strerror}"
+            return f"cannot open the exported directory: {error.strerror}"
         try:
             inode = os.fstat(directory).st_ino
             if export["nfs"] and self._inodes.setdefault(export["id"], inode) != inode:
                 self._unbind(export["id"])
-                return "its directory was replaced; move the original back, or delete the export and create it again"
+                return ("the exported directory was replaced by another with the same name; "
+                        "move the original back, or delete the export and create it again")
             if export["smb"]:
                 self._bind(export["id"], directory)
         finally:

@@ -96,7 +96,7 @@ class Server:
         host.wait_until(
             lambda: address in network.listeners(self.port) or not host.is_alive(self.pid), START_SECONDS, 0.2)
         if address not in network.listeners(self.port):
-            raise host.Failure(f"it is not listening on port {self.port}")
+            raise host.Failure(f"the process is not listening on port {self.port}")
         self.served = self.probe(config)
 
     def _stop(self) -> None:
@@ -176,7 +176,7 @@ class Ganesha(Server):
         # Export 0 is the root of the pseudo file system.
         served = {export[0] for export in self._call("ExportMgr", "exportmgr", "ShowExports")[1]} - {0}
         if not served <= set(config.exports_for("nfs")):
-            raise host.Failure("a deleted export is still served")
+            raise host.Failure("the server is still serving a deleted export")
         return served
 
     def take_over(self, shared: str) -> None:
@@ -197,7 +197,7 @@ class Ganesha(Server):
                 return
             succeeded, message = self._call("admin", "admin", "grace", "s", "previous")
             if not succeeded:
-                raise host.Failure(f"cannot start the grace period: {message}")
+                raise host.Failure(f"cannot start the NFS grace period: {message}")
             # A client that does not return now must not reclaim after a later failover (RFC 8881, 8.4.3).
             for client in os.listdir(f"{shared}/v4recov"):
                 shutil.rmtree(f"{shared}/v4recov/{client}")

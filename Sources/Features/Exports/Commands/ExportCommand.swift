@@ -30,7 +30,7 @@ struct ExportCommand: AsyncParsableCommand {
 struct ExportFlags: ParsableArguments {
     @Option(help: "Allowed client addresses or subnets, separated by commas. Required for NFS.")
     var clients: [String] = []
-    @Flag(inversion: .prefixedNo, help: "Reject all changes.") var readOnly: Bool?
+    @Flag(inversion: .prefixedNo, help: "Make the export read-only.") var readOnly: Bool?
     @Flag(inversion: .prefixedNo, help: "NFS: treat root as an anonymous user.")
     var rootSquash: Bool?
     @Flag(inversion: .prefixedNo, help: "SMB: allow access without a password.") var guest: Bool?
@@ -63,7 +63,8 @@ struct ExportCreate: AsyncParsableCommand {
         commandName: "create", abstract: "Export a volume or a directory.",
         discussion: """
             Example: glustercli export create gv0 --gateway office --nfs --clients 192.168.7.0/24
-            A missing directory is created. The volume's network timeouts are shortened to 5 s.
+            The directory is created if it does not exist. For faster failover, the volume's TCP \
+            timeouts are shortened to 5 s, unless you have set them yourself.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -20,7 +20,7 @@ struct SMBUserCommand: AsyncParsableCommand {
         _ verb: String, _ common: CommonOptions, _ change: ChangeOptions,
         _ request: (_ password: String) throws -> APIRequest<SMBUserInfo>
     ) async throws {
-        try common.refuseKey(because: "the store would keep a digest of the password")
+        try common.refuseKey(because: "a hash of the password would be saved with the key")
         let request = try request(password())
         if change.dryRun { return try await common.plan(request) }
         let info = try await common.client.send(request).value
@@ -51,7 +51,7 @@ struct SMBUserCreate: AsyncParsableCommand {
         commandName: "create", abstract: "Create an SMB user on all gateways.",
         discussion: """
             Example: glustercli smb-user create ann --uid 1000 < password.txt
-            The user gets no account on the nodes.
+            No Unix account is created on the nodes.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -81,8 +81,8 @@ struct ExportAdmission: Admission {
         guard exports.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "cannot hide the snapshots of volume \(old.name): "
-                    + "they are needed for SMB Previous Versions on \(exports.listed); "
+                "cannot disable or rename the .snaps directory of volume \(old.name): "
+                    + "it provides Windows Previous Versions for \(exports.listed); "
                     + "run glustercli export set NAME --no-previous-versions first")
         }
     }

@@ -99,7 +99,8 @@ extension ExportChange {
             throw GD2Error(.invalid, "\(refusal): pass --nfs, --smb or both")
         }
         guard !volume.isSharedStorage else {
-            throw GD2Error(.invalid, "\(refusal): it holds the gateways' own state")
+            throw GD2Error(
+                .invalid, "\(refusal): gateways keep their own state on this shared storage volume")
         }
         if let other = old.exports[export.name.key] {
             throw GD2Error(
@@ -148,13 +149,13 @@ extension ExportChange {
         )
         if !outer.isEmpty {
             plan.notes.append(
-                "clients of \(outer.listed) can also access these files, "
-                    + "and this export's restrictions do not apply to them")
+                "these files are also available through \(outer.listed), "
+                    + "so clients can bypass this export's restrictions")
         }
         if !inner.isEmpty {
             plan.notes.append(
-                "this export includes the files of \(inner.listed), "
-                    + "whose restrictions do not apply to this export's clients")
+                "clients can bypass the restrictions of \(inner.listed), "
+                    + "because this export includes the same files")
         }
     }
 
@@ -201,7 +202,7 @@ extension ExportChange {
         // Ganesha cannot parse these prefix lengths (config_parsing/conf_lex.l, `CIDR`).
         try require(
             !export.nfs || !export.clients.contains { (100..<128).contains($0.length) },
-            "NFS-Ganesha does not support prefix lengths from 100 to 127; "
+            "NFS-Ganesha does not support IPv6 subnets from /100 to /127; "
                 + "list the client addresses individually")
         try require(export.nfs || !export.rootSquash, "--root-squash applies only to NFS")
         try require(
@@ -211,7 +212,8 @@ extension ExportChange {
         let host = try old.gateway(export.gateway.key).address.host
         try require(
             export.clients.isEmpty || export.clients.contains { $0.address.isIPv4 == host.isIPv4 },
-            "no client address uses the same IP version as the gateway address \(host)")
+            "--clients must include an address of the same IP version (IPv4 or IPv6) "
+                + "as the gateway address \(host)")
     }
 
     private mutating func requireDirectory(of export: Export, on node: PeerID, or refusal: String)
@@ -231,7 +233,7 @@ extension ExportChange {
         case .success(.missing):
             describe(
                 .create, "volume/\(export.volume)", "directory \(export.source) would be created")
-            plan.notes.append("\(export.source) is a new directory")
+            plan.notes.append("\(export.source) is a new directory, so the export is empty")
             preparations.append { [core] _ in
                 try core.requireAll(
                     await core.perform(GatewayCalls.makeDirectory, directory, on: [node]),

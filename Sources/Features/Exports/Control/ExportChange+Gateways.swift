@@ -137,7 +137,8 @@ extension ExportChange {
         for name in names {
             let peer = try await core.peer(name)
             guard !peer.isWitness, !peers.contains(where: { $0.id == peer.id }) else {
-                let cause = peer.isWitness ? "is a witness" : "is listed twice"
+                let cause =
+                    peer.isWitness ? "is a witness and cannot run a gateway" : "is listed twice"
                 throw GD2Error(.invalid, "\(refusal): \(peer.name) \(cause)")
             }
             peers.append(peer)
@@ -178,7 +179,8 @@ extension ExportChange {
         let unsafe = GD2Error(
             .conflict,
             "\(refusal): the shared storage volume needs bricks on three nodes and a majority "
-                + "quorum, so that two nodes cannot both become active during a network partition")
+                + "quorum; otherwise, two nodes could take the gateway address at the same time "
+                + "during a network partition")
         let existing = try await core.sharedStorage()
         if let volume = existing {
             guard FailoverOptions.hasMajorityQuorum(volume) else { throw unsafe }
@@ -230,7 +232,7 @@ extension GatewaySite {
             throw GD2Error(
                 .conflict,
                 "another service is listening on port \(port) on all addresses; "
-                    + "stop it with systemctl disable --now \(units)")
+                    + "stop and disable \(units) (systemctl disable --now UNIT)")
         }
     }
 }

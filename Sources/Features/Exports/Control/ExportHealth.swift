@@ -68,7 +68,7 @@ enum ExportHealth {
         return volumes.map {
             FeatureFinding(
                 code: "GATEWAY_DEGRADED", isError: false, volume: $0,
-                why: "in gateway \(name), " + unfit.map(\.summary).joined(separator: ", "),
+                why: "gateway \(name) is degraded: " + unfit.map(\.summary).joined(separator: ", "),
                 next: "check these nodes, which cannot take over until they are fixed",
                 command: show)
         }
@@ -82,7 +82,7 @@ enum ExportHealth {
             FeatureFinding(
                 code: "FAILOVER_SLOW", isError: false, volume: volume.name,
                 why: "the volume's TCP timeouts are too long, "
-                    + "so a node failure can stall a gateway",
+                    + "so NFS and SMB clients can stall when a node fails",
                 next: "shorten the timeouts with this command, "
                     + "then move each gateway to another node to apply the new timeouts",
                 command: "glustercli volume set \(volume.name) " + pairs.joined(separator: " "))

@@ -48,8 +48,8 @@ extension ExportChange {
         }
         if changes.keys.contains(where: FailoverOptions.timeouts.keys.contains) {
             plan.notes.append(
-                "new connections to the bricks of volume \(volume.name) "
-                    + "will time out if a node is unresponsive for 5 s")
+                "for faster failover, all new connections to volume \(volume.name) "
+                    + "will use a TCP timeout of 5 s")
         }
         preparations.append { [core] in try await core.setOptions(changes, of: volume, for: $0) }
     }

@@ -19,7 +19,8 @@ struct GatewayState {
                 case .failure(let error): GatewayReport(.unknown, problem: error.message)
                 case .success(let reports):
                     reports["\(gateway.name)"]
-                        ?? GatewayReport(.stopped, problem: "the gateway is not configured")
+                        ?? GatewayReport(
+                            .stopped, problem: "the gateway is not configured on this node")
                 }
             }
             return GatewayState(gateway: gateway, reports: reports)
@@ -42,7 +43,7 @@ struct GatewayState {
             let failed = report.failedExports.min { $0.key < $1.key }
             info.problem = report.problem ?? failed.map { "export \($0): \($1)\(more)" }
             if report.revision > gateway.revision, info.problem == nil {
-                info.problem = "its configuration is newer than the store's"
+                info.problem = "this node has a newer gateway configuration than the cluster store"
             }
             return info
         }

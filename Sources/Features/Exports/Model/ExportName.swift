@@ -80,7 +80,7 @@ package struct FloatingAddress: Hashable, Sendable, CustomStringConvertible, Cod
             throw GD2Error(
                 .invalid,
                 "\(refusal): expected a unicast host address, "
-                    + "followed by the prefix length of the nodes' subnet")
+                    + "followed by the subnet's prefix length, such as 192.168.7.50/24")
         }
         (self.host, self.subnet) = (host, subnet)
     }

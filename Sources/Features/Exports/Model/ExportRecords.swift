@@ -181,7 +181,7 @@ package struct ExportRecords: Hashable, Sendable {
             try add("gateway/", gateways, old.gateways)
             try add("export/", exports, old.exports)
             try add("user/", users, old.users)
-        } catch { throw GD2Error(.internal, "cannot encode the records of exports") }
+        } catch { throw GD2Error(.internal, "cannot encode the export configuration") }
         return changes
     }
 }

@@ -103,7 +103,9 @@ enum GatewayHandlers {
             }
             guard next >= 0 else {
                 guard errno == ELOOP || errno == ENOTDIR else { throw path.failure() }
-                throw GD2Error(.invalid, "\(part) in \(path) is a file or a symbolic link")
+                throw GD2Error(
+                    .invalid,
+                    "\(part) in \(path) must be a directory, not a file or a symbolic link")
             }
             close(current)
             current = next

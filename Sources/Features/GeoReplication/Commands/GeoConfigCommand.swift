@@ -18,7 +18,8 @@ struct GeoConfigCommand: AsyncParsableCommand {
     @OptionGroup var session: SessionArguments
     @Argument(help: "The option to change.") var name: String?
     @Argument(help: "The new value.") var text: String?
-    @Option(help: "The new value, if it begins with a hyphen.") var value: String?
+    @Option(help: "The new value. Use this form if the value begins with a hyphen.")
+    var value: String?
     @Flag(help: "Reset the option to its default.") var reset = false
 
     func validate() throws {

@@ -12,8 +12,10 @@ struct GeoFailbackCommand: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli geo-replication failback copy h1::gv0
-            Run this command at the secondary site. Near the end, the volume becomes read-only and \
-            returns to being a secondary. If the command is interrupted, run it again to resume.
+            Run this command at the secondary site. Specify the local volume first, then the \
+            original primary volume. Clients can write to the local volume until the final pass, \
+            when it becomes a read-only secondary again.
+            If the command is interrupted, run it again to resume.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -21,6 +21,6 @@ struct GeoReplicationCommand: AsyncParsableCommand {
 
 /// The arguments that identify a session.
 struct SessionArguments: ParsableArguments {
-    @Argument(help: "The volume's name.", completion: .volumes) var volume: String
-    @Argument(help: "The secondary volume, as HOST::VOLUME.") var remote: String
+    @Argument(help: "The volume in this cluster.", completion: .volumes) var volume: String
+    @Argument(help: "The volume at the other site, as HOST::VOLUME.") var remote: String
 }

@@ -66,7 +66,7 @@ struct GeoDeleteCommand: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var session: SessionArguments
-    @Flag(help: "Reset the sync time, so that a new session to this secondary compares all files.")
+    @Flag(help: "Force a full resync if the session is created again.")
     var resetSyncTime = false
 
     func run() async throws {

@@ -12,7 +12,7 @@ import Synchronization
 final class ActiveWorkers: Sendable {
     var reconciler: ControlReconciler {
         .periodic(
-            "geo-failover", summary: "Chooses the active geo-replication worker for each set."
+            "geo-failover", summary: "Chooses the active geo-replication worker for each subvolume."
         ) {
             try await self.run(on: $0, $1)
         }

@@ -35,7 +35,8 @@ enum GeoKeyRoutes {
                 return DryRunInfo(changes: [
                     PendingChange(
                         .set, "ssh-key/\(call.volume)",
-                        "\(count == 1 ? "a key" : "\(count) keys") would be accepted on all nodes")
+                        "\(count == 1 ? "an SSH key" : "\(count) SSH keys") "
+                            + "would be authorized on all nodes")
                 ])
             },
             answer: { keys, call, core in try await accept(keys, call, core) }),

@@ -84,8 +84,8 @@ package struct GeoSessions: Hashable, Sendable, Codable {
         let sessions = GeoSessions(of: volume)
         if sessions.isUnreadable == true {
             return volumeOptions.mapValues { _ in
-                "geo-replication may require this option "
-                    + "(gd2 cannot read the volume's geo-replication sessions to check)"
+                "the volume's geo-replication sessions cannot be read, "
+                    + "and they may require this option"
             }
         }
         guard let session = sessions.all.first else { return [:] }

@@ -48,7 +48,9 @@ enum SiteHandlers {
     ) async throws(GD2Error) -> RemoteVolume {
         guard let volume = await node.volume(visit.volume) else {
             throw GD2Error(
-                .notFound, "the node has not loaded volume \(visit.volume) yet; try again")
+                .notFound,
+                "the node has not received the configuration of volume \(visit.volume) yet; "
+                    + "try again")
         }
         try await installKey(of: volume, on: node)
         let remote = try RemoteAddress(visit.address)
@@ -71,8 +73,9 @@ enum SiteHandlers {
             throw GD2Error(
                 .conflict,
                 "gsyncd on \(remote.host) fails with Python 3.12 and later; "
-                    + "run glustercli geo-replication accept again on the secondary cluster, "
-                    + "or see \"A site with glusterd\" in docs/operators/geo-replication.md")
+                    + "to install a workaround, run glustercli geo-replication accept again "
+                    + "at the secondary site (if that site runs glusterd, "
+                    + "see docs/operators/geo-replication.md)")
         }
         var why = run.transcript.nonEmptyLines.last.map(String.init)
         if why?.hasSuffix(".") == true { why?.removeLast() }

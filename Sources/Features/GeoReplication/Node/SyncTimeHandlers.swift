@@ -23,8 +23,8 @@ enum SyncTimeHandlers {
             guard !ChangelogIndex(of: brick).isEmpty else {
                 throw GD2Error(
                     .conflict,
-                    "the changelog of brick \(brick.path) has not rolled over since the failover; "
-                        + "try again in 15 s"
+                    "brick \(brick.path) has not finished writing its first changelog "
+                        + "since the failover; try again in 15 s"
                 )
             }
             let value = withUnsafeBytes(of: time) { Array($0) }

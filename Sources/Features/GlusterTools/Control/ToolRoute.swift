@@ -40,7 +40,8 @@ enum ToolRoute {
         if ToolRunReq.printsKeys(signed.arguments) {
             for message in outputs.compactMap(\.output) {
                 let collected = await core.perform(ToolCalls.collect, message, on: [own])
-                try core.requireAll(collected, or: "cannot verify a node's keys")
+                try core.requireAll(
+                    collected, or: "cannot verify the SSH public keys that a node returned")
             }
         }
         // The tool's program exits with 0 even if it fails (cliutils.py, `node_output_notok`).
@@ -67,7 +68,8 @@ enum ToolRoute {
             }
         }
         for peer in waiting {
-            results[peer] = .failure(GD2Error(.conflict, "the program is still running"))
+            results[peer] = .failure(
+                GD2Error(.conflict, "timed out waiting for the command, which is still running"))
         }
         return results
     }

@@ -23,7 +23,7 @@ package enum ToolCommand: Hashable, Sendable {
         guard let forms = Self.forms[name] else {
             throw GD2Error(
                 .invalid,
-                "gsync peer_\(name) command not found. gd2 runs only "
+                "gsync peer_\(name) command not found. gd2 supports only these programs: "
                     + Self.forms.keys.sorted().joined(separator: ", "))
         }
         let isValid = forms.contains { form in

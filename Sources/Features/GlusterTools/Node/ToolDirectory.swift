@@ -25,7 +25,7 @@ struct ToolDirectory {
             status.st_mode & 0o022 == 0
         else { throw GD2Error(.invalid, "\(path) must be a regular file that only root can write") }
         guard Int64(status.st_mtim.tv_sec) >= sinceMs / 1_000 else {
-            throw GD2Error(.invalid, "\(path) has expired; run the command again")
+            throw GD2Error(.invalid, "the request in \(path) has expired; run the command again")
         }
         guard status.st_size <= limit,
             let bytes = try DurableFile.read("/proc/self/fd/\(file)", atMost: limit),

@@ -37,7 +37,9 @@ struct ToolOrder: Sendable, Codable {
 
     /// Signs the command that root has prepared under `id`.
     static func sign(_ id: String, on node: any NodeTools) async throws -> ToolCalls.Signed {
-        guard let id = TransactionID(id) else { throw GD2Error(.invalid, "the ID must be a UUID") }
+        guard let id = TransactionID(id) else {
+            throw GD2Error(.invalid, "the command ID must be a UUID")
+        }
         let now = ServiceClock.system.unixMs()
         // Otherwise, gd2-rest could replay a leftover command after its results have expired.
         let prepared = try spool.read(
@@ -62,7 +64,7 @@ struct ToolOrder: Sendable, Codable {
     static func collect(_ message: String, on node: any NodeTools) async throws {
         let (reply, signer) = try await verify(message, on: node)
         guard reply.arguments == outputArguments else {
-            throw GD2Error(.invalid, "the message is not a command's output")
+            throw GD2Error(.invalid, "unexpected response from a node: expected command output")
         }
         let prefix = ToolRunReq(id: "\(reply.id)").verifiedPrefix
         try spool.write(reply.contents, to: "\(prefix)\(signer)")

@@ -8,7 +8,8 @@ extension API {
         "ImportVolumes", .post, "/v1/import/volumes", "Import volumes from glusterd's files.",
         defaultBody: ImportVolumesReq(volumes: []), traits: [.besideGlusterd])
     public static let importBegin = APIRoute<Void, ImportNodeReq, Void>(
-        "ImportBegin", .post, "/v1/import/begin", "Begin an import and freeze the configuration.",
+        "ImportBegin", .post, "/v1/import/begin",
+        "Begin an import, and block configuration changes.",
         traits: [.besideGlusterd])
     public static let importStart = APIRoute<Void, ImportNodeReq, Void>(
         "ImportStart", .post, "/v1/import/start",

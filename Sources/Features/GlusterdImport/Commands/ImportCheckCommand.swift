@@ -14,8 +14,8 @@ struct ImportCheckCommand: AsyncParsableCommand {
               glustercli import check -o json
             Reads glusterd's files on all nodes and changes nothing. It also warns about \
             settings, scripts and services that will stop working with gd2.
-            Exit status: 0 if there are no problems, 1 if there are errors or warnings. Other \
-            values are the same as for all commands. docs/operators/import.md explains each \
+            Exit status: 0 if there are no problems, 1 if there are errors or warnings. Any other \
+            status means that the check could not run. docs/operators/import.md explains each \
             finding code.
             """)
     @OptionGroup var common: CommonOptions

@@ -10,7 +10,8 @@ struct ImportFinishCommand: AsyncParsableCommand {
             Example:
               glustercli import finish
             Moves glusterd's files to /var/lib/glusterd/imported on all nodes. Nodes cannot \
-            return to glusterd afterwards, and gd2 maintains the files that hook scripts read.
+            return to glusterd afterwards. From then on, gd2 updates the files in \
+            /var/lib/glusterd that hook scripts read.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -12,12 +12,12 @@ struct ImportStartCommand: AsyncParsableCommand {
               glustercli import start --dry-run
               glustercli import start
             The import starts only if all volumes can be imported. Volumes cannot be changed \
-            until the last node is converted. If the command is interrupted, run it again. See \
+            until all nodes have moved to gd2. If the command is interrupted, run it again. See \
             docs/operators/import.md for the prerequisites.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Flag(help: "Convert all nodes at once, instead of only this node.") var all = false
+    @Flag(help: "Move all nodes to gd2 at once, instead of only this node.") var all = false
 
     func run() async throws {
         try await running {

@@ -24,8 +24,8 @@ struct RunningBricks {
             where records.runningBricks?.contains(brick.path) == true {
                 return .volume(
                     .notPossible, "\(volume.name)",
-                    "glusterd's process for brick \(peer.name):\(brick.path) is still running, and "
-                        + "gd2 already serves other volumes on that node",
+                    "brick \(peer.name):\(brick.path) is still running, and gd2 cannot take over "
+                        + "a running brick on a node where it already serves other volumes",
                     next: "find the brick's process ID, then stop that process",
                     "pgrep -a glusterfsd")
             }

@@ -10,9 +10,10 @@ struct VolumeClearLocks: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli volume clear-locks gv0 /vm/db.img kind granted posix
-            After the path, specify "kind", then blocked, granted or all, then posix [RANGE], \
-            inode [RANGE] or entry [NAME]. Use glustercli volume statedump to find the locks and \
-            their ranges. The lock holder is not notified, and may corrupt the file if it resumes.
+            After the path, specify the locks in this form:
+              kind {blocked|granted|all} {posix [RANGE]|inode [RANGE]|entry [NAME]}
+            Use glustercli volume statedump to find the locks and their ranges. The client that \
+            held the locks is not notified, and may corrupt the file if it resumes.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

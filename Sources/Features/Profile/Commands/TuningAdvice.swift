@@ -90,15 +90,16 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
         case .unknown:
             verdict = .tooLittleData
             reasons.append(
-                "at least \(ProfileSummary.minimumOperations) file operations are needed, "
-                    + "but the busiest brick recorded only \(summary.busiestOperations)")
+                "tuning advice requires at least \(ProfileSummary.minimumOperations) file "
+                    + "operations, but the busiest brick recorded only \(summary.busiestOperations)"
+            )
         case .smallFiles, .mixed:
             considerCache(cache, options, cacheablePercent: summary.cacheablePercent)
         case .vmImages:
             reasons.append(
-                "no option group improved random I/O in gd2's benchmark; "
-                    + "the virt group caused 6% more requests to the bricks, "
-                    + "and the db-workload group did not reduce the number of requests")
+                "no option group improved random I/O in gd2's benchmark: "
+                    + "requests to the bricks rose by 6% with the virt group, "
+                    + "and did not drop with the db-workload group")
             guard options["features.shard"] != "on" else { return }
             caveats.append(
                 "the virt and distributed-virt groups also enable sharding, which lets VM images "
@@ -106,9 +107,9 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
                     + "sharding later makes those files unreadable")
         case .largeFiles:
             reasons.append(
-                "no option group improved sequential I/O in gd2's benchmark; "
-                    + "the virt group caused 79% more requests to the bricks, "
-                    + "and the db-workload group did not reduce the number of requests")
+                "no option group improved sequential I/O in gd2's benchmark: "
+                    + "requests to the bricks rose by 79% with the virt group, "
+                    + "and did not drop with the db-workload group")
         }
     }
 
@@ -140,7 +141,7 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
     private static func blocker(
         _ group: [OptionGroupInfo.Option], disabled: [String], _ options: [String: String]
     ) -> String? {
-        if group.isEmpty { return "this cluster has no group \(cache)" }
+        if group.isEmpty { return "option group \(cache) does not exist in this cluster" }
         if options["features.shard"] == "on" {
             return "the \(cache) group has not been benchmarked on sharded volumes"
         }
@@ -160,9 +161,9 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
             undo = "glustercli volume set \(volume) profile.\(Self.cache) off"
         }
         reasons.append(
-            "in gd2's benchmark, the \(Self.cache) group reduced the number of requests "
-                + "from 618 to 3 for a repeated stat of 200 files, "
-                + "and by 8% for the whole small-file workload")
+            "in gd2's benchmark, the \(Self.cache) group cut requests to the bricks "
+                + "by 8% on a small-file workload; "
+                + "repeating a stat of 200 files took 3 requests instead of 618")
         caveats += [
             "the group helps only if clients access the same files again within 10 min; "
                 + "the profile does not show whether they do",
@@ -180,7 +181,8 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
     {
         if options["performance.nl-cache"] == "on" {
             caveats.append(
-                "performance.nl-cache is on, which can hide a file that another client has renamed")
+                "performance.nl-cache is on, so a client may not see a file "
+                    + "that another client has renamed")
         }
         if options["features.shard"] == "on" {
             caveats.append("leave features.shard on: existing files cannot be read without it")

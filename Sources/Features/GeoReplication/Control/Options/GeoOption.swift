@@ -51,7 +51,10 @@ enum GeoOption {
         "secondary-gluster-command-dir": (programs, "/usr/sbin"), "remote-gsyncd": (gsyncd, ""),
         "use-meta-volume": (.managed, "true"), "access-mount": (.managed, "true"),
         "secondary-access-mount": (.managed, "true"),
-        "sync-method": (.fixed(reason: "tarssh needs a key that can write to any path"), "rsync"),
+        "sync-method": (
+            .fixed(reason: "tarssh would let the SSH key write anywhere on the secondary nodes"),
+            "rsync"
+        ),
         "change-detector": (.fixed(reason: "xsync misses deletions and renames"), "changelog"),
     ]
 

@@ -21,8 +21,8 @@ enum SecondaryContents {
             throw GD2Error(
                 .conflict,
                 "\(refusal): cannot check that the secondary volume is empty (\(error.message)); "
-                    + "allow this site to mount that volume, "
-                    + "or confirm that it is empty and add --force")
+                    + "allow this cluster's nodes to mount the secondary volume, "
+                    + "or add --force if you are sure that it is empty")
         }
         let examples = names.map(\.debugDescription).joined(separator: ", ")
         guard names.isEmpty || isForced else {

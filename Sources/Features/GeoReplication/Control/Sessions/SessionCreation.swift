@@ -24,8 +24,8 @@ struct SessionCreation {
         if spec.isFailback == true, GeoSessions(of: volume).isPromoted != true {
             throw GD2Error(
                 .conflict,
-                "cannot fail back volume \(volume.name): no failover took place, so changes "
-                    + "to this volume were not tracked; to copy all its files instead, "
+                "cannot fail back volume \(volume.name): no failover took place, so there are "
+                    + "no recorded changes to copy back; to copy the whole volume, "
                     + "geo-replicate it to an empty volume"
             )
         }

@@ -16,8 +16,8 @@ enum SessionHealth {
                     "the volume's geo-replication settings are corrupt, "
                     + "or were saved by a newer version of gd2",
                 next:
-                    "upgrade this node if other nodes run a newer version, or restore a store "
-                    + "snapshot",
+                    "if other nodes run a newer version, upgrade this node; otherwise, "
+                    + "restore the cluster configuration from a store snapshot",
                 command: "glustercli cluster snapshot list")
         }
         let volumes = all.filter {

@@ -61,13 +61,13 @@ struct HostCheck {
         return left.sorted { $0.key < $1.key }.map { key, value in
             guard key != "nfs-ganesha" else {
                 return Self.warning(
-                    .ganesha, "gd2 does not manage NFS-Ganesha's exports or its HA cluster",
+                    .ganesha, "gd2 will not manage your existing NFS-Ganesha exports or HA cluster",
                     next: "check the HA cluster, and plan to manage Pacemaker "
                         + "and the export files manually after the import",
                     "pcs status")
             }
             return Self.warning(
-                .clusterOptionLeft, "cluster option \(key) is not imported",
+                .clusterOptionLeft, "cluster option \(key) will not be imported",
                 next: "set it again after the import", "glustercli volume set all \(key) \(value)")
         }
     }
@@ -135,7 +135,7 @@ struct HostCheck {
             )
         case .group:
             return warning(
-                .groupLeft, "option group \(detail) is not imported",
+                .groupLeft, "option group \(detail) will not be imported",
                 "create the group in gd2 if it does not exist yet",
                 "glustercli volume group create \(detail) --file \(path)")
         case .encryption:
@@ -148,7 +148,9 @@ struct HostCheck {
             let names = volumes.filter(\.isExportedByNFS).map(\.info.name)
             guard !names.isEmpty else { return nil }
             return warning(
-                .nfsServer, "gd2 has no NFS server, so NFS mounts of \(Self.list(names)) will fail",
+                .nfsServer,
+                "gd2 does not run Gluster NFS (gNFS), "
+                    + "so NFS mounts of \(Self.list(names)) will fail",
                 "check which clients use NFS, and move them to NFS-Ganesha before the import",
                 "showmount -a \(node)")
         case .unreadable:

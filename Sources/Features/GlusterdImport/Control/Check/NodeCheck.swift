@@ -81,8 +81,8 @@ struct NodeCheck: Sendable {
             .node(
                 .nodeMissing, name,
                 "the node is a glusterd peer, but has not joined the gd2 cluster",
-                next: "install gd2 on \(name), then run this command on a gd2 node "
-                    + "to get the join command for \(name)",
+                next: "install gd2 on \(name) and add it to the cluster; "
+                    + "to get a join token, run this command on an existing gd2 node",
                 "glustercli peer token create", isError: false)
         }
     }

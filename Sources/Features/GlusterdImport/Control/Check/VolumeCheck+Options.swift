@@ -20,7 +20,7 @@ extension VolumeCheck {
             finding(
                 .protectionLost,
                 "the import would drop an option that protects the volume's files: \(reason)",
-                next: "check the option's value, then correct it or reset it if it is not needed",
+                next: "check and correct the value, or reset the option if you do not need it",
                 "gluster volume get \(name) \(key)")
         }
         let others = sorted.filter { !protects($0.key) }.map(\.value)

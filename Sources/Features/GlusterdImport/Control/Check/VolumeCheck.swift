@@ -29,7 +29,7 @@ struct VolumeCheck: Sendable {
                 finding(
                     .copiesDiffer,
                     "its configuration differs between \(there) and \(here) (\(keys)), "
-                        + "which makes glusterd reject the peer",
+                        + "which causes the Peer Rejected state in glusterd",
                     next: isTie
                         ? "check which node has the correct configuration, then stop glusterd "
                             + "and copy that node's /var/lib/glusterd/vols/\(name) "
@@ -110,7 +110,7 @@ extension LegacyVolume {
     func differences(from other: LegacyVolume) -> [String] {
         let keys = Set(values.keys).union(other.values.keys)
             .filter { values[$0] != other.values[$0] }.sorted()
-        let all = keys + (bricks == other.bricks ? [] : ["its bricks"])
-        return all.isEmpty ? ["its user name or password"] : all
+        let all = keys + (bricks == other.bricks ? [] : ["brick list"])
+        return all.isEmpty ? ["internal user name or password"] : all
     }
 }

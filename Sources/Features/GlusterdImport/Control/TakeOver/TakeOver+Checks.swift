@@ -25,10 +25,11 @@ extension TakeOver {
             } + volumes.flatMap(\.findings).filter { $0.severity == "error" }
         if let first = inTheWay.first {
             let object = first.name.map { "\(first.kind) \($0): " } ?? ""
-            let more = inTheWay.count > 1 ? "; \((inTheWay.count - 1).counted("more finding"))" : ""
+            let more =
+                inTheWay.count > 1 ? " for \((inTheWay.count - 1).counted("more problem"))" : ""
             throw refusal(
-                "\(object)\(first.why); \(first.next) (\(first.command))\(more); see glustercli "
-                    + "import check"
+                "\(object)\(first.why); \(first.next) (\(first.command)); "
+                    + "see glustercli import check\(more)"
             )
         }
         let own = try await core.volumes()
@@ -37,8 +38,8 @@ extension TakeOver {
             $0.head.state == .started && $0.topology.bricks.contains { new.contains($0.peer) }
         }) {
             throw refusal(
-                "gd2 already serves volume \(used.name) on these nodes; use glustercli import "
-                    + "volumes instead"
+                "a live import is not possible, because gd2 already serves volume \(used.name) "
+                    + "on these nodes; use glustercli import volumes instead"
             )
         }
         if isMixed, let name = changed(own.filter { $0.head.credentials != nil }) {
@@ -71,7 +72,7 @@ extension TakeOver {
         {
             throw refusal(
                 "volume \(name) has changed since the import and no longer matches glusterd's "
-                    + "files; undo the change first"
+                    + "files; undo the change before you roll back"
             )
         }
         try await checkQuorum()
