@@ -18,7 +18,8 @@ package struct DockerConfiguration: DaemonConfiguration {
     package static let meanings = RESTVolumes.meanings.merging([
         "socket": "Path of the plugin's socket, used if systemd does not provide one.",
         "state-directory": "Directory in which the plugin keeps track of this host's volumes.",
-        "mount-directory": "Directory for mount points. Its contents must not survive a reboot.",
+        "mount-directory": "Directory for mount points. It must be on a file system that is "
+            + "cleared at boot, such as /run.",
         "log-directory": "Directory for the logs of GlusterFS clients.",
         "mount-wait-seconds":
             "Seconds (0 to 60) that a mount waits for an unavailable volume. "

@@ -80,7 +80,7 @@ struct UseMarks: Sendable {
         guard !others.isEmpty else { return }
         throw ClaimError(
             .refused,
-            "it is in use on \(others.joined(separator: ", ")); stop the containers there, or run "
-                + "gd2-docker release if that host is gone")
+            "the volume is in use on \(others.joined(separator: ", ")); stop the containers there "
+                + "or, if a host is permanently lost, run gd2-docker release VOLUME HOST")
     }
 }

@@ -86,7 +86,10 @@ extension VolumeDriver {
     private func mountOnce(_ name: String, id: String) async throws -> String {
         let volume = try await require(name)
         guard !volume.isHalfRemoved else {
-            throw ClaimError(.refused, "its removal was interrupted; remove it again")
+            throw ClaimError(
+                .refused,
+                "an earlier attempt to remove the volume was interrupted; "
+                    + "remove the volume again")
         }
         let (target, isFirst) = (mountPoint(name), try !isMounted(name))
         // The record comes first, so that `catchUp` finds whatever a kill leaves behind.

@@ -111,7 +111,10 @@ struct GlusterPrograms: Sendable {
             if port == nil, let brick = name.flatMap(PortEntry.brick(ofEncrypted:)),
                 case .port(.some) = ports.known(brick)
             {
-                refused.note(connection.peer, "brick \(brick) has no TLS port; restart the brick")
+                refused.note(
+                    connection.peer,
+                    "brick \(brick) has no TLS port because it was "
+                        + "started before TLS was enabled; restart the brick")
             }
             return PortmapMessage.portReply(port)
         }

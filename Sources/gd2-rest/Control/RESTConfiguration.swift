@@ -36,9 +36,9 @@ public struct RESTConfiguration: DaemonConfiguration {
             "Unix group whose members have full access through rest-socket. Root and the user "
             + "that runs gd2-rest always have full access.",
         "convergence-seconds":
-            "Seconds (1 to 600) to wait for the bricks when starting or stopping a volume. With "
-            + "a value above 60, the command reports a timeout after 60 seconds, but its job "
-            + "keeps waiting until this limit is reached (see glustercli job list).",
+            "Seconds (1 to 600) to wait for the bricks when starting or stopping a volume. The "
+            + "command itself times out after at most 60 seconds; a longer wait continues as "
+            + "a background job (see glustercli job list).",
         "tls-certificate":
             "PEM file with the HTTPS certificate. Requires tls-key. If empty, gd2-rest generates "
             + "a certificate. The file is read again on reload.",

@@ -40,8 +40,8 @@ final class CLIProgram: Sendable {
     private func reply(to request: CLIRequest?, from peer: RPCPeer) async -> [UInt8] {
         guard let request else {
             return CLIReply.failure(
-                "this gluster command is from GlusterFS, and is limited to read-only queries; "
-                    + "to make changes, run glustercli on a gd2 node")
+                "gd2 accepts only read-only queries from the original gluster command; to make "
+                    + "changes, run glustercli on a gd2 node")
         }
         let access: RemoteQueries = peer.isTrusted ? .all : setting
         guard access.allows(request) else {

@@ -47,8 +47,9 @@ struct CertificateRegistry: Sendable {
         guard state.revoked.count <= Limits.certificatesRevoked else {
             throw GD2Error(
                 .conflict,
-                "cannot revoke more than \(Limits.certificatesRevoked) certificates; rotate the "
-                    + "CA instead with glustercli certificate rotate-ca"
+                "cannot revoke more than \(Limits.certificatesRevoked) certificates; to "
+                    + "invalidate all existing certificates instead, rotate the CA with "
+                    + "glustercli certificate rotate-ca"
             )
         }
     }
@@ -76,11 +77,11 @@ struct CertificateRegistry: Sendable {
             let named = outdated.prefix(Limits.holdersNamed).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
-                "cannot finish the CA rotation: clients without a certificate from the new CA "
-                    + "would be locked out: \(named)"
+                "cannot finish the CA rotation: these clients have no certificate from the new CA "
+                    + "and would be locked out: \(named)"
                     + (outdated.count > Limits.holdersNamed ? " and others" : "")
-                    + "; run glustercli certificate create or revoke for each client, or use "
-                    + "--force to lock them out"
+                    + "; run glustercli certificate create for each client (or certificate revoke "
+                    + "if it is no longer needed), or use --force to lock them out"
             )
         }
         state.isRotating = false

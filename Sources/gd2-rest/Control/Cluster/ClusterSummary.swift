@@ -36,7 +36,7 @@ struct ClusterSummary {
         info.store = store.map(\.message) ?? "gd2-store is not responding"
         // With a single voter, gd2-store's own message is more specific.
         let isAlone = store?.available == false && info.quorum?.voters.count == 1
-        if isShort, !info.isWritable, !isAlone { info.store = "too few voters are reachable" }
+        if isShort, !info.isWritable, !isAlone { info.store = "too few etcd voters are reachable" }
         info.plan = members.flatMap { $0.plan.isEmpty ? nil : $0.plan }
         info.exchange = authorities?.exchange.map(CARotationInfo.init).flatMap { exchange in
             exchange.isRunning ? exchange : nil
@@ -155,8 +155,8 @@ struct ClusterSummary {
             let days = (authority.expires - now) / 86_400
             guard days < Limits.authorityEndDays else { return nil }
             let expiry = Diagnosis.expiry(inSeconds: authority.expires - now)
-            return "the CA for \(authority.use.rawValue) \(expiry); "
-                + "rotate it with glustercli cluster ca rotate"
+            return "the cluster's \"\(authority.use.rawValue)\" CA \(expiry); rotate it with "
+                + "glustercli cluster ca rotate"
         }
     }
 

@@ -105,8 +105,8 @@ struct LocalStore: Sendable {
         let names = unreachable.map { known.name(of: $0.peer) }.sorted()
         let reason =
             voters.count == 1
-            ? "the only voter, \(names[0]), is unreachable"
-            : "only \(up) of \(voters.count) voters \(up == 1 ? "is" : "are") reachable "
+            ? "the only etcd voter, \(names[0]), is unreachable"
+            : "only \(up) of \(voters.count) etcd voters \(up == 1 ? "is" : "are") reachable "
                 + "(quorum is \(needed); unreachable: \(names.joined(separator: ", ")))"
         return (reason + "; see glustercli cluster status", isCertain)
     }

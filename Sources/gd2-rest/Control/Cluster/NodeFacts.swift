@@ -72,8 +72,8 @@ extension SchemaInfo.Program {
         HealthFacts.Program(
             name: name, version: version,
             refusal: refused
-                ? "it supports \(BuildReport.schemas(lowest, newest)), but the store uses schema "
-                    + "\(schema)"
+                ? "the store's data format is schema \(schema), but this version supports only "
+                    + "\(BuildReport.schemas(lowest, newest))"
                 : nil)
     }
 }

@@ -20,16 +20,15 @@ struct RestorePreview {
         let unknown = "after the restore, run glustercli doctor to check for stopped volumes"
         guard let identity = view.identity else {
             return [
-                "this node has no copy of the cluster configuration "
-                    + "to compare with the snapshot; \(unknown)"
+                "cannot predict which volumes the restore would stop: this node has no copy of "
+                    + "the current cluster configuration; \(unknown)"
             ]
         }
         let volumes = state.volumes.values.filter { $0.head.snapshot == nil }
         let notes = volumes.sorted { $0.name < $1.name }.compactMap { volume in
             change(of: volume, view, identity.keys).map {
-                "volume \(volume.name) \($0) since the snapshot; "
-                    + "after the restore, the volume may be stopped until you run "
-                    + "glustercli volume attach \(volume.name)"
+                "volume \(volume.name) \($0) since the snapshot, so the restore may stop the "
+                    + "volume; to bring it back, run glustercli volume attach \(volume.name)"
             }
         }
         // Revision numbers are reused after a restore, so a later change can have a lower revision

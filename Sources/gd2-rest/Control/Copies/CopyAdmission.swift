@@ -93,10 +93,9 @@ struct CopyAdmission: Admission {
         if removal.sets.contains(where: { volume.raisedQuorum(of: $0) != nil }) {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) has new replicas that are still healing, "
-                    + "so stopping any brick in their replica set would block writes; "
-                    + "wait for the heal to finish "
-                    + "(glustercli wait volume \(volume.name) --for healed)")
+                "volume \(volume.name) has new replicas that are still healing, so stopping a "
+                    + "brick now would block writes; wait for the heal to finish (glustercli "
+                    + "wait volume \(volume.name) --for healed)")
         }
         try await WrittenFiles.check(removal, core)
     }

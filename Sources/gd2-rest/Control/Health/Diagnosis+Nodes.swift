@@ -41,10 +41,9 @@ extension Diagnosis {
             code: .peerUnreachable, severity: .error, object: .node(name),
             why: outage.summary(of: name) + cause,
             next:
-                "check that the node and its gd2-store service are running "
-                + "and that TCP port 24008 is reachable; "
-                + "if the node is permanently lost, use glustercli peer replace \(name) NEW-NODE; "
-                + "to see all nodes, run",
+                "check the node, its gd2-store service and TCP port 24008; if the node is "
+                + "permanently lost, use glustercli peer replace \(name) NEW-NODE; to see "
+                + "all nodes, run",
             command: "glustercli peer status")
     }
 
@@ -93,7 +92,7 @@ extension Diagnosis {
                 + "behind, so certificates are not valid yet and the store is unreachable; "
                 + "bricks and mounts keep working",
             next:
-                "set the clock and enable chrony or systemd-timesyncd; gd2 then recovers "
+                "set the clock and enable chrony or systemd-timesyncd, and gd2 will recover "
                 + "automatically; to check the clock, run",
             command: "timedatectl status")
     }
@@ -153,7 +152,7 @@ extension Diagnosis {
             code: .certificateExpires,
             severity: isOver || days < Limits.certificateErrorDays ? .error : .warning,
             object: .node(name),
-            why: "the node's certificate for \(certificate.use) "
+            why: "the node's internal TLS certificate \"\(certificate.use)\" "
                 + (isOver ? "has expired" : "expires in \(days.counted("day"))")
                 + "; it should have been renewed 30 days before expiry",
             next: "to find out why the renewal failed, check the log on \(name)",
@@ -170,8 +169,9 @@ extension Diagnosis {
         return Finding(
             code: .authorityEnds, severity: .warning, object: .cluster,
             why:
-                "the CA for \(authority.use) \(Self.expiry(inSeconds: authority.expires - now)), "
-                + "along with all certificates that it issued",
+                "the cluster's \"\(authority.use)\" CA "
+                + "\(Self.expiry(inSeconds: authority.expires - now)), along with all "
+                + "certificates that it issued",
             next: "to replace the cluster's CAs without downtime, run",
             command: "glustercli cluster ca rotate")
     }
@@ -181,8 +181,8 @@ extension Diagnosis {
         return Finding(
             code: .removedPeerHasKeys, severity: .warning, object: .node(removed.name),
             why:
-                "the node was removed, but its disk may still contain the cluster's CA keys; "
-                + "anyone with those keys can access etcd on TCP port 2380; "
+                "the node was removed, but its disk may still contain the cluster's CA keys, "
+                + "which give access to etcd on TCP port 2380 until the CAs are rotated; "
                 + "\(removed.why)\(waiting)",
             next: waiting.isEmpty
                 ? "wait for the CA rotation, or start it now with glustercli cluster ca rotate; "
@@ -225,7 +225,7 @@ extension Diagnosis {
 
     private func left(_ node: HealthFacts.Node) -> Finding? {
         guard !node.left.isEmpty else { return nil }
-        let text = node.left.map { "\($0.bricks.joined(separator: ", ")) of \($0.volume)" }
+        let text = node.left.map { "\($0.bricks.joined(separator: ", ")) of volume \($0.volume)" }
             .joined(separator: "; ")
         return Finding(
             code: .leftToClean, severity: .warning, object: .node(node.name),
@@ -265,8 +265,8 @@ extension Diagnosis {
             why:
                 "the node has no address in "
                 + "\(node.missingNetworks.count == 1 ? "network" : "networks") \(names); "
-                + "clients in that network are directed to the node's first address, "
-                + "which they may be unable to reach",
+                + "clients in that network are given the node's first listed address "
+                + "instead, and may be unable to reach it",
             next:
                 "assign the node an address in that network, or correct the network's subnets; to "
                 + "see the subnets, run",
@@ -280,12 +280,13 @@ extension Diagnosis {
         return Finding(
             code: .peerFenced, severity: .warning, object: .node(node.name),
             why:
-                "the node has missed changes to these volumes and must not serve them to clients "
-                + "until it catches up: \(text)",
+                "these volumes were changed while the node was fenced (declared down with "
+                + "--fence), so clients must not use the node until it has the new "
+                + "configuration: \(text)",
             next:
-                "before you start the node, make sure that it can reach the other nodes; "
-                + "it will then catch up automatically; "
-                + "if the node is permanently lost, remove it; for details, run",
+                "start the node only when it can reach the other nodes, so that it catches up "
+                + "automatically; if the node is permanently lost, remove it; for details, "
+                + "run",
             command: "glustercli peer show \(node.name)")
     }
 }

@@ -42,8 +42,8 @@ extension Diagnosis {
             why: "cannot read these etcd records, "
                 + "which are damaged or were written by a newer gd2 version: "
                 + named + (more > 0 ? " and \(more) more" : "")
-                + "; the affected objects are hidden and cannot be changed, but their bricks keep "
-                + "running",
+                + "; the volumes or other objects that they describe cannot be listed or changed, "
+                + "but bricks keep running",
             next:
                 "upgrade this node if other nodes run a newer version; "
                 + "otherwise restore the latest store snapshot (see docs/operators/recovery.md); "
@@ -81,9 +81,9 @@ extension Diagnosis {
             quorum.voters == 1
             ? "check gd2-etcd on the only etcd voter (journalctl -u gd2-etcd); "
                 + "to find that node, run"
-            : "bring the unreachable etcd voters back online; if they are permanently lost, "
-                + "use glustercli cluster recover as a last resort to continue with this node "
-                + "alone (see docs/operators/recovery.md); to list the voters, run"
+            : "bring the unreachable etcd voters back online; if they are permanently lost, the "
+                + "last resort is glustercli cluster recover, which makes this node the only "
+                + "voter (see docs/operators/recovery.md); to list the voters, run"
         return Finding(
             code: .noQuorum, severity: .error, object: .cluster,
             why:
@@ -113,7 +113,7 @@ extension Diagnosis {
             why: "\(status(of: quorum)); \(meaning)",
             next: (quorum.unreachable.isEmpty
                 ? "start the unreachable etcd voter"
-                : "start the unreachable node, or run systemctl status gd2-etcd on it")
+                : "start the unreachable node or, if it is running, check its gd2-etcd service")
                 + (hasSpare
                     ? "; if the node stays down, another node will replace it as an etcd voter"
                     : "")
@@ -199,8 +199,8 @@ extension Diagnosis {
                 "the cluster has two nodes and only one etcd voter; "
                 + "if that voter fails, you will not be able to change the configuration",
             next:
-                "add a third node, which can be a witness without bricks "
-                + "(see docs/operators/nodes.md); to create a join token, run",
+                "add a third node, which needs no bricks and can act just as a tiebreaker (see "
+                + "\"witness\" in docs/operators/nodes.md); to create a join token, run",
             command: "glustercli peer token create")
     }
 }

@@ -52,9 +52,9 @@ extension Diagnosis {
         return Finding(
             code: .volumeUnwritable, severity: .error, object: .volume(volume.name),
             why:
-                "a replica or disperse set is read-only or unavailable, because "
-                + "\(away.count) of its \(bricks.count) bricks \(away.count == 1 ? "is" : "are") "
-                + "offline or unreachable from this node (\(names))",
+                "files are read-only or unavailable because \(away.count) of the \(bricks.count) "
+                + "bricks that store them \(away.count == 1 ? "is" : "are") offline or "
+                + "unreachable from this node (\(names))",
             next:
                 "bring the nodes or bricks back online "
                 + "(writes require \(needed) of the \(bricks.count) bricks); "
@@ -95,10 +95,10 @@ extension Diagnosis {
         return Finding(
             code: .brickOffline, severity: .warning, object: .brick(place),
             why:
-                "this brick of volume \(volume.name) is stopped, "
-                + "and another brick in its set is on the same node",
-            next: "to keep the brick on this node, use glustercli volume reset-brick; "
-                + "to move it to another node for full redundancy, run",
+                "this brick of volume \(volume.name) is stopped, and is on the same node as "
+                + "another brick in its replica or disperse set",
+            next: "to start the brick where it is, use glustercli volume reset-brick; to move it "
+                + "to another node for full redundancy, run",
             command: "glustercli volume replace-brick \(volume.name) \(place) NODE:/PATH")
     }
 

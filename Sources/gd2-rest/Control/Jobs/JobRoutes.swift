@@ -130,7 +130,7 @@ struct JobRoutes: Sendable {
                 .cancel, "job/\(id)",
                 what
                     + (isWait
-                        ? "would stop waiting; the nodes would still apply the change"
+                        ? "would be cancelled, but the nodes would still apply the change"
                         : "would be rolled back"),
                 from: job.state.rawValue, to: "cancelled")
         ])
@@ -145,9 +145,8 @@ struct JobRoutes: Sendable {
                 error: JobRecord.Failure(
                     code: ErrorCode.conflict.rawValue,
                     message:
-                        "the job was cancelled by \(by) while waiting for the nodes; "
-                        + "\(object) is marked as \(verb), "
-                        + "and the nodes will still apply the change",
+                        "the job was cancelled by \(by), but the nodes will still apply the "
+                        + "change, because \(object) is already marked as \(verb)",
                     fields: ["job": job.id.description]),
                 atMs: Date.nowMs)
         }

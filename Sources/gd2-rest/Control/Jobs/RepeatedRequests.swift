@@ -114,7 +114,7 @@ struct RepeatedRequests: Sendable {
         [
             .reply(API.requestSucceeded) { call in
                 guard try await hasSucceeded(RequestKey.hash(call.query["key"] ?? "")) else {
-                    throw GD2Error(.notFound, "no request with this key has succeeded")
+                    throw GD2Error(.notFound, "no request with this idempotency key has succeeded")
                 }
                 return Reply()
             }
@@ -157,9 +157,9 @@ struct RepeatedRequests: Sendable {
 
     private static func unknownOutcome() throws -> StoredAnswer {
         let message =
-            "the outcome of the original request with this \(idempotencyHeader) is unknown, "
-            + "because it continued in the background; "
-            + "check the result with glustercli job list, or use a new key to repeat the request"
+            "the original request with this \(idempotencyHeader) may have continued in the "
+            + "background, so its outcome is unknown; check the result with glustercli job "
+            + "list, or use a new key to repeat the request"
         return try StoredAnswer(
             status: 409, json: ErrorResponse(errors: [ErrorResponse.Entry(message: message)]))
     }

@@ -11,9 +11,9 @@ extension NetworkMap {
         guard !volume.usesIPv6, volume.topology.thinArbiter == nil else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) uses IPv6 or a thin arbiter, "
-                    + "so its client.ssl and server.ssl options must be on "
-                    + "when network \"back\" (traffic between nodes) requires TLS"
+                "volume \(volume.name) uses IPv6 or a thin arbiter, so it cannot use TLS only "
+                    + "between nodes (network \"back\"); turn on client.ssl and server.ssl to "
+                    + "encrypt all of its traffic"
             )
         }
     }

@@ -82,8 +82,8 @@ struct NetworkSpec {
         guard !isBack || network.tls != .optional else {
             throw GD2Error(
                 .invalid,
-                "TLS cannot be optional on network \"back\", "
-                    + "because all nodes must use the same setting; use off or required"
+                "TLS cannot be optional on network \"back\", which carries the traffic between "
+                    + "nodes; set TLS to off or required"
             )
         }
         guard !isBack || network.hostName == nil else {
@@ -160,8 +160,8 @@ struct NetworkSpec {
         {
             throw GD2Error(
                 .conflict,
-                "cannot delete network \"back\": network \(other.name) requires TLS, so "
-                    + "traffic between nodes needs a separate network"
+                "cannot delete network \"back\": the nodes need a separate network for their own "
+                    + "traffic as long as network \(other.name) requires TLS"
             )
         }
         return map.networks.filter { $0 != network }

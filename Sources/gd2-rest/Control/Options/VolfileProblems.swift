@@ -40,8 +40,8 @@ struct VolfileProblems: Sendable {
 
     private static func finding(_ problem: VolfileProblem, others: Int) -> FindingInfo {
         let restart =
-            "stop and start the volume, "
-            + "or put each node into maintenance and take it out again, one node at a time"
+            "restart the volume's bricks (stop and start the volume, or use glustercli peer "
+            + "maintenance on one node at a time)"
         let next =
             switch problem.kind {
             case .rejected:

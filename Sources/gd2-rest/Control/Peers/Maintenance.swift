@@ -87,8 +87,8 @@ struct Maintenance {
     /// The store must stay writable when the node goes down.
     private func voterProblem(_ peer: Peer) async -> String? {
         guard let probed = await peers.local.patient.peers() else {
-            return "gd2-store did not report which voters are online, "
-                + "so gd2 cannot check whether etcd would keep quorum"
+            return "gd2-store did not report which etcd voters are online, so gd2 cannot check "
+                + "whether etcd would keep quorum"
         }
         guard probed[peer.id]?.role == .voter else { return nil }
         let voters = probed.values.filter { $0.role == .voter }
@@ -98,8 +98,9 @@ struct Maintenance {
         let needed = voters.count / 2 + 1
         guard left < needed, voters.count > 1 else { return nil }
         return
-            "the store would lose quorum (\(left.counted("other voter is", "other voters are")) "
-            + "reachable, but quorum requires \(needed))"
+            "the store would lose quorum "
+            + "(\(left.counted("other etcd voter is", "other etcd voters are")) reachable, "
+            + "but quorum requires \(needed))"
     }
 
     private func problems(of volume: Volume, _ peer: Peer, _ state: ClusterState) async -> [String]
@@ -120,8 +121,9 @@ struct Maintenance {
             let unknown = set.filter { $0.peer != peer.id && states.live[$0.peer] == nil }
                 .map { "; the state of \(state.place(of: $0)) is unknown" }.joined()
             return
-                "volume \(volume.name) would lose write quorum (the set \(bricks) would have "
-                + "\(left.counted("brick")) online, and needs \(needed)\(unknown))"
+                "volume \(volume.name) would lose write quorum (the brick set [\(bricks)] would "
+                + "have \(left.counted("brick")) online, but writes require "
+                + "\(needed)\(unknown))"
         }
         guard short.isEmpty else { return short }
         do {

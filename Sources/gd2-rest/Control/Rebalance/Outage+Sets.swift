@@ -16,7 +16,7 @@ extension Outage {
         guard let down = await unavailableSet(of: volume, core) else { return }
         throw GD2Error(
             .conflict,
-            "cannot migrate files of volume \(volume.name): a set of bricks is unavailable; "
+            "cannot migrate files of volume \(volume.name): part of the volume is unavailable; "
                 + "bring \(down.map(core.name(of:)).joined(separator: ", ")) back online first")
     }
 

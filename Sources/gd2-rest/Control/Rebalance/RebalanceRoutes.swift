@@ -130,8 +130,9 @@ enum RebalanceRoutes {
         guard volume.topology.subvolumes.count > 1 else {
             throw GD2Error(
                 .invalid,
-                "cannot rebalance volume \(volume.name): it has only one set of bricks; add "
-                    + "bricks first (glustercli volume add-brick)"
+                "cannot rebalance volume \(volume.name): it is not distributed, so there are no "
+                    + "other bricks to move files to; add bricks first (glustercli volume "
+                    + "add-brick)"
             )
         }
         try requireStarted(volume)

@@ -74,7 +74,7 @@ struct BrickSurvey: Sendable {
         -> SurveyedBrick.State
     {
         if state.peers[found.brick.peer]?.isUnderGlusterd == true {
-            return .unknown("glusterd manages \(found.node)")
+            return .unknown("\(found.node) is still managed by glusterd")
         }
         let report = report(of: found.brick, volume)
         guard hasAnswer else {

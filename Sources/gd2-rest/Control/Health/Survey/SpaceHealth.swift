@@ -114,9 +114,9 @@ enum SpaceHealth {
         else { return nil }
         return FeatureFinding(
             code: "SETS_UNEVEN", isError: false, volume: surveyed.volume.name,
-            why: "the fullest set of bricks is \(most)% full, "
-                + "but the emptiest is only \(least)% full",
-            next: "to spread the files over all sets, run",
+            why: "data is unevenly distributed: some bricks are \(most)% full, but others are "
+                + "only \(least)% full",
+            next: "to spread the files evenly across the bricks, run",
             command: "glustercli volume rebalance \(surveyed.volume.name) start")
     }
 
