@@ -30,8 +30,8 @@ package struct ClaimParameters: Hashable, Sendable {
             throw ClaimError(
                 .invalid,
                 "parameters \(key) and pool cannot be combined: "
-                    + "storage in a pool is a directory in the pool volume, "
-                    + "so it always has that volume's layout")
+                    + "\(key) applies only to a new volume, "
+                    + "but pool creates a directory in an existing volume")
         }
     }
 

@@ -19,7 +19,7 @@ package struct SizeRange: Hashable, Sendable {
         guard bytes <= most else {
             throw ClaimError(
                 .outOfRange,
-                "the claim needs \(ByteSize.text(bytes)), but its size limit is "
+                "the volume needs at least \(ByteSize.text(bytes)), but the maximum size is "
                     + ByteSize.text(most))
         }
         return min(most, (bytes + Limits.mebibyte - 1) / Limits.mebibyte * Limits.mebibyte)

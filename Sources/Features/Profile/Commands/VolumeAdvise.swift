@@ -14,9 +14,9 @@ struct VolumeAdvise: AsyncParsableCommand {
               glustercli volume profile gv0 start
               glustercli volume profile gv0 info clear
               glustercli volume advise gv0
-            Run the usual workload before the last command. Heals and rebalances also count in \
-            the profile. The command changes nothing, and suggests a group only if it helped a \
-            similar workload in gd2's benchmark.
+            Run your usual workload between "info clear" and "advise". The profile also includes \
+            I/O from heals and rebalances. This command changes nothing. It suggests only option \
+            groups that improved a similar workload in gd2's benchmarks.
             """)
     @OptionGroup var common: CommonOptions
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
@@ -75,7 +75,7 @@ extension TuningAdvice {
 
     private var verdictText: String {
         switch verdict {
-        case .applyGroup: "apply the group \(group ?? "")"
+        case .applyGroup: "apply option group \(group ?? "")"
         case .alreadyApplied: "no changes needed; the recommended option group is already applied"
         case .defaults where appliedGroups.isEmpty: "the defaults are right for this workload"
         case .defaults:

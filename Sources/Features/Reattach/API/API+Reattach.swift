@@ -7,6 +7,6 @@ extension API {
         defaultBody: AttachReq())
     public static let volumeAbandon = APIRoute<String, AttachReq, Void>(
         "VolumeAbandon", .post, "/v1/former-volumes/{name}/abandon",
-        "After a store restore, abandon the bricks that the restored configuration omits.",
+        "After restoring the store (etcd) from a backup, discard the bricks added since then.",
         defaultBody: AttachReq())
 }

@@ -10,7 +10,8 @@ struct VolumeAttach: AsyncParsableCommand {
         abstract: "Recover a volume that is missing or outdated after restoring the store (etcd).",
         discussion: """
             Example: glustercli volume attach gv0
-            Writes the bricks and options that the volume's nodes last used back to the store. \
+            Each node saves the latest brick list and options of its volumes. This command copies \
+            that configuration back into the store. \
             glustercli doctor lists the volumes that need to be attached.
             """)
     @OptionGroup var common: CommonOptions
@@ -34,12 +35,12 @@ struct VolumeAttach: AsyncParsableCommand {
 struct VolumeAbandon: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "abandon",
-        abstract: "After a store restore, abandon bricks that were added since the snapshot.",
+        abstract: "After restoring the store (etcd), discard bricks added since the backup.",
         discussion: """
             Example: glustercli volume abandon gv0 --discard-data
-            The volume keeps the topology in the restored store. If the store does not have the \
-            volume, it is treated as deleted. Newer bricks that gd2 created go to the trash; \
-            other brick directories keep their files.
+            The volume keeps the bricks that it had at the time of the backup. A volume that is \
+            not in the backup is treated as deleted. Discarded bricks go to the trash if gd2 \
+            created them; otherwise, their files stay on disk.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -59,7 +60,8 @@ struct VolumeAbandon: AsyncParsableCommand {
             }
             try await common.confirmLoss(of: request, if: discard.discardData)
             try await common.change(request)
-            try common.say("volume \(name): abandoned the changes made since the store snapshot")
+            try common.say(
+                "volume \(name): abandoned the changes made since the store (etcd) was backed up")
         }
     }
 }

@@ -148,7 +148,7 @@ struct SavedVolume: Sendable {
         let left = newest.topology.bricks.filter { !owned.contains($0.id) }.map(core.name(of:))
         let loss =
             left.isEmpty
-            ? "files written since the store snapshot may be missing or outdated"
+            ? "files written since the store (etcd) was backed up may be missing or outdated"
             : "the files on \(left.joined(separator: ", ")) would no longer be part of any volume"
         return DryRunInfo(changes: [.loss(in: "\((stored ?? newest).name)", loss)])
     }
@@ -178,9 +178,8 @@ struct SavedVolume: Sendable {
         }
         let losses =
             running.map {
-                "brick \(core.name(of: $0)) may contain files written "
-                    + "since the store (etcd) was restored, "
-                    + "and attaching would remove this brick from the volume"
+                "attaching would remove brick \(core.name(of: $0)), "
+                    + "which may contain files written since the store (etcd) was restored"
             }
             + newest.topology.bricks.filter { !peers.contains($0.peer) }.map {
                 "brick \($0.path) is on a node that is not in the cluster, "
@@ -190,8 +189,8 @@ struct SavedVolume: Sendable {
         let next =
             running.isEmpty
             ? "add the node back to the cluster first"
-            : "to keep the volume's current bricks and discard the bricks added "
-                + "since the store snapshot, run glustercli volume abandon"
+            : "to keep that brick and discard the bricks added since the store was backed up, "
+                + "run glustercli volume abandon \(newest.name)"
         throw GD2Error(
             .conflict,
             "cannot attach volume \(newest.name): \(loss); \(next); "

@@ -27,12 +27,13 @@ enum UnownedBricks {
                 FeatureFinding(
                     code: "STORE_BEHIND", isError: true, volume: name,
                     why: (stored == nil
-                        ? "this volume is missing from the restored store (etcd)"
+                        ? "the store (etcd) was restored from a backup that does not "
+                            + "include this volume"
                         : "the restored store (etcd) has an outdated brick list for this volume, "
                             + "so the volume's bricks are stopped")
                         + bricks,
-                    next: "attach the volume to restore the bricks and options "
-                        + "that its nodes last used",
+                    next: "to recover the volume's latest brick list and options "
+                        + "from its nodes, run",
                     command: "glustercli volume attach \(name)"))
         }
         return findings

@@ -5,7 +5,7 @@ extension API {
         "RepairStatus", .get, "/v1/repair", "Get the state of automatic repair.")
     public static let repairPlan = APIRoute<Void, Void, RepairPlanInfo>(
         "RepairPlan", .get, "/v1/repair/plan",
-        "List the bricks that automatic repair would rebuild, even if it is disabled.")
+        "List the bricks that automatic repair would rebuild. Also works while repair is disabled.")
     public static let repairEnable = APIRoute<Void, RepairConfig, Void>(
         "RepairEnable", .post, "/v1/repair/enable",
         "Enable automatic repair, or change its settings.")

@@ -24,7 +24,8 @@ struct RepairEnable: AsyncParsableCommand {
         commandName: "enable", abstract: "Enable automatic repair, or change its settings.",
         discussion: """
             Example: glustercli repair enable --after 30m --at-once 4
-            Bricks are rebuilt on other devices, and only if the rest of their set has all files.
+            A failed brick is rebuilt on another device, but only if the remaining bricks of its \
+            replica or disperse set have all the files.
             If repair is already enabled, settings that you omit are unchanged.
             """)
     @OptionGroup var common: CommonOptions
@@ -103,7 +104,8 @@ struct RepairPlanCommand: AsyncParsableCommand {
         commandName: "plan", abstract: "List the bricks that automatic repair would rebuild.",
         discussion: """
             Example: glustercli repair plan
-            The plan assumes that the current failures last. It also works while repair is disabled.
+            The list assumes that the failed nodes and devices do not recover. This command also \
+            works while automatic repair is disabled.
             """)
     @OptionGroup var common: CommonOptions
 

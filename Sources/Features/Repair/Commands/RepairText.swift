@@ -16,9 +16,9 @@ enum RepairText {
             case .rebuilding: "is rebuilding \(info.rebuilding.count.counted("brick"))"
             case .stopped: "has stopped"
             }
-        var settings = ["after \(TimeText.short(Int64(config.afterSeconds)))"]
-        if let count = config.atOnce { settings.append("\(count) at a time") }
-        if let node = info.node { settings.append("run by \(node)") }
+        var settings = ["starts \(TimeText.short(Int64(config.afterSeconds))) after a failure"]
+        if let count = config.atOnce { settings.append("\(count.counted("brick")) at a time") }
+        if let node = info.node { settings.append("managed by node \(node)") }
         var text = "automatic repair \(state) (\(settings.joined(separator: ", ")))\n"
         if let reason = info.reason { text += reason.onOneLine + "\n" }
         if let next = info.next, let command = info.command { text += "\(next): \(command)\n" }

@@ -136,7 +136,9 @@ struct FailureSurvey: Sendable {
             let ports = Self.ports(of: peer, without: shared)
             let answers = await core.query(HostCalls.blocked, ports, on: probers).values
                 .compactMap { try? $0.get() }
-            guard !answers.isEmpty else { return [(peer.id, "cannot be probed")] }
+            guard !answers.isEmpty else {
+                return [(peer.id, "could not be probed to confirm that it is down")]
+            }
             let open = ports.first { port in answers.contains { !$0.contains(port) } }
             guard let open else { return [] }
             return [(peer.id, "still responds at \(open.host)")]

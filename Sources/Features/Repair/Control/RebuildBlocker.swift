@@ -30,7 +30,8 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     // MARK: The whole cluster
 
     static let rollout = Self(
-        .maintenance, "a rollout is in progress", next: "let the rollout finish, or stop it",
+        .maintenance, "a GlusterFS upgrade (rollout) is in progress",
+        next: "wait for the rollout to finish, or stop it",
         command: "rollout stop")
 
     static func maintenance(of node: String) -> Self {
@@ -79,7 +80,9 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
 
     static func noCopy(_ volume: VolumeName) -> Self {
         Self(
-            .noCopy, "too few up-to-date bricks are online in one set of volume \(volume)",
+            .noCopy,
+            "a replica or disperse set of volume \(volume) has too few up-to-date bricks online "
+                + "to rebuild from",
             next: "check which bricks are offline, then bring their nodes or disks back online",
             command: "volume status \(volume)")
     }
@@ -96,8 +99,8 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             .manual,
             "volume \(volume) has a write quorum of one brick, so a failed brick may have "
                 + "the only copy of some changes",
-            next: "check which brick is offline, then bring its node or disk back online, "
-                + "or run glustercli device evacuate with --failed to discard those changes",
+            next: "bring the failed brick back online, or discard those changes by evacuating "
+                + "its device (glustercli device evacuate with --failed); to find the brick, run",
             command: "volume status \(volume)")
     }
 
@@ -105,7 +108,7 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func otherBrick(_ name: String, _ state: String, _ volume: VolumeName) -> Self {
         Self(
             .manual,
-            "brick \(name) of volume \(volume), in the same set as the failed brick, \(state)",
+            "in volume \(volume), brick \(name) (another replica of the failed brick) \(state)",
             next: "check for offline bricks, bring them back online and wait for them to heal",
             command: "volume status \(volume)")
     }
@@ -120,11 +123,11 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func severalFences(_ nodes: [String]) -> Self {
         Self(
             .fence,
-            "nodes \(nodes.joined(separator: ", ")) of the same volume are down, and repair "
-                + "fences only one node at a time",
-            next: "check the nodes and bring them back online, or power them off "
-                + "and run glustercli device evacuate NODE for each one, "
-                + "passing --fence for every node that is down",
+            "several nodes of the same volume are down (\(nodes.joined(separator: ", "))), "
+                + "but automatic repair can handle only one failed node per volume",
+            next: "bring the nodes back online, or power them off and replace their bricks "
+                + "(glustercli device evacuate NODE, with one --fence HOST per failed node); "
+                + "to list the nodes, run",
             command: "peer status")
     }
 

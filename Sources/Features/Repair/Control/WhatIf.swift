@@ -50,8 +50,8 @@ enum WhatIf {
             if seesAll { return (.automatic, nil) }
             return (
                 .unknown,
-                "the space available for a rebuild depends on volumes "
-                    + "that you are not allowed to view"
+                "cannot tell whether there is enough space for a rebuild "
+                    + "without permission to view all volumes"
             )
         }
         switch blocker.kind {

@@ -77,7 +77,7 @@ struct NodeUpgrade: Sendable {
     {
         switch try await core.send(UpgradeCalls.run, attempt, toOwn: peer) {
         case .done: break
-        case .running: throw GD2Error(.timedOut, "\(UpgradeCalls.path) is running")
+        case .running: throw GD2Error(.timedOut, "\(UpgradeCalls.path) is still running")
         case .failed(let why):
             throw GD2Error(
                 .dependency,

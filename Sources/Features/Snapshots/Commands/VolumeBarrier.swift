@@ -13,9 +13,9 @@ struct VolumeBarrier: AsyncParsableCommand {
               glustercli volume barrier gv0 enable
               glustercli volume barrier gv0 disable
             While the barrier is enabled, bricks do not acknowledge fsync, delete, rename or \
-            truncate operations. It expires after features.barrier-timeout (120 s). In that case, \
-            disable fails, because your copies may be inconsistent. glustercli snapshot create \
-            manages the barrier automatically.
+            truncate operations. The barrier expires after features.barrier-timeout (120 s). If \
+            it has expired, your copies may be inconsistent, and "disable" reports an error. \
+            glustercli snapshot create manages the barrier automatically.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -21,7 +21,10 @@ enum InheritedSnapshots {
         for old in legacy.snapshots {
             let name = try Snapshot.name(name(old.name)).description
             guard try records.updateValue(snapshot(old, of: volume).encoded(), forKey: name) == nil
-            else { throw GD2Error(.conflict, "two snapshots would be imported as \(name)") }
+            else {
+                throw GD2Error(
+                    .conflict, "cannot import two snapshots under the same name (\(name))")
+            }
         }
         return { [settings, records] call, core throws(GD2Error) in
             if !settings.isEmpty { try await core.setSettings(settings, Snapshot.feature) }

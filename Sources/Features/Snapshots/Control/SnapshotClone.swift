@@ -32,7 +32,7 @@ struct SnapshotClone {
             let isComplete = snapshot.isComplete(
                 set, with: set.filter { !missing.contains($0.index) })
             return set.filter { missing.contains($0.index) }.map {
-                "the snapshot's copy of \(core.name(of: $0)) is unavailable, "
+                "the snapshot data of brick \(core.name(of: $0)) is unavailable, "
                     + "so that brick would be offline in the clone"
                     + (isComplete ? "" : "; the clone may have missing or outdated files")
             }

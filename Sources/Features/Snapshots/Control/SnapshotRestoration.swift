@@ -42,7 +42,8 @@ struct SnapshotRestoration {
     var notes: [String] {
         volume.topology.bricks.compactMap { brick in
             input.emptied?[brick.index].map {
-                "\(core.name(of: brick)) has no copy in the snapshot, so the brick would be emptied"
+                "brick \(core.name(of: brick)) cannot be restored from the snapshot, "
+                    + "so the brick would be emptied"
                     + ($0 == .heal ? " and healed from the restored bricks" : "")
             }
         }
@@ -73,13 +74,13 @@ struct SnapshotRestoration {
             if current[index]?.peer != old.peer || current[index]?.path != old.path {
                 causes[index] = "\(place) is no longer in the volume"
             } else if try answers[old.peer]?.get()[index]?.isThere != true {
-                causes[index] = "the snapshot's copy of \(place) is missing"
+                causes[index] = "the snapshot data of brick \(place) is missing"
             } else if let problem = offers[index]?.problem {
                 causes[index] = "on \(core.peerName(old.peer)), \(problem)"
             } else if offers[index]?.disk?.group != snapshot.disks?[index]?.group
                 || offers[index]?.disk?.isZFS != snapshot.disks?[index]?.isZFS
             {
-                causes[index] = "\(place) is on a different disk than its copy in the snapshot"
+                causes[index] = "brick \(place) is no longer on the same disk as its snapshot"
             }
         }
         return causes
@@ -95,7 +96,7 @@ struct SnapshotRestoration {
             if snapshot.isComplete(set, with: left) { continue }
             let reasons = set.compactMap { causes[$0.index] }.joined(separator: ", ")
             let rest =
-                left.isEmpty ? "" : ", and the remaining snapshot copies may be missing files"
+                left.isEmpty ? "" : ", and the snapshot's remaining bricks may be missing files"
             throw GD2Error(
                 .conflict,
                 "\(refusal): \(reasons)\(rest); try cloning the snapshot instead "

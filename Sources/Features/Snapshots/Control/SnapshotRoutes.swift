@@ -145,8 +145,8 @@ struct SnapshotAdmission: Admission {
         let places = removal.bricks.map(core.name(of:)).joined(separator: ", ")
         let effect =
             removal.kind == .wholeSets
-            ? "could no longer be restored, only cloned"
-            : "may lose their copy of the data on the bricks being removed"
+            ? "cannot be restored after the removal, but can still be cloned"
+            : "may lose the snapshot data that is stored with the removed bricks"
         return ["snapshots that include \(places) \(effect)"]
     }
 

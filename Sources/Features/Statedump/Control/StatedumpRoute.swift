@@ -85,7 +85,7 @@ enum StatedumpRoute {
         }
         guard body.bricks == true || isQuotad || body.options != nil || body.namedClient != nil
         else {
-            throw GD2Error(.invalid, "nothing to dump; set \"bricks\" to true")
+            throw GD2Error(.invalid, "nothing to dump; set \"bricks\" to true in the request")
         }
         let arguments = (body.options ?? []).map { $0.lowercased() }
         if let unknown = arguments.first(where: { !options.contains($0) }) {

@@ -34,7 +34,9 @@ enum LogRotator {
     }
 
     private static func rename(_ log: String?, suffix: Int) -> LogRotation.Outcome {
-        guard let log else { return .failed(cause: "the brick's command line has no log file") }
+        guard let log else {
+            return .failed(cause: "the brick process was started without a log file option")
+        }
         let target = "\(log).\(suffix)"
         if FileManager.default.fileExists(atPath: target) { return .renamed(path: target) }
         do { try FileManager.default.moveItem(atPath: log, toPath: target) } catch {

@@ -174,7 +174,7 @@ package final class RESTVolumes: VolumeAPI {
         }
         var client = try APIClient(
             endpoint: endpoint, credentials: credentials, trust: trust, timeout: Limits.requestTime)
-        client.caSetting = "the setting ca-file"
+        client.caSetting = "the ca-file setting"
         return client
     }
 

@@ -48,7 +48,10 @@ struct MountClients: Sendable {
         var former: [MountClient] = []
         for entry in table.entries.reversed() where entry.point == target {
             guard entry.isGluster else {
-                throw ClaimError(.refused, "\(target) is a mount of type \(entry.type)")
+                throw ClaimError(
+                    .refused,
+                    "cannot unmount \(target): its file system type is \(entry.type), not GlusterFS"
+                )
             }
             if let client = try client(of: entry, table) { former.append(client) }
             try host.unmount(target)

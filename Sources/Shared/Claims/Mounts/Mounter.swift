@@ -154,7 +154,10 @@ package final class Mounter: Sendable {
             // The stamp can be missing, because GlusterFS does not copy it to new sets.
             if !source.lingers, let id = source.volumeID, try root.attribute(stampName) ?? id != id
             {
-                throw ClaimError(.notFound, "volume \(source.volume) now belongs to another claim")
+                throw ClaimError(
+                    .notFound,
+                    "volume \(source.volume) has been replaced by another volume "
+                        + "with the same name")
             }
             guard let directory = try root.descendant(source.path) else {
                 throw ClaimError(

@@ -37,7 +37,9 @@ struct PoolArea: Sendable {
         guard let directory = try directory(id), let text = try directory.link(Self.mark)?.text
         else { return nil }
         guard let mark = ClaimMark.decoded(text) else {
-            throw ClaimError(.refused, "\(directory.label) has an invalid mark")
+            throw ClaimError(
+                .refused,
+                "cannot parse the plugin's metadata in \(directory.label) (symbolic link \"mark\")")
         }
         let bytes = try directory.link(Self.size).flatMap { UInt64($0.text) }
         let phase: Claim.Phase =

@@ -41,7 +41,7 @@ extension PoolClaims {
             guard let entry else { throw error }
             // As with a whole volume, only a copy is rolled back.
             guard origin != nil, (try? await delete(entry.id, in: area)) != nil else {
-                throw ClaimError(.unavailable, "cannot finish \(name): \(error)")
+                throw ClaimError(.unavailable, "cannot finish creating \(name): \(error)")
             }
             throw error
         }
@@ -61,7 +61,7 @@ extension PoolClaims {
             throw ClaimError(
                 .busy,
                 "cannot create \(mark.name): "
-                    + "an earlier claim or snapshot with this name is still being deleted; "
+                    + "an earlier volume or snapshot with this name is still being deleted; "
                     + "try again"
             )
         }
@@ -84,7 +84,8 @@ extension PoolClaims {
             case .claim(.volume), .snapshot(.snapshot):
                 throw ClaimError(
                     .invalid,
-                    "cannot copy \(origin) into a pool: the source is not in a pool; "
+                    "cannot copy \(origin) into a pool (shared volume): "
+                        + "the source is not in a pool; "
                         + "omit the pool parameter to create a separate volume")
             }
         guard let (pool, entry) = try await ready(id, in: area) else { throw origin.missing }

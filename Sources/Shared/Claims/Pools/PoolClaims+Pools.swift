@@ -103,7 +103,10 @@ extension PoolClaims {
                 "pool volume \(name) does not exist or is not started; see glustercli volume list")
         }
         guard pool.metadata[VolumeClaims.Key.volume] != name else {
-            throw ClaimError(.invalid, "volume \(name) belongs to a claim and cannot be a pool")
+            throw ClaimError(
+                .invalid,
+                "cannot use volume \(name) as a shared pool: "
+                    + "a volume plugin created it for a single volume claim")
         }
         return pool
     }

@@ -72,8 +72,9 @@ extension VolumeClaims {
         case .claim(.directory), .snapshot(.copy):
             throw ClaimError(
                 .invalid,
-                "cannot copy \(origin) to a separate volume: the source is in a pool; "
-                    + "set the pool parameter so that the copy is also created in a pool")
+                "cannot copy \(origin) to a separate volume: "
+                    + "the source is a directory in a pool (shared volume); "
+                    + "set the pool parameter to create the copy in a pool")
         case .snapshot(let handle):
             guard case .snapshot(let volume, let name, _) = handle,
                 try await api.volume(volume, isFresh: true) != nil,

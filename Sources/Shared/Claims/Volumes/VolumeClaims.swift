@@ -126,7 +126,7 @@ struct VolumeClaims: Sendable {
             // The caller does not delete a claim whose creation failed permanently. Only a copy is
             // rolled back, because another host may be about to finish an empty claim.
             guard request.origin != nil, (try? await delete(key, id: volume.id)) != nil else {
-                throw ClaimError(.unavailable, "cannot finish volume \(key): \(error)")
+                throw ClaimError(.unavailable, "cannot finish creating volume \(key): \(error)")
             }
             throw error
         }

@@ -110,8 +110,8 @@ public struct APIClient: Sendable {
             "warning: the store has been unreachable \(time); showing its last known state"
         guard let laterEpoch else { return warning }
         return warning
-            + ", which predates a recovery or restore (recovery epoch \(laterEpoch)), "
-            + "so some changes may have been rolled back"
+            + ", which may include changes that were rolled back when the store was later "
+            + "recovered or restored (recovery epoch \(laterEpoch))"
     }
 
     private static let hasNoted = Mutex(false)

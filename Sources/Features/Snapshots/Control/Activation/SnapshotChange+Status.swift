@@ -17,7 +17,7 @@ extension SnapshotChange {
             let copy = try? answers[brick.peer]?.get()[brick.index]
             var shown = BrickStatus(
                 info: info, online: copy?.pid != nil, pid: Int(copy?.pid ?? 0), port: 0)
-            if copy?.isThere == false { shown.message = "the copy is missing" }
+            if copy?.isThere == false { shown.message = "this brick's snapshot data is missing" }
             if case .failure(let error) = answers[brick.peer] {
                 (shown.online, shown.message) = (nil, error.message)
             }

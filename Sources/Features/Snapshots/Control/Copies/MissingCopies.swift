@@ -45,16 +45,16 @@ struct MissingCopies {
             case .failure(let error) where error.code == .conflict: break
             case .failure(let error):
                 unknown.append(
-                    "cannot check the snapshot's copy of brick \(core.name(of: brick)) "
+                    "cannot check the data of brick \(core.name(of: brick)) "
                         + "(\(error.message))")
             }
         }
-        let causes = gone.map { "the copy of \(core.name(of: $0)) is missing" } + unknown
+        let causes = gone.map { "the data of brick \(core.name(of: $0)) is missing" } + unknown
         guard let first = causes.first else { return nil }
         self.gone = gone
         isLost = snapshot.blockers { gone.contains($0) } != nil
         let more = causes.count > 1 ? " (and \(causes.count - 1) more)" : ""
-        warning = first + more + (isLost ? "; too few copies remain to read the snapshot" : "")
+        warning = first + more + (isLost ? "; too few bricks remain to read the snapshot" : "")
     }
 
     private static func path(of brick: Brick, _ snapshot: Snapshot) -> String {

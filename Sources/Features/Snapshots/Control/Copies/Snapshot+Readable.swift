@@ -45,7 +45,7 @@ extension Snapshot {
             return Set(causes.keys)
         }
         let reasons = lost.map {
-            "the snapshot's copy of \(core.name(of: $0)) \(causes[$0.index] ?? "")"
+            "the snapshot data of brick \(core.name(of: $0)) \(causes[$0.index] ?? "")"
         }
         throw GD2Error(.conflict, "\(refusal): \(reasons.joined(separator: "; "))")
     }

@@ -38,7 +38,8 @@ enum SnapshotHealth {
             findings.append(
                 FeatureFinding(
                     code: "SNAPSHOT_INCOMPLETE", isError: false, volume: volume.name,
-                    why: "cannot check its snapshots: \(error.message)", next: "check the store",
+                    why: "cannot check the volume's snapshots: \(error.message)",
+                    next: "check that the store (etcd) is available, then run",
                     command: "glustercli snapshot list \(volume.name)"))
         }
         return findings
@@ -67,8 +68,8 @@ enum SnapshotHealth {
             finding.command = "glustercli snapshot delete \(name.shellWord)"
         } else if !lost.isEmpty, lost.count == missing.gone.count {
             finding.next =
-                "the snapshot is still readable from its other bricks; check its status, "
-                + "take a new snapshot, and delete \(name) when you no longer need it"
+                "take a new snapshot to replace \(name), which is still readable from its "
+                + "remaining bricks until you delete it; for details, run"
         }
         return finding
     }

@@ -15,7 +15,8 @@ extension VolumeCore {
         for brick in volume.topology.bricks {
             guard let offer = try answers[brick.peer]?.get()[brick.index] else {
                 throw GD2Error(
-                    .unavailable, "\(refusal): \(place(of: brick)) is not set up yet; try again")
+                    .unavailable,
+                    "\(refusal): brick \(place(of: brick)) is not set up yet; try again")
             }
             offers[brick.index] = offer
         }

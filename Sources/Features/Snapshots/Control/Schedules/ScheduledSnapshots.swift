@@ -111,7 +111,7 @@ enum ScheduleHealth {
         let damaged = volumes.filter(SnapshotSchedules.areDamaged).map {
             FeatureFinding(
                 code: "SNAPSHOT_MISSED", isError: true, volume: $0.name,
-                why: "its saved snapshot schedules are corrupt",
+                why: "the volume's saved snapshot schedules are corrupt",
                 next: "create the schedules again",
                 command: "glustercli snapshot schedule set --help")
         }

@@ -27,9 +27,8 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
         guard offset < minutes else {
             throw GD2Error(
                 .invalid,
-                "invalid --at \(spec.at ?? ""): with an interval of \(spec.every), "
-                    + "the time must be before \(Self.clock(minutes)), "
-                    + "because --at sets the time of the day's first snapshot")
+                "invalid --at \(spec.at ?? ""): expected the time of the day's first snapshot, "
+                    + "which must be before \(Self.clock(minutes)) with --every \(spec.every)")
         }
         guard (1...SnapshotCreation.perVolumeMax).contains(spec.keep) else {
             throw GD2Error(

@@ -77,11 +77,12 @@ struct OfferFinder {
             } else if dataset.mountPoint != mount.directory {
                 "is not mounted automatically at \(mount.directory)"
             } else {
-                neighbour.map { "also holds \($0)" }
+                neighbour.map { "also holds brick \($0)" }
             }
         if let cause {
             return SnapshotSupport(
-                problem: "\(brick.path) is on dataset \(dataset.name), which \(cause)")
+                problem: "\(brick.path) is on ZFS dataset \(dataset.name), which \(cause) "
+                    + "(not supported for snapshots)")
         }
         let volume = String(dataset.name.dropFirst(dataset.pool.count + 1))
         return SnapshotSupport(disk: BrickDisk(group: dataset.pool, volume: volume, mount: mount))

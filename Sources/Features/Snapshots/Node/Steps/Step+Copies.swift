@@ -21,7 +21,9 @@ extension Step {
 
     func restoreID() throws(GD2Error) -> VolumeID {
         guard let restore = try input(as: SnapshotStep.self).restore else {
-            throw GD2Error(.invalid, "step \(name.rawValue) has no restore ID")
+            throw GD2Error(
+                .invalid,
+                "internal error: job step \(name.rawValue) is missing its snapshot restore ID")
         }
         return restore
     }
