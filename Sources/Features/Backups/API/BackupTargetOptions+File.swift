@@ -21,14 +21,15 @@ extension BackupTargetOptions {
             if ["REGION", "AWS_REGION"].contains(name) { name = "AWS_DEFAULT_REGION" }
             guard parts.count == 2, Self.names.contains(name) || name == "RESTIC_REPOSITORY" else {
                 throw invalid(
-                    "is not NAME=VALUE with one of the names " + Self.names.joined(separator: ", "))
+                    "must be NAME=VALUE, where NAME is one of " + Self.names.joined(separator: ", ")
+                )
             }
             guard let value = Self.unquoted(Self.trimmed(parts[1])) else {
                 throw invalid("has spaces or special characters; put its value in single quotes")
             }
             guard !value.isEmpty else { throw invalid("has an empty value") }
             guard values.updateValue(value, forKey: name) == nil else {
-                throw invalid("sets \(name) again")
+                throw invalid("sets \(name) a second time")
             }
         }
         var secrets = BackupSecrets()

@@ -118,9 +118,9 @@ struct BackupDrill: AsyncParsableCommand {
         commandName: "drill", abstract: "Test that the last good backup can be restored.",
         discussion: """
             Example: glustercli backup drill gv0
-            A drill restores up to 24 files, and compares them with checksums and metadata that \
-            were read from the volume. It then checks the repository's structure and 256 MiB of \
-            its data.
+            A drill restores up to 24 files, and compares them with the checksums and metadata \
+            that were recorded during the backup. It then checks the repository's structure and \
+            256 MiB of its data.
             """)
 
     @OptionGroup var common: CommonOptions
@@ -142,8 +142,10 @@ struct BackupPrune: AsyncParsableCommand {
         commandName: "prune", abstract: "Delete expired backups and free their space now.",
         discussion: """
             Example: glustercli backup prune offsite
-            Expired backups are also deleted after each backup, and their space is freed daily. \
-            Backups of other clusters, and of volumes without a schedule, never expire.
+            A backup expires when the --keep flags of its schedule no longer cover it. Even \
+            without this command, expired backups are deleted after each backup, and their space \
+            is freed daily. Backups of other clusters, and of volumes without a schedule, never \
+            expire.
             """)
 
     @OptionGroup var common: CommonOptions

@@ -14,17 +14,19 @@ struct BackupRestore: AsyncParsableCommand {
               glustercli backup restore offsite gv0 --path /home/ann
               glustercli backup restore offsite gv0 --at 2026-03-01 --to gv1 \
             --bricks h{1,2,3}:/b/gv1
-            An existing file or directory is kept, and the restored copy is named \
-            NAME.restored-TIME. A whole backup goes to /restored-TIME unless the volume is empty. \
-            A volume that does not exist is created with the saved layout, options and quota. With \
-            --store, the snapshot is copied to a voter for glustercli cluster snapshot restore.
+            By default, nothing is overwritten. If the file or directory exists, it is restored as \
+            NAME.restored-TIME. Without --path, all files are restored into /restored-TIME, or \
+            into the volume's root if the volume is empty. If the volume does not exist, it is \
+            created with the saved layout, options and quota. With --store, the snapshot of the \
+            configuration store is only copied to an etcd voter node. To apply it, run glustercli \
+            cluster snapshot restore.
             """)
 
     @OptionGroup var common: CommonOptions
     @OptionGroup var job: BackupJobOptions
     @Argument(help: "The target's name.", completion: .backupTargets) var target: String
     @OptionGroup var subject: BackupSubject
-    @Option(help: "Use the last complete backup as of this UTC date, time or age (such as 2d).")
+    @Option(help: "Use the last complete backup up to this UTC date or time (2d means 2 days ago).")
     var at: String?
     @Option(help: "Use the backup with this ID, even if it is incomplete.") var id: String?
     @Option(help: "Restore only this path, relative to the volume's root.") var path: String?

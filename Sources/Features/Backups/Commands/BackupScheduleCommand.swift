@@ -11,8 +11,9 @@ struct BackupScheduleCommand: AsyncParsableCommand {
         discussion: """
             Example: glustercli backup schedule gv0 --target offsite --every 1d --keep-daily 7 \
             --keep-monthly 12
-            Without --keep flags, all backups are kept. Otherwise, the volume's other backups in \
-            the target are deleted, including manual ones, but never the last good backup.
+            Without --keep flags, all backups are kept. With --keep flags, any backup of the \
+            volume in this target that the flags do not cover is deleted, even a manual one. The \
+            last good backup is always kept.
             """)
 
     @OptionGroup var common: CommonOptions
@@ -67,7 +68,8 @@ struct BackupUnschedule: AsyncParsableCommand {
         abstract: "Stop backing up a volume or the configuration store to a target.",
         discussion: """
             Example: glustercli backup unschedule gv0 --target offsite
-            Existing backups are kept and no longer expire. Their health warnings are cleared.
+            Existing backups are kept and no longer expire. Warnings about failed or overdue \
+            backups to this target are cleared.
             """)
 
     @OptionGroup var common: CommonOptions

@@ -18,7 +18,7 @@ struct BackupTargetCommand: AsyncParsableCommand {
         _ request: APIRequest<BackupTargetInfo>, _ verb: String, _ common: CommonOptions,
         _ change: ChangeOptions
     ) async throws {
-        try common.refuseKey(because: "the store would keep a digest of the secrets")
+        try common.refuseKey(because: "a hash of the credentials would be saved with the key")
         if change.dryRun { return try await common.plan(request) }
         let info = try await common.client.send(request).value
         try render(info, as: common.output, names: [info.name]) {
@@ -58,8 +58,9 @@ struct BackupTargetFlags: ParsableArguments {
             options = try BackupTargetOptions(credentials: text)
             if !BackupTargetOptions.isShellReadable(credentials: text) {
                 writeError(
-                    "note: a shell cannot read the credentials file; to use it with plain restic, "
-                        + "save it as NAME=VALUE lines without CRLF or a byte order mark")
+                    "note: gd2 accepts the credentials file, but a shell cannot source it; "
+                        + "to use it with restic directly, save it as NAME=VALUE lines "
+                        + "without CRLF or a byte order mark")
             }
         }
         if let sshKey {
@@ -101,7 +102,8 @@ struct BackupTargetAdd: AsyncParsableCommand {
             --ssh-key KEY
               glustercli backup target add usb /mnt/usb/gluster --credentials FILE
             For another SSH port, write sftp://backup@nas:2222//srv/gluster. The server's host key \
-            is saved, and must not change. A directory must be shared by all nodes that use it.
+            is saved, and must not change. If several nodes use a directory target, they must all \
+            mount the same directory, for example over NFS.
             """)
 
     @OptionGroup var common: CommonOptions
@@ -151,8 +153,8 @@ struct BackupTargetSet: AsyncParsableCommand {
         commandName: "set", abstract: "Change the credentials or the nodes of a target.",
         discussion: """
             Example: glustercli backup target set offsite --credentials FILE
-            Omitted values are unchanged. A new password must already open the repository; add it \
-            with restic key add.
+            Omitted values are unchanged. This command does not change the repository's password. \
+            To use a new password, first add it to the repository with restic key add.
             """)
 
     @OptionGroup var common: CommonOptions

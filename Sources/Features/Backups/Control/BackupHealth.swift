@@ -27,7 +27,8 @@ enum BackupHealth {
             return finding(
                 code: "BACKUP_FAILED", isError: true, nil,
                 why: "backups cannot run: \(error.message)",
-                next: "repair or delete the record", command: "glustercli backup status")
+                next: "repair or delete the damaged record in etcd",
+                command: "glustercli backup status")
         }
         // A finding is identified by its code and volume.
         let groups = Dictionary(grouping: all) { "\($0.code) \($0.volume) \($0.isClusterWide)" }
@@ -45,8 +46,10 @@ enum BackupHealth {
             seconds.map { "the last good \(what) is \(max(0, now - $0).durationText) old" }
                 ?? "there is no good \(what)"
         }
-        let ages = "\(age("backup", plan.good?.seconds)), and \(age("drill", plan.drill?.seconds))"
-        let place = (volume == nil ? "of the store " : "") + "with target \(plan.target)"
+        let ages =
+            "\(age("backup", plan.good?.seconds)), and "
+            + "\(age("drill (test restore)", plan.drill?.seconds))"
+        let place = (volume == nil ? "of the store " : "") + "(target \(plan.target))"
         let arguments = "\(volume?.name.description ?? "--store") --target \(plan.target)"
         let commands: [BackupRun.Operation: String] = [
             .backup: "create \(arguments)", .drill: "drill \(arguments)",

@@ -26,10 +26,9 @@ struct BackupNodes {
         guard !voters.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "only etcd voters have store snapshots, "
-                    + "and none of the nodes of target \(target.name) is a voter; "
-                    + "add a voter to the target with "
-                    + "glustercli backup target set \(target.name) --nodes"
+                "this job must run on an etcd voter, but target \(target.name) is limited to "
+                    + "nodes that are not voters; run glustercli backup target set "
+                    + "\(target.name) --nodes with a list that includes a voter"
             )
         }
         return try await first(of: voters, preferring: [])

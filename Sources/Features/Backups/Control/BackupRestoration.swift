@@ -62,7 +62,7 @@ struct BackupRestoration {
     var plan: DryRunInfo {
         guard let name = volume?.name.description ?? creation?.name, let restore = run.restore
         else {
-            let text = "the store snapshot would be copied to a voter"
+            let text = "the store snapshot would be copied to an etcd voter node, but not applied"
             return DryRunInfo(changes: [PendingChange(.create, "cluster", text)], notes: notes)
         }
         let create = PendingChange(.create, "volume/\(name)", "volume \(name) would be created")
@@ -83,13 +83,14 @@ struct BackupRestoration {
     mutating func start(for call: RouteCall) async throws(GD2Error) -> BackupJobInfo {
         if let creation {
             do { volume = try await core.create(creation, for: call) } catch {
-                let hint = creation.size == nil ? "" : "; to use directories instead, pass --bricks"
+                let hint =
+                    creation.size == nil ? "" : "; to choose the bricks yourself, pass --bricks"
                 throw GD2Error(error.code, error.message + hint)
             }
             run.volume = volume?.id
             notes.append(
-                "volume \(creation.name) was created; if the restore fails, repeat it with "
-                    + "--with-options instead of --bricks or --size")
+                "volume \(creation.name) was created; if the restore fails, run it again "
+                    + "without --bricks or --size, and add --with-options")
         }
         let job = try await BackupRecords.update(core) { [run, volume, core] in
             try await $0.begin(run, of: volume, core, for: call, now: .unixSeconds)
@@ -117,8 +118,9 @@ struct BackupRestoration {
             creation = try shape.request("\(try Snapshot.name(name, of: "volume"))", request)
             if shape.hasThinArbiter {
                 notes.append(
-                    "the original volume had a thin arbiter, which is not restored; to have one, "
-                        + "create the volume with --thin-arbiter and restore with --with-options")
+                    "the original volume had a thin arbiter, which a restore does not recreate; "
+                        + "if you need one, create the volume yourself with --thin-arbiter, "
+                        + "then restore into it using --with-options")
             }
             return
         }
@@ -129,7 +131,8 @@ struct BackupRestoration {
                     + "--size to restore into it")
         }
         guard volume.head.snapshot == nil, volume.options["features.read-only"] != "on" else {
-            throw GD2Error(.conflict, "volume \(name) is read-only; choose another with --to")
+            throw GD2Error(
+                .conflict, "volume \(name) is read-only; use --to to restore into another volume")
         }
         if !restore.appliesDefinition { _ = try await core.startedVolume(name) }
     }
@@ -182,8 +185,8 @@ struct BackupRestoration {
         else { return [] }
         let source = "another volume named \(newest.host)"
         return [
-            "the target also has backups of \(source); to restore the newest, from "
-                + "\(newest.seconds.utcText), pass --id \(newest.id.prefix(8))"
+            "the target also has backups of \(source); to restore that volume's newest backup "
+                + "(\(newest.seconds.utcText)), pass --id \(newest.id.prefix(8))"
         ]
     }
 

@@ -225,8 +225,9 @@ extension BackupRecords {
         }
         guard isShared else { return [] }
         return [
-            "target \(plan.target) is used for both volumes and the store, so its password also "
-                + "unlocks the cluster's secrets; give the store a target with its own password"
+            "target \(plan.target) is used for both volumes and the configuration store, "
+                + "so anyone who can read the volume backups can also read the cluster's secrets; "
+                + "back up the store to a separate target with a different password"
         ]
     }
 

@@ -99,8 +99,8 @@ struct BackupTargetChange {
     private func other(on node: PeerID) -> GD2Error {
         GD2Error(
             .conflict,
-            "on \(core.peerName(node)), \(target.url) is a different repository; all nodes of a "
-                + "target must share one")
+            "on \(core.peerName(node)), \(target.url) contains a different repository "
+                + "than the target's; all nodes that use a target must see the same repository")
     }
 
     private mutating func describe(_ report: BackupReport, on node: PeerID, isDryRun: Bool) {
@@ -113,7 +113,8 @@ struct BackupTargetChange {
         )
         if let volume = report.volume {
             notes.append(
-                "\(target.url) is on volume \(volume), so that volume cannot be backed up to it")
+                "\(target.url) is on volume \(volume), "
+                    + "so you cannot use this target to back up \(volume)")
         }
         if location.kind == .directory, target.nodes.count == 1 {
             notes.append(
@@ -159,7 +160,8 @@ struct BackupTargetChange {
             target.nodes = []
             for name in names {
                 let peer = try await core.peer(name)
-                try require(!peer.isWitness, "\(peer.name) is a witness")
+                try require(
+                    !peer.isWitness, "\(peer.name) is a witness node and cannot run backups")
                 if !target.nodes.contains(peer.id) { target.nodes.append(peer.id) }
             }
         }

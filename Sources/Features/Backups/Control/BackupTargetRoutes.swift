@@ -113,8 +113,9 @@ enum BackupTargetRoutes {
         where plan.target == name && plan.schedule != nil {
             throw GD2Error(
                 .conflict,
-                "\(refusal): \(volume.backupSubject) has a schedule; run glustercli backup "
-                    + "unschedule \(volume?.name.description ?? "--store") --target \(name)")
+                "\(refusal): \(volume.backupSubject) still has backups scheduled to it; "
+                    + "run glustercli backup unschedule "
+                    + "\(volume?.name.description ?? "--store") --target \(name)")
         }
         return name
     }

@@ -15,9 +15,9 @@ struct VolumeBitrot: AsyncParsableCommand {
               glustercli volume bitrot gv0 scrub ondemand
               glustercli volume bitrot gv0 scrub status
               glustercli volume bitrot gv0 repair --dry-run
-            When bitrot detection is enabled, each file is signed two minutes after its last \
-            write. A periodic scrub compares all signed files with their signatures. Reads of a \
-            corrupted replica are blocked, so clients use the other replicas.
+            When bitrot detection is enabled, each file is signed (checksummed) two minutes after \
+            its last write. A periodic scrub compares all signed files with their signatures. \
+            Reads of a corrupted replica are blocked, so clients use the other replicas.
             Actions:
               enable, disable
               scrub status              show the results from each node

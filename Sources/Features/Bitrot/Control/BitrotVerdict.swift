@@ -53,8 +53,8 @@ enum BitrotVerdict: Equatable {
             let newest = versions.max { $0.lexicographicallyPrecedes($1) }
             let current = others.count { !differs($0.1) && $0.1.version == newest }
             if current >= needed, !corrupted.contains(where: { differs($0.1) }) { return nil }
-            return "the other bricks have \(current.counted("current fragment")), "
-                + "but \(needed) are needed; wait for the heal to finish"
+            return "rebuilding the file needs \(needed) up-to-date fragments, "
+                + "but the other bricks have \(current); wait for the heal to finish"
         }
         let accused = Set(all.flatMap(\.1.accused))
         let stale =

@@ -21,7 +21,7 @@ enum UnlistedImages {
             guard let first = names.first else { return nil }
             return FeatureFinding(
                 code: "IMAGE_UNLISTED", isError: false, volume: volume.name,
-                why: "the volume contains images that are not listed as block volumes: "
+                why: "the volume contains disk images that are not listed as block volumes: "
                     + names.prefix(10).joined(separator: ", "),
                 next: "register each image again by creating a block volume "
                     + "with the same name, size and type (the data is preserved)",

@@ -12,7 +12,7 @@ struct VolumeStatusCommand: AsyncParsableCommand {
               glustercli volume status gv0 detail
             Other views:
               detail        each brick's file system, free space and inodes
-              sets          whether enough bricks of each set are online for writes
+              sets          whether each replica or disperse set can accept writes
               clients       the processes that fetched the volume's volfile from this node
               connections   the connections to each brick, with bytes read and written
               client-list   the number of connected processes of each type

@@ -13,16 +13,17 @@ struct DeviceAdd: AsyncParsableCommand {
               glustercli device add h1 /dev/sdc --wipe /dev/sdc
               glustercli device add h1 /dev/disk/by-path/ --dry-run
               glustercli device add h1 /srv/pool
-            A disk is formatted as an LVM thin pool. If it contains data, repeat its path with \
-            --wipe. A directory under /dev with a trailing slash selects all empty disks in it. \
-            Any other directory is not formatted. Its bricks are btrfs subvolumes, ZFS datasets, \
-            XFS project quotas (if mounted with prjquota), or otherwise loop files.
+            A disk is formatted as an LVM thin pool. To erase and add a disk that contains data, \
+            also pass its path to --wipe. To add all empty disks in a directory under /dev, end \
+            the path with a slash. A directory outside /dev is used without formatting. Depending \
+            on its file system, bricks are created as btrfs subvolumes, ZFS datasets, directories \
+            with XFS project quotas (if mounted with prjquota), or loop-mounted files.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var named: DeviceArguments
     @OptionGroup var settings: DeviceSettings
-    @Option(help: "The brick provisioner: lvm, btrfs, zfs, xfs or loop (default: auto-detected).")
+    @Option(help: "How to create bricks: lvm, btrfs, zfs, xfs or loop (default: auto-detected).")
     var provisioner: String?
     @Option(
         help: ArgumentHelp(

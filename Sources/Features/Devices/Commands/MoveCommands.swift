@@ -84,9 +84,9 @@ struct DeviceEvacuate: AsyncParsableCommand {
               glustercli device evacuate h1 /dev/sdb
               glustercli device evacuate h1 --dry-run
             The devices are disabled, and each brick is replaced with a new brick that heals from \
-            the rest of its set. In a distribute volume, the files are migrated instead. The moves \
-            continue if this command exits; see glustercli device moves. If the node is down, \
-            also pass its name to --fence.
+            the other bricks of its replica or disperse set. In a distribute volume, the files are \
+            migrated instead. The moves continue if this command exits; see glustercli device \
+            moves. If the node is down, add --fence NODE to proceed without it.
             """, aliases: ["drain"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -198,8 +198,9 @@ struct DeviceBalance: AsyncParsableCommand {
         commandName: "rebalance", abstract: "Move bricks to balance usage across devices.",
         discussion: """
             Example: glustercli device rebalance --dry-run
-            A brick is moved only if the target device's allocation would stay at least 10 \
-            percentage points below the source device's current allocation.
+            Usage is the percentage of a device that is allocated to bricks. A brick is moved only \
+            if the destination's usage after the move is at least 10 points lower than the \
+            source's usage before the move.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

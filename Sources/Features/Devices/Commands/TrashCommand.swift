@@ -82,11 +82,12 @@ struct TrashRetention: AsyncParsableCommand {
         commandName: "retention", abstract: "Set how long bricks stay in the trash.",
         discussion: """
             Example: glustercli trash retention 7d
-            The default is 24h. The new duration also applies to bricks already in the trash.
+            The default is 24h. The new duration also applies to bricks already in the trash. \
+            Bricks are deleted earlier if their device runs low on space or is removed.
             """, aliases: ["keep"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "A duration such as 30m, 48h or 7d, or 0.") var time: String
+    @Argument(help: "A duration such as 30m, 48h or 7d, or 0 to keep no bricks.") var time: String
 
     func run() async throws {
         try await running {

@@ -25,7 +25,8 @@ struct DeviceHealth {
             return [
                 FeatureFinding(
                     code: "DEVICE_FILLS", isError: false, volume: first,
-                    why: "cannot check the devices: \(error.message)", next: "check the store",
+                    why: "cannot check the devices: \(error.message)",
+                    next: "check that the configuration store (etcd) is available",
                     command: "glustercli device list")
             ]
         }
@@ -90,8 +91,9 @@ struct DeviceHealth {
         let moves = evacuation(as: .failed)
         if let move = moves.first(where: { $0.to == nil }) {
             return (
-                "the brick of volume \(move.volume.name) cannot be rebuilt on another device "
-                    + "(\(move.blocker ?? "")); \(mount), then check the device", showCommand
+                "\(mount), because its brick of volume \(move.volume.name) cannot be rebuilt "
+                    + "on another device (\(move.blocker ?? "")); then check the device",
+                showCommand
             )
         }
         if let move = moves.first(where: { !isRestOfSetOnline($0.brick, of: $0.volume) }) {

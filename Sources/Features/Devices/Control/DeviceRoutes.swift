@@ -259,9 +259,9 @@ extension FormerSurvey {
             throw GD2Error(
                 .conflict,
                 "cannot evacuate or remove device \(entry.name): "
-                    + "it contains a brick of volume \(volume.name), "
-                    + "but the restored cluster configuration does not list that brick; "
-                    + "run glustercli volume attach \(volume.name)"
+                    + "it has a brick of volume \(volume.name) that has been missing from the "
+                    + "cluster configuration since the configuration was restored; "
+                    + "first run glustercli volume attach \(volume.name)"
             )
         }
     }

@@ -112,7 +112,8 @@ package final class DeviceStorage: BrickStorage {
         guard let space = DeviceSpace(of: brick) else {
             throw GD2Error(
                 .unavailable,
-                "gd2-brickd does not support the provisioner of \(brick.path); upgrade gd2-brickd")
+                "\(brick.path) is on a type of device that this version of gd2-brickd "
+                    + "does not support; upgrade gd2-brickd")
         }
         do { try await body(space, space.provider(on: node)) } catch {
             throw GD2Error(error.code, "device \(space.device): \(error.message)")

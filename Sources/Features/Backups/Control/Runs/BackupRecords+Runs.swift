@@ -35,14 +35,14 @@ extension BackupRecords {
         if let same {
             throw GD2Error(
                 .conflict,
-                "cannot \(run.action): a \(run.operation) is already running; run glustercli job "
-                    + "wait \(same.job), or job cancel")
+                "cannot \(run.action): a \(run.operation) is already running; wait for it "
+                    + "(glustercli job wait \(same.job)) or cancel it")
         }
         guard runs.count < BackupLimits.runs else {
             throw GD2Error(
                 .conflict,
-                "cannot \(run.action): \(runs.count) backup jobs are unfinished, "
-                    + "which is the limit; wait for one to finish (glustercli job list)")
+                "cannot \(run.action): the limit of \(runs.count) running or waiting backup jobs "
+                    + "has been reached; wait for one to finish (glustercli job list)")
         }
     }
 

@@ -50,7 +50,9 @@ extension BackupStep {
         }
         if !notes.isEmpty { outcome.text += "; not restored: " + notes.joined(separator: ", ") }
         if definition?.quotaProblem != nil {
-            outcome.text += "; check the quota limits, because their saved paths may be outdated"
+            outcome.text +=
+                "; check the quota limits, because the backup may list "
+                + "renamed directories under their old paths"
         }
         return outcome
     }
@@ -100,6 +102,7 @@ extension BackupStep {
                 }
             }
         }
-        return missing == 0 ? [] : ["\(missing.counted("quota limit")) on missing directories"]
+        return missing == 0
+            ? [] : ["\(missing.counted("quota limit")) on directories that do not exist"]
     }
 }

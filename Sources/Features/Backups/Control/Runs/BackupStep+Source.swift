@@ -65,7 +65,7 @@ extension BackupStep {
             (spec.backup, spec.restore) = (run.backup, run.restore)
         case .drill:
             guard let good = records[run.volume, run.target].good else {
-                throw GD2Error(.notFound, "its schedule was removed")
+                throw GD2Error(.notFound, "the backup schedule was removed")
             }
             (spec.operation, spec.backup) = (.drill, good.run)
         case .prune: (spec.operation, spec.policies) = (.prune, records.policies(of: run.target))
@@ -102,7 +102,7 @@ extension BackupStep {
             for usage in usages { limits[usage.gfid]?.path = usage.path }
             // While it starts, the daemon responds as if every directory had been deleted.
             if !usages.isEmpty, usages.allSatisfy({ $0.size == nil }) {
-                problem = "the quota daemon found none of the directories"
+                problem = "the quota daemon did not find any of the directories with limits"
             }
         } catch { problem = String(error.message.prefix(200)) }
         return (limits.values.sorted { $0.path < $1.path }, problem)

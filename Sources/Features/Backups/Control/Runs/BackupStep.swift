@@ -152,7 +152,9 @@ struct BackupStep {
     /// The node can no longer confirm its run in the store, so its worker pauses by itself.
     private func awaitLease() async throws(GD2Error) -> Workflow.State? {
         guard runner.hasWaited(.lease, of: run.key, for: BackupLimits.takeoverWait) else {
-            return waiting("waiting for the unreachable node's lease on this job to expire")
+            return waiting(
+                "the node that was running this job is unreachable; "
+                    + "waiting until another node can safely take over")
         }
         runner.endWait(.lease, of: run.key)
         return try await update(loseWorker)
@@ -185,7 +187,9 @@ struct BackupStep {
             outcome.text += " on \(name)"
         }
         if outcome.state == .done, let problem = run.quotaProblem {
-            outcome.text += "; the saved quota limits may have outdated paths (\(problem))"
+            outcome.text +=
+                "; if directories were renamed, "
+                + "their quota limits may have outdated paths in the backup (\(problem))"
         }
         return try await update { run, records in
             records.targets[run.target]?.deadWorkers.removeAll(where: report.unlocked.contains)
@@ -207,7 +211,8 @@ struct BackupStep {
                 failure(
                     "\(cause), and partly restored files may remain in /.gd2-restore-*"
                         + (outcome.text.isEmpty ? "" : " (\(outcome.text))"),
-                    next: "delete that directory, or the next restore into the volume will"))
+                    next: "delete that directory from the volume, "
+                        + "or leave it for the next restore to clean up"))
         }
         guard outcome.state != .done, run.losses > 0, run.volume != nil,
             run.restore?.isPrepared == true

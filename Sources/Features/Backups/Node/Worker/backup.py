@@ -61,9 +61,9 @@ class Backup:
         if mount:
             mount.check()
         if "snapshot_id" not in self.summary:
-            raise Failure("restic did not report a snapshot")
+            raise Failure("restic exited without reporting the ID of the new backup")
         if status == 3 and not self.errors_count:
-            raise Failure("restic could not read some files, and did not name them")
+            raise Failure("restic could not read some files, but did not report which ones")
 
     def _on_message(self, message: Json) -> None:
         if message.get("message_type") == "summary":
@@ -141,7 +141,7 @@ class Backup:
         self.restic.run(self._command(RECEIPT_HOST, self.seconds - 1, counts)
                         + ["--stdin", "--stdin-filename=sample.json"], stdin=file.name)
         return {"text": f"backup {short} has {counted(counts['files'], 'file')} ({size_text(counts['size'])}), "
-                        f"and added {size_text(counts['added'])}",
+                        f"and added {size_text(counts['added'])} to the repository",
                 "good": {"run": self.run, "origin": self.origin, "seconds": self.seconds, "files": counts["files"]}}
 
 
@@ -156,7 +156,8 @@ def back_up(job: Job) -> Json:
     backup, spec = Backup(job, job.spec["origin"]), job.spec["mount"]
     location = job.spec["location"]
     if location["kind"] == "directory" and target.mounted_volume(location["path"]) == spec["name"]:
-        raise Failure(f"{location['path']} is on that volume", "choose a target on other disks",
+        raise Failure(f"the target directory {location['path']} is on the volume being backed up",
+                      "choose a target on other disks",
                       f"glustercli backup unschedule {spec['name']} --target {job.spec['target']['name']}")
     excluded = ["/" + STAGING_PREFIX]
     with Mount(job, backup.files, is_writable=False) as mount:

@@ -55,7 +55,8 @@ def list_backups(job: Job) -> Json:
     backups = [backup for backup in read(Restic(job))[0]
                if not (host or origin) or backup["host"] == host or backup["tags"]["origin"] == origin]
     if len(backups) > LISTED_MAX:
-        raise Failure(f"there are more than {LISTED_MAX:,} backups", "name a volume, or use restic snapshots")
+        raise Failure(f"there are too many backups to list (more than {LISTED_MAX:,})",
+                      "specify a volume, or list them with the command restic snapshots")
     return {"backups": backups}
 
 

@@ -49,9 +49,10 @@ def attempt(job: Job, restic: Restic) -> Json:
         if actual != expected:
             differences = [key for key in expected if actual and actual[key] != expected[key]]
             raise Failure(
-                f"{name} in backup {backup['id'][:8]} " + (f"differs in {', '.join(differences)}" if actual else "is missing"),
+                f"{name} in backup {backup['id'][:8]} "
+                + (f"differs from the original in {', '.join(differences)}" if actual else "is missing"),
                 "make a new backup, then repeat the drill")
-    text = f"restored and compared {counted(len(sample), 'file')} of backup {backup['id'][:8]}"
+    text = f"restored and compared {counted(len(sample), 'file')} from backup {backup['id'][:8]}"
     if job.spec.get("isThorough"):
         job.progress("checking the repository", 50)
         restic.run(["check", "--no-lock", "--read-data-subset=" + CHECKED_DATA])

@@ -38,7 +38,8 @@ def check_parents(directory: int, parts: list[str], path: str = "") -> None:
         return
     path += "/" + parts[0]
     if not is_directory(directory, parts[0]):
-        raise Failure(f"{path} is now a file or a symbolic link", f"restore the whole directory with --path {path}")
+        raise Failure(f"{path} is a directory in the backup, but is now a file or a symbolic link",
+                      f"restore the whole directory with --path {path}")
     with opened(directory, parts[0]) as child:
         check_parents(child, parts[1:], path)
 
@@ -74,9 +75,9 @@ class Placement:
         if self._renamed_count == 0:
             return f"to {self._place}"
         if self._renamed.startswith(self._place + "/") or self._place == "/":
-            return (f"to {self._place}; {counted(self._renamed_count, 'item')} could not be restored in place and got "
-                    f"another name, such as {self._renamed}")
-        return f"to {self._renamed}, because {self._place} exists"
+            return (f"to {self._place}; {counted(self._renamed_count, 'item')} could not be restored under the "
+                    f"original name and had to be renamed, for example to {self._renamed}")
+        return f"to {self._renamed}, because {self._place} already exists"
 
     def publish(self, root: int, staging: str, parts: list[str]) -> None:
         self._place = "/" + "/".join(parts)

@@ -23,7 +23,7 @@ LINE_BYTES = 64 << 20
 # Before 0.17, restic exits with 1 for all of these (cmd/restic/main.go). The first match wins.
 CAUSES = [
     ("locked", r"repository is already locked", "another program has locked the repository",
-     "wait for it to finish; a lock that was left behind is removed after 30 minutes"),
+     "wait for that program to finish; a stale lock is removed after 30 minutes"),
     ("password", r"wrong password or no key found", "the repository password is wrong",
      "check RESTIC_PASSWORD in the credentials file"),
     ("host key", r"Host key verification failed", "the server's SSH host key has changed",
@@ -365,7 +365,7 @@ def end(process: "subprocess.Popen[bytes]") -> None:
         try:
             process.wait(timeout=30)
         except subprocess.TimeoutExpired as error:
-            raise Stopped("restic is blocked on a disk or a mount") from error
+            raise Stopped("restic cannot be stopped because a disk or a mount is not responding") from error
 
 
 class Lines:

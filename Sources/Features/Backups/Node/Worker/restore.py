@@ -78,7 +78,7 @@ def restore(job: Job) -> Json:
         except OSError as error:
             mount.check()
             raise Failure(f"{error.filename or 'the volume'}: {error.strerror}",
-                          None if job.can_stop else "some files are already in place") from error
+                          None if job.can_stop else "some files have already been restored") from error
         finally:
             # A large tree takes long to delete.
             job.can_stop = False
@@ -95,7 +95,7 @@ def clean(job: Job) -> Json:
         is_clean = remove_staging(mount.path)
         mount.check()
     if not is_clean:
-        raise Failure("some of the files cannot be deleted")
+        raise Failure("some of the partly restored files cannot be deleted")
     return {}
 
 
@@ -122,7 +122,7 @@ def check_space(restic: Restic, root: str, size: int, used: int) -> None:
         raise Failure(
             f"the files need up to {size_text(needed)}, but the volume has {size_text(free)} free",
             "grow the volume, or add --skip-space-check"
-            + ("" if is_sparse or size <= used else "; restic 0.15 or newer needs no space for the holes in files"))
+            + ("" if is_sparse or size <= used else "; restic 0.15 or newer needs less space to restore sparse files"))
 
 
 def make_staging(job: Job, root: int, name: str) -> str:
@@ -130,7 +130,7 @@ def make_staging(job: Job, root: int, name: str) -> str:
     os.mkdir(name, 0o700, dir_fd=root)
     descriptor = os.open(name, OPEN_DIRECTORY, dir_fd=root)
     if os.fstat(descriptor).st_uid != 0:
-        raise Failure(f"a client has replaced /{name}", "try again")
+        raise Failure(f"a client replaced the restore's temporary directory /{name}", "try again")
     # The restored files must not inherit anything from the volume's root.
     for attribute in os.listxattr(descriptor):
         if attribute.startswith("system.posix_acl_"):
@@ -224,7 +224,8 @@ def restore_store(job: Job, restic: Restic) -> Json:
     origins = [backup["tags"]["origin"] for backup in catalog.read(restic)[0] if backup["id"] == job.spec["backup"]]
     # A store recovered from that snapshot would have no records of this cluster.
     if origins != [store.cluster()["id"]]:
-        raise Failure("the backup contains another cluster's store", "restore that cluster's volumes instead")
+        raise Failure("the backup contains another cluster's configuration store",
+                      "only that cluster's volume backups can be restored here")
     place = job.scratch + "/restored"
     restic.run(["restore", "--no-lock", job.spec["backup"], "--target=" + place])
     names = [name for name in os.listdir(place + "/files") if re.fullmatch(r"\d+-\d+-\d+\.db", name)]

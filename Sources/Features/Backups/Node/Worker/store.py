@@ -35,7 +35,7 @@ def cluster() -> Json:
 def voters(_: Job) -> Json:
     info = cluster()
     if "external" in info:
-        raise Failure("the store is an external etcd", "back it up with etcdctl snapshot save")
+        raise Failure("the cluster uses an external etcd, which gd2 does not back up", "use etcdctl snapshot save")
     return {"voters": info.get("quorum", {}).get("voters", [])}
 
 

@@ -16,7 +16,7 @@ def open_target(job: Job) -> Json:
     if restic.location["kind"] == "directory" and not os.path.isfile(path + "/config"):
         if not creation:
             raise Failure(f"{path} has no repository",
-                          "all nodes of a target must mount the same directory, for example over NFS"
+                          "all nodes that use the target must mount the same directory, for example over NFS"
                           if len(restic.target["nodes"]) > 1 else "check that its disk is mounted")
         check_new_directory(job, path)
     volume = None

@@ -30,7 +30,10 @@ struct SetAsideCorrupted: StepAction {
             // fails (bit-rot-stub.c, `br_stub_handle_lookup_error`).
             let volume = try await node.volume(of: step)
             guard try await FileLookup(names: input.names).run(in: volume, on: node) == input.names
-            else { throw GD2Error(.conflict, "a client lookup failed for a path of the file") }
+            else {
+                throw GD2Error(
+                    .conflict, "cannot access the file, or one of its hard links, through a mount")
+            }
         }
         for copy in copies { try await onDisk { () throws(GD2Error) in try copy.setAside() } }
     }

@@ -86,7 +86,8 @@ final class CopyInspector: Sendable {
                 "-samefile", handle.path,
             ], within: .seconds(3))
         guard !descriptors.output.isEmpty else { return copy }
-        return ScrubbedCopy(failure: "has the file open for a client; close the file first")
+        return ScrubbedCopy(
+            failure: "reports that a client has the file open; close the file first")
     }
 
     private func examine(_ handle: BrickHandle, _ brick: Brick, _ volume: Volume) throws(GD2Error)
@@ -102,7 +103,7 @@ final class CopyInspector: Sendable {
             copy.names.count + 1 == Int(status.st_nlink)
         else {
             return ScrubbedCopy(
-                failure: "has no record of some of the file's hard links; "
+                failure: "cannot list all of the file's hard links, which a repair needs; "
                     + "restore the file from a backup through a client mount")
         }
         // If a directory is healed from the brick that has lost a name, the name is deleted on the
@@ -121,7 +122,10 @@ final class CopyInspector: Sendable {
             throw BrickHandle.failure("read", handle.path)
         }
         guard Double(system.f_bavail) * Double(system.f_frsize) > Double(status.st_blocks) * 512
-        else { return ScrubbedCopy(failure: "has no space for another copy of the file") }
+        else {
+            return ScrubbedCopy(
+                failure: "does not have enough space for both the corrupted and the repaired copy")
+        }
         return copy
     }
 

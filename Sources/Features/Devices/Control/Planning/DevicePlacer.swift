@@ -74,9 +74,11 @@ struct DevicePlacer: Sendable {
             let zone = inventory.zone(of: peer)
             var why = filter.objection(to: entry.device, in: zone) ?? entry.lack(of: space.promised)
             if why == nil, set.contains(where: { $0.peer == peer }) {
-                why = "its node already has a brick in this set (each brick needs a different node)"
+                why = "the node already has a brick of the same replica or disperse set"
             } else if why == nil, !allowsOneZone, inZone[zone, default: 0] >= perZone {
-                why = "the set would not survive the loss of zone \(zone) (use --force to override)"
+                why =
+                    "the volume would not survive the loss of zone \(zone) "
+                    + "(use --force to override)"
             }
             if let why {
                 if rejections[key] == nil { rejections[key] = why }

@@ -27,7 +27,7 @@ struct SizeRequest: Sendable {
             throw GD2Error(
                 .invalid,
                 "a volume created with --size must be at most \(ByteSize.text(Self.sizeMax)) "
-                    + "and have 1 to \(Self.setsMax) sets (--distribute)"
+                    + "and have 1 to \(Self.setsMax) sets of bricks (--distribute)"
             )
         }
         let least = bytes.dividedRoundingUp(by: layout.sizeFactor)
@@ -36,7 +36,7 @@ struct SizeRequest: Sendable {
             throw GD2Error(
                 .invalid,
                 "the volume would need more than \(Self.setsMax) sets of bricks; "
-                    + "increase the maximum brick size"
+                    + "increase the maximum brick size (--max-brick-size)"
             )
         }
         let first = max(sets ?? 1, Int(least))
@@ -49,8 +49,8 @@ struct SizeRequest: Sendable {
             throw GD2Error(
                 .invalid,
                 "each brick would be \(ByteSize.text(size)), below the minimum of "
-                    + "\(ByteSize.text(Self.brickMin)); specify a larger size or fewer sets "
-                    + "(--distribute)"
+                    + "\(ByteSize.text(Self.brickMin)); specify a larger size "
+                    + "or a lower --distribute count"
             )
         }
         setCounts = setCounts.filter { brickBytes(sets: $0) >= Self.brickMin }

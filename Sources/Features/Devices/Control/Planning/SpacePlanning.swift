@@ -69,7 +69,7 @@ struct SpacePlanning: Sendable {
                 .invalid,
                 "a volume created with --size must be at most "
                     + "\(ByteSize.text(SizeRequest.sizeMax)) "
-                    + "and have 1 to \(SizeRequest.setsMax) sets (--distribute)"
+                    + "and have 1 to \(SizeRequest.setsMax) sets of bricks (--distribute)"
             )
         }
         var filter = DeviceFilter()

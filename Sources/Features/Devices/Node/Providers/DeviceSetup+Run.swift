@@ -17,8 +17,8 @@ extension DeviceSetup {
         guard kind ?? .lvm == .lvm else {
             throw GD2Error(
                 .invalid,
-                "a disk requires the lvm provisioner; to use another provisioner, mount the disk "
-                    + "and add its mount point"
+                "a raw disk can only be added with --provisioner lvm; "
+                    + "to use another provisioner, mount the disk and add its mount point"
             )
         }
         let listed = try await node.runOutside("/bin/lsblk", ["-dnbr", "-o", "SIZE", path])
