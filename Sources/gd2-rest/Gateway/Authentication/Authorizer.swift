@@ -103,7 +103,8 @@ struct Authorizer: Sendable {
         guard claims.qsh == Self.hash("\(method)&\(path)") else {
             throw GD2Error(
                 .unauthenticated,
-                "the token was issued for a different request: its qsh claim does not match")
+                "the token was issued for a different request: "
+                    + "its qsh claim does not match the hash of this request's method and path")
         }
     }
 

@@ -84,8 +84,9 @@ struct AuthorityChanges: Sendable {
         guard !node.state.isExternal else {
             throw GD2Error(
                 .conflict,
-                "cannot rotate the CAs: the cluster uses an external etcd, which has its own CA, "
-                    + "and gd2 cannot yet rotate only the node CA (used on TCP port 24008)"
+                "cannot rotate the CAs: the cluster uses an external etcd, which has its own CA. "
+                    + "Rotating gd2's node CA (used on TCP port 24008) separately "
+                    + "is not supported yet"
             )
         }
         try await FeatureGates(store: store, build: node.schema.build).require(.caRotation)

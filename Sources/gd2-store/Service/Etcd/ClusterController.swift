@@ -166,7 +166,8 @@ struct ClusterController: Service {
             }, options: EtcdConnection.options)
         state.identity.recovering = nil
         try state.identity.save(directory: configuration.stateDirectory)
-        log.notice("new epoch started", metadata: ["epoch": "\(epoch)"])
+        log.notice(
+            "store was recovered or restored; new epoch started", metadata: ["epoch": "\(epoch)"])
     }
 
     private func raiseEpoch(_ keys: StoreKeys) async throws {
@@ -175,7 +176,9 @@ struct ClusterController: Service {
         guard epoch > state.identity.epoch else { return }
         state.identity.epoch = epoch
         try state.identity.save(directory: configuration.stateDirectory)
-        log.notice("epoch updated from the store", metadata: ["epoch": "\(epoch)"])
+        log.notice(
+            "store was recovered, restored or moved; epoch updated", metadata: ["epoch": "\(epoch)"]
+        )
         await etcd.look()
     }
 

@@ -47,8 +47,8 @@ enum Admission: Hashable {
     }
 
     private static func emptied(_ node: Node) -> String {
-        "the data of cluster \(node.cluster) is missing from this etcd; restore etcd from a "
-            + "backup (docs/operators/external-etcd.md)"
+        "the data of cluster \(node.cluster) is missing from the external etcd; restore etcd "
+            + "from a backup (docs/operators/external-etcd.md)"
     }
 
     private static func notCopied(_ node: Node) -> String {
@@ -59,7 +59,7 @@ enum Admission: Hashable {
     }
 
     private static func unknown(_ found: Found, _ node: Node) -> String {
-        "this etcd (ID \(found.etcd)) does not hold cluster \(node.cluster)"
+        "the external etcd (ID \(found.etcd)) does not hold cluster \(node.cluster)"
             + "\(node.etcd.map { ", which is stored in etcd \($0)" } ?? ""); point etcd-endpoints "
             + "at the etcd that holds the cluster"
     }
@@ -69,10 +69,8 @@ enum Admission: Hashable {
         let next = Epoch(node.epoch.number + 1)
         return
             "the cluster was stored in \(from), but etcd-endpoints points to "
-            + "a different etcd (ID \(found.etcd)); "
-            + "if you moved all of the cluster's data to that etcd "
-            + "(docs/operators/external-etcd.md), "
-            + "run this command to confirm the move: "
+            + "a different etcd (ID \(found.etcd)); see docs/operators/external-etcd.md. "
+            + "If you moved all of the cluster's data to the new etcd, confirm the move with: "
             + "etcdctl put /gluster/\(node.cluster)/cluster/epoch "
             + "'{\"schema\":1,\"epoch\":\(next)}'"
     }

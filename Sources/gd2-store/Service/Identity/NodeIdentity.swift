@@ -140,14 +140,14 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
     var description: String {
         switch self {
         case .badIdentity(let path, let why):
-            "\(path) is corrupt (\(why)); restore it from a backup, because with a new "
-                + "identity this node would no longer own its bricks"
+            "\(path) is corrupt (\(why)); restore it from a backup. The file holds this node's "
+                + "peer ID, and with a new ID the node would no longer own its bricks"
         case .lostIdentity(let directory, let trace):
-            "\(directory)/identity.json is missing, but \(trace) shows that this node had "
-                + "an identity; restore the file from a backup, because with a new identity this "
-                + "node would no longer own its bricks. To start over as a new node, "
-                + "stop gd2-store and gd2-etcd, delete everything in \(directory), "
-                + "then start both services again"
+            "\(directory)/identity.json is missing, but \(trace) shows that this node was "
+                + "already set up; restore the file from a backup. The file holds this node's "
+                + "peer ID, and with a new ID the node would no longer own its bricks. "
+                + "To start over as a new node, stop gd2-store and gd2-etcd, "
+                + "delete everything in \(directory), then start both services again"
         case .invalidMemberURL(let peer, let url):
             "\(peer) has an invalid etcd peer URL \(url.debugDescription); correct the "
                 + "address or etcd-peer-address setting in gd2-store.toml on that node"
@@ -158,15 +158,15 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
             "cannot restart etcd for the CA rotation: this node does not yet trust the same CAs "
                 + "as the etcd leader; see glustercli cluster ca show"
         case .holderChanged(let peer):
-            "cannot update the record of the CA keys on node \(peer): "
+            "cannot record which CA keys node \(peer) holds: "
                 + "another request updated the node at the same time, "
                 + "or the node was removed; gd2 will retry"
         case .oldAuthority(let voter):
             "node \(voter) still issues certificates from the old CA; see glustercli cluster "
                 + "ca show"
         case .otherData:
-            "cannot start etcd on this node: this node's copy of the store is missing; "
-                + "the etcd leader will retry or add this node as a new etcd member"
+            "cannot start etcd on this node: its etcd data is missing; "
+                + "gd2 will retry, or re-add this node as a new etcd member"
         case .discarded:
             "this node discarded its etcd data and cannot run etcd until the etcd leader "
                 + "adds it as a new etcd member; see glustercli cluster members"

@@ -34,7 +34,7 @@ struct JoinAcceptance: Sendable {
         guard let reply else {
             throw GD2Error(
                 .notAllowed,
-                "the new node's one-time permission to join the cluster has expired or was "
+                "the new node's single-use invitation to join the cluster has expired or was "
                     + "already used; add the node again (glustercli peer add)")
         }
         return reply
@@ -285,7 +285,7 @@ struct JoinAcceptance: Sendable {
                 "etcd-endpoints on \(request.name) points to etcd cluster \(requested), "
                     + "but this cluster uses etcd cluster \($0); "
                     + "set etcd-endpoints on that node to this cluster's endpoints, "
-                    + "or remove the setting to connect through other nodes"
+                    + "or remove the setting so that the node reaches etcd through other nodes"
             }
                 ?? "\(request.name) is configured for an external etcd, but this cluster manages "
                 + "its own etcd; remove etcd-endpoints on that node and join again"

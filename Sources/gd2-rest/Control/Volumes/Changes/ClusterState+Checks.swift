@@ -82,8 +82,8 @@ extension ClusterState {
         else { return }
         throw GD2Error(
             .conflict,
-            "\(refusal): the cluster configuration was restored from a store snapshot, "
-                + "and its brick list for this volume is outdated; "
+            "\(refusal): the cluster configuration was restored from a snapshot "
+                + "that has an outdated brick list for this volume; "
                 + "to update the list, run glustercli volume attach \(volume.name)")
     }
 

@@ -211,7 +211,7 @@ struct BrickReplacement: Sendable {
             PendingChange(
                 .prepare, "brick/\(new)",
                 "\(new) would replace \(old) in volume \(volume.name) and be healed from the "
-                    + "other bricks of its set"
+                    + "rest of its replica or disperse set"
             ),
             release,
         ]

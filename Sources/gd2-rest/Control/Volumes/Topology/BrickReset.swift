@@ -135,8 +135,8 @@ struct BrickReset: Sendable {
         guard left.count >= needed else {
             throw GD2Error(
                 .conflict,
-                "\(refusal) \(reset.place): its set would lose write quorum, with "
-                    + "\(left.count.counted("brick")) online and \(needed) required; "
+                "\(refusal) \(reset.place): its replica or disperse set would lose write quorum, "
+                    + "with \(left.count.counted("brick")) online and \(needed) required; "
                     + "start the set's offline bricks first, or use force"
             )
         }
@@ -293,8 +293,8 @@ struct BrickReset: Sendable {
             changes: [
                 PendingChange(
                     .prepare, "brick/\(reset.place)",
-                    "\(reset.place) would be started and, if it is empty, healed from the other "
-                        + "bricks of its set"
+                    "\(reset.place) would be started and, if it is empty, healed from the rest of "
+                        + "its replica or disperse set"
                 )
             ] + reset.lostData,
             notes: ["a dry run does not check the brick directory"])

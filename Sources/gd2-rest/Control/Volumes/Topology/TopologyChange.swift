@@ -72,9 +72,8 @@ extension TopologyChange {
         guard fencing.fenced.count > 1 else { return [] }
         let names = fencing.fenced.map(\.name).joined(separator: ", ")
         return [
-            "if \(names) are started while cut off from the cluster, they could serve the "
-                + "volume with an outdated brick list; "
-                + "start these nodes only when they can connect to the rest of the cluster"
+            "do not start nodes \(names) until they can reach the rest of the cluster; "
+                + "otherwise they could serve the volume with an outdated brick list"
         ]
     }
 }

@@ -104,9 +104,9 @@ extension TopologyChanges {
                 .map(\.name).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
-                "cannot fence \(names): a node can be fenced only if the whole cluster has lost "
-                    + "contact with it, but it is still connected to the store; "
-                    + "check this node's network"
+                "cannot fence \(names): unreachable from this node, but still connected to the "
+                    + "store (etcd). Use --fence only for nodes that the whole cluster cannot "
+                    + "reach, and check this node's network"
             )
         }
     }

@@ -132,12 +132,12 @@ struct VolumeExpansion: Sendable {
                 "a disperse volume has no replica count; to add more disperse sets, "
                     + "omit the replica count"
             } else if hasArbiter {
-                "replicas cannot be added to sets that have an arbiter; remove the arbiters first "
+                "replicas cannot be added to a volume that has arbiters; remove the arbiters first "
                     + "(glustercli volume remove-brick \(volume.name) replica 2 ARBITERS commit)"
             } else if volume.topology.thinArbiter != nil {
                 "the volume has a thin arbiter, which requires exactly two replicas"
             } else if wantsArbiter, copies > 2 || ![0, 2, 3].contains(replica) {
-                "an arbiter requires exactly two data bricks in each set (replica 3 arbiter 1)"
+                "an arbiter requires exactly two data bricks per replica set (replica 3 arbiter 1)"
             } else if !wantsArbiter, replica < copies {
                 "it already has \(copies.counted("replica")); to reduce the replica count, use "
                     + "glustercli volume remove-brick"

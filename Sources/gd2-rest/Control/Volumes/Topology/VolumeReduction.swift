@@ -82,8 +82,8 @@ struct VolumeReduction: Sendable {
             guard let brick = missing.first else { continue }
             throw GD2Error(
                 .conflict,
-                "\(refusal): \(state.place(of: brick)) would remain in set \(number + 1) "
-                    + "but is offline; start that brick first "
+                "\(refusal): \(state.place(of: brick)) is offline, and the bricks that remain in "
+                    + "replica set \(number + 1) must be online; start that brick first "
                     + "(see glustercli volume status \(volume.name))"
             )
         }

@@ -40,7 +40,7 @@ export function view(tab = "jobs") {
 
 const found = (items, text) => (search.trim() ? items.filter(item => matches(search, text(item))) : items);
 const nothing = (all, what) =>
-  all.length ? `None of these ${number(all.length)} ${what} matches.` : `There are no ${what}.`;
+  all.length ? `No ${what} match your search (${number(all.length)} searched).` : `There are no ${what}.`;
 
 function jobs() {
   const text = job =>

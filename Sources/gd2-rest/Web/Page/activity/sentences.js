@@ -42,11 +42,11 @@ const EVENTS = {
   "peer.disconnected": "Node {peer.name} became unreachable",
   "gateway.active": "Gateway {gateway.name} became active on a node",
   "export.created": "Volume {volume.name} was exported as {export.name}",
-  "repair.started": "Repair of {volume.name} started rebuilding {old-brick} as {new-brick}",
-  "repair.finished": "Repair of {volume.name} rebuilt {old-brick} as {new-brick}",
+  "repair.started": "Automatic repair of {volume.name} started replacing brick {old-brick} with {new-brick}",
+  "repair.finished": "Automatic repair of {volume.name} replaced brick {old-brick} with {new-brick}",
   "repair.stopped": "Automatic repair stopped: {reason}",
   "networks.changed": "The cluster's networks were changed",
-  afr_split_brain: "A replica set found a file in split brain",
+  afr_split_brain: "A file was found to be in split brain",
   bitrot_bad_file: "Bitrot detection found a corrupted file",
   quota_crossed_soft_limit: "A directory exceeded its soft quota limit",
   posix_health_check_failed: "A brick failed its disk check",
@@ -82,7 +82,7 @@ function special(name, data) {
   if (name === "volume.options.reset")
     return `Options of ${place(data)} were reset${data.options ? `: ${data.options}` : ""}`;
   if (name === "health.problem") return `${capitalized(place(data))}: ${data.message}`;
-  if (name === "health.resolved") return `Problem ${data.code} of ${place(data)} is resolved`;
+  if (name === "health.resolved") return `A problem with ${place(data)} was resolved (${data.code})`;
   if (name.startsWith("job."))
     return `The job "${job}" ${verb === "failed" ? "failed" : "was cancelled"}: ${data.error}`;
   if (name.startsWith("snapshot.") && !data["snapshot.name"])

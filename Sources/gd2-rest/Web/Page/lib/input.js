@@ -28,7 +28,7 @@ function expanded(text) {
     Array.from({ length: last - first + 1 }, (_, step) => String(Number(first) + step).padStart(first.length, "0"));
   const rests = expanded(after);
   if (!parts.length || parts.length * rests.length > 1000)
-    throw new Error(`cannot expand "${text}" to 1 to 1,000 bricks`);
+    throw new Error(`invalid brick pattern "${text}": it must expand to between 1 and 1,000 bricks`);
   return parts.flatMap(part => rests.map(rest => before + part + rest));
 }
 

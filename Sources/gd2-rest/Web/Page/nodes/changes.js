@@ -86,7 +86,7 @@ export function startMaintenance(name) {
     fields: [
       {
         name: "force",
-        label: "Even if clients may lose access to files",
+        label: "Continue even if clients may lose access to files",
         type: "check",
         isAdvanced: true,
         hint: "--force",

@@ -63,7 +63,7 @@ export function editDevice(device) {
   const options = {
     enabled: "Enabled",
     disabled: "Disabled: gets no new bricks",
-    failed: "Failed: its bricks are abandoned",
+    failed: "Failed: its bricks are treated as lost",
   };
   open({
     title: `Edit device ${device.device}`,
@@ -108,7 +108,7 @@ export async function replaceDevice(old) {
             body: { peer: node, device: old.device, to: path },
             danger: old.device,
             command: command("device replace", [...wordsOf(old), path]),
-            done: `The bricks are moving. When ${old.device} has none left, remove it on this page.`,
+            done: `The bricks are moving. When they have all moved, remove ${old.device} on this page.`,
           },
         ],
       ];
@@ -148,7 +148,7 @@ export function removeDevice(device) {
   open({
     title: `Remove device ${device.device}`,
     verb: "Remove device",
-    intro: "Deleted bricks that gd2 still keeps on this device are erased, with their files.",
+    intro: "Any bricks in the trash on this device will be permanently erased, along with their files.",
     request: () => ({
       method: "DELETE",
       path: pathOf(device),

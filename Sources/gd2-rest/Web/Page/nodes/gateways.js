@@ -31,7 +31,7 @@ export function gatewayCard(resource) {
             ),
           Exports: gateway => gateway.exports.join(", "),
         },
-        { key: gateway => gateway.name, ifEmpty: "There are no gateways. Exports need one." },
+        { key: gateway => gateway.name, ifEmpty: "There are no gateways. Create one for NFS and SMB exports." },
       ),
     ),
   );
@@ -81,11 +81,16 @@ export function createSMBUser() {
     verb: "Add user",
     fields: [
       { name: "name", label: "Name" },
-      { name: "password", label: "Password", type: "password", hint: "glustercli reads it from standard input." },
+      {
+        name: "password",
+        label: "Password",
+        type: "password",
+        hint: "Not shown in the command; glustercli reads the password from standard input.",
+      },
       { name: "repeated", label: "Password again", type: "password" },
     ],
     request: ({ name, password, repeated }) => {
-      if (password !== repeated) throw new Error("the passwords differ");
+      if (password !== repeated) throw new Error("the passwords do not match");
       return {
         method: "POST",
         path: "smb-users",

@@ -80,6 +80,6 @@ function quorum(cluster) {
   return h(
     "footer",
     { class: up < voters.length && (cluster.writable ? "warn-text" : "bad-text") },
-    `The configuration store has ${up} of ${count(voters.length, "voter")} up, and needs ${needed} to accept changes.`,
+    `${up} of ${count(voters.length, "etcd voter")} up. Configuration changes require at least ${needed}.`,
   );
 }

@@ -58,7 +58,7 @@ function content(peer) {
       ),
     movesCard(name),
     brickCard(name),
-    may("Samples") && charts(useSamples(at`samples?node=${name}`), "This node's bricks."),
+    may("Samples") && charts(useSamples(at`samples?node=${name}`), "Totals for the bricks on this node."),
   ];
 }
 

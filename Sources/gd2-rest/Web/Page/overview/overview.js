@@ -107,7 +107,7 @@ function capacityTile(samples) {
   return figures("Raw capacity", samples, info => {
     const space = latest(info, "used"),
       traffic = latest(info, "read-rate");
-    if (!space) return ["Unknown", detail("No online brick has reported")];
+    if (!space) return ["Unknown", detail("No usage data from online bricks")];
     const flow = traffic && `${rate(traffic["read-rate"] + traffic["write-rate"])} of traffic`;
     return [
       [bytes(space.used), h("small", ` of ${bytes(space.capacity)}`)],

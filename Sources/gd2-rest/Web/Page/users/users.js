@@ -8,7 +8,7 @@ import { open } from "../widgets/change.js";
 import { table } from "../widgets/table.js";
 
 const ROLES = {
-  viewer: "Can view everything except users and the history.",
+  viewer: "Can view everything except users and the change history.",
   operator: "Like a viewer, but can also start, stop, tune and heal volumes, and take snapshots.",
   admin: "Can do everything.",
   provisioner: "Lets a volume plugin manage volumes on storage devices. You must specify which volumes it can manage.",

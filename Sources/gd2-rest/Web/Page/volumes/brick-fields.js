@@ -3,7 +3,7 @@
 const FLAGS = {
   "create-brick-dir": "Create missing directories",
   "reuse-bricks": "Reuse directories of former bricks",
-  "allow-root-dir": "Allow the root file system",
+  "allow-root-dir": "Allow bricks on the root file system",
   "allow-mount-as-brick": "Allow a mount point as a brick",
 };
 
@@ -31,7 +31,7 @@ export const forceField = {
   label: "Force",
   type: "check",
   isAdvanced: true,
-  hint: "--force: skips the directory checks, and allows several bricks of a set on one node or in one zone",
+  hint: "--force: skips directory checks, and lets bricks in a replica or disperse set share a node or zone",
 };
 
 export const fenceField = {
@@ -39,7 +39,7 @@ export const fenceField = {
   label: "Unreachable nodes to fence",
   isOptional: true,
   isAdvanced: true,
-  hint: "--fence: you guarantee that these nodes are powered off, or that no client can reach them",
+  hint: "--fence: continues without these nodes. Make sure that they are powered off or that no client can reach them",
 };
 
 export const discardField = {

@@ -35,12 +35,12 @@ export async function grow(name) {
       },
       {
         name: "sets",
-        label: "New number of sets",
+        label: "New number of sets (distribute count)",
         isOptional: true,
         when: isBySize,
         hint: `A number above ${sets} adds bricks instead of enlarging the existing ones.`,
       },
-      bricksField(`One NODE:/PATH per line, in sets of ${count(setSize, "brick")}.`, isFromBricks),
+      bricksField(`One NODE:/PATH per line, in multiples of ${count(setSize, "brick")}.`, isFromBricks),
       ...flagFields(isFromBricks),
       forceField,
       fenceField,
@@ -76,7 +76,7 @@ export function resetBrick(name, brick, createsDirectory = false) {
   open({
     title: `Rebuild brick ${brick}`,
     verb: "Rebuild brick",
-    intro: "Mount the new disk at the old path first. An empty brick heals from the rest of its set.",
+    intro: "Mount the new disk at the old path first. If the brick is empty, it is healed from the other bricks.",
     fields: [...flagFields(null, { "create-brick-dir": createsDirectory }), discardField],
     request: values => ({
       method: "POST",
@@ -86,7 +86,7 @@ export function resetBrick(name, brick, createsDirectory = false) {
         ...flagsOf(values),
         "discard-data": values.discard,
       }),
-      done: `Brick ${brick} is online. Its set is degraded until it has healed.`,
+      done: `Brick ${brick} is online. Redundancy is reduced until the brick has healed.`,
     }),
   });
 }
@@ -95,7 +95,7 @@ export function replaceBrick(name, brick) {
   open({
     title: `Replace brick ${brick}`,
     verb: "Replace brick",
-    intro: "The new brick heals from the rest of the set, which is degraded until then.",
+    intro: "The new brick is healed from the other bricks. Redundancy is reduced until the heal finishes.",
     fields: [
       { name: "brick", label: "New brick", placeholder: "NODE:/PATH", hint: "An empty directory." },
       ...flagFields(),

@@ -56,8 +56,8 @@ export function deleteVolume(name, isStarted) {
 
 export function rebalance(name) {
   const options = {
-    start: "Migrate files to even out the sets",
-    "fix-layout": "Use all sets for new files, but migrate none",
+    start: "Migrate files to spread them evenly across the bricks",
+    "fix-layout": "Fix layout only: use all bricks for new files, but do not move existing files",
     force: "Migrate files, even to bricks with less free space",
   };
   const args = { start: ["start"], "fix-layout": ["fix-layout", "start"], force: ["start", "force"] };

@@ -51,7 +51,10 @@ export async function createVolume() {
         when: isBySize,
       },
       { name: "tags", label: "Device tags", isOptional: true, isAdvanced: true, when: isBySize },
-      bricksField("One NODE:/PATH per line. Consecutive bricks form a set, with its arbiter last.", isFromBricks),
+      bricksField(
+        "One NODE:/PATH per line. Consecutive bricks form a replica or disperse set. List each set's arbiter last.",
+        isFromBricks,
+      ),
       ...flagFields(isFromBricks),
       forceField,
     ],

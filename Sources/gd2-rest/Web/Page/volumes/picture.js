@@ -60,7 +60,7 @@ export function picture(volume, peers) {
     shown.length < sets.length &&
       h(
         "footer",
-        `${SETS_SHOWN} of ${number(sets.length)} sets, those with faults first`,
+        `Showing ${SETS_SHOWN} of ${number(sets.length)} sets, unhealthy ones first`,
         h("button", { type: "button", onclick: () => (expandedVolume = volume.id) }, "Show all"),
       ),
   ];
@@ -112,7 +112,7 @@ function row(volume, { title, bricks }, columns) {
 
 function backlog(volume, { state, type, unfilled, "heal-entries": entries }) {
   if (volume.type === "Distribute" || state === "stopped" || type === "Thin-Arbiter") return null;
-  if (unfilled) return h("span.warn-text", "First heal in progress");
+  if (unfilled) return h("span.warn-text", "Healing a new brick");
   if (!isKnown(entries)) return "Heal backlog unknown";
   return entries ? h("span.warn-text", `${count(entries, "entry", "entries")} to heal`) : "Nothing to heal";
 }

@@ -89,7 +89,7 @@ function warnings(headers) {
   const restart = headers.get("X-Gluster-Needs-Brick-Restart"),
     unreachable = headers.get("Gd2-Silent-Nodes");
   return [
-    restart && `${restart} takes effect when the bricks are restarted`,
+    restart && `the change to ${restart} takes effect when the bricks are restarted`,
     unreachable && `these nodes are unreachable, and will apply the change when they return: ${unreachable}`,
   ].filter(Boolean);
 }

@@ -162,7 +162,7 @@ function drill(name, target) {
       path: at`volumes/${name}/backup-drills`,
       body: { target },
       command: command("backup drill", [name], { target }),
-      done: "The drill has started as a job.",
+      done: "The drill (a test restore) has started as a background job.",
     }),
   });
 }

@@ -38,7 +38,7 @@ export function clientsTab({ name, isStarted }) {
         "Clients",
         all.filter(client => !isDaemon(client)),
         "No client is connected to the online bricks.",
-        missing.map(brick => notice("warn", `${brick.name} is not included: ${brick.message}`)),
+        missing.map(brick => notice("warn", `Cannot list the clients of ${brick.name}: ${brick.message}`)),
       ),
       list("GlusterFS daemons", all.filter(isDaemon), "No daemon is connected."),
     ];

@@ -24,7 +24,7 @@ export function geoTab({ name }) {
         sessions.length ? "Another site" : "Geo-replication",
         action("GeorepCreateByName", "Create session", () => create(name), { style: "primary" }),
         empty(
-          "A session continuously copies this volume to another site. " +
+          "A geo-replication session continuously copies this volume to another site. " +
             "That site must first accept the key that this command prints:",
           copyable(command("geo-replication key", [name])),
         ),
@@ -47,18 +47,18 @@ function sessionCard(name, session) {
     `To ${remote}`,
     [badge(MOODS[state] ?? "quiet", state), buttons],
     table(
-      `Workers to ${remote}`,
+      `Workers replicating to ${remote}`,
       session.workers,
       {
         Brick: worker => h("code", `${worker.master_peer_hostname}:${worker.master_brick_path}`),
         State: worker => badge(MOODS[worker.worker_status] ?? "quiet", worker.worker_status),
         Crawl: worker => worker.crawl_status !== "N/A" && worker.crawl_status,
-        "Copied up to": worker =>
+        "Last synced": worker =>
           worker.last_synced !== "N/A" && !isNaN(Date.parse(worker.last_synced)) && when(worker.last_synced),
         Lag: worker => isKnown(worker.lag_seconds) && duration(worker.lag_seconds),
         Failures: worker => worker.failures !== "N/A" && worker.failures,
       },
-      { ifEmpty: "No worker has reported." },
+      { ifEmpty: "No worker status is available." },
     ),
   );
 }

@@ -45,7 +45,7 @@ export function healTab({ name, isStarted }) {
           "To heal": brick =>
             brick["total-entries"] < 0
               ? quiet("Unknown")
-              : twoLines(count(brick["total-entries"], "entry", "entries"), brick.unfilled && "First heal in progress"),
+              : twoLines(count(brick["total-entries"], "entry", "entries"), brick.unfilled && "New brick, healing"),
         }),
       ),
       card(
@@ -96,7 +96,7 @@ function resolve(name, { file, bricks, reason }) {
   const options = {
     "latest-mtime": "The replica that was modified last",
     "bigger-file": "The largest replica",
-    "source-brick": "The replica on one brick",
+    "source-brick": "The replica on a brick that you choose",
   };
   open({
     title: "Resolve split brain",
@@ -126,7 +126,7 @@ function resolve(name, { file, bricks, reason }) {
         danger: name,
         body: { filename, hostname: source.peerid, brickname: source.path },
         command: command("volume heal", [name, "split-brain", policy, brick, filename].filter(Boolean)),
-        done: `${filename} is resolved. A large file continues to heal in the background.`,
+        done: `Split brain resolved for ${filename}. A large file may still be healing in the background.`,
       };
     },
   });

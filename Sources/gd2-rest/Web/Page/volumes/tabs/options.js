@@ -92,7 +92,7 @@ function resetOption(name, key) {
   open({
     title: `Reset ${key}`,
     verb: "Reset option",
-    fields: [{ name: "force", label: "Reset it even if it is protected", type: "check", hint: "--force" }],
+    fields: [{ name: "force", label: "Reset even if protected (like features.shard)", type: "check", hint: "--force" }],
     request: ({ force }) => ({
       method: "DELETE",
       path: at`volumes/${name}/options`,

@@ -85,7 +85,7 @@ function toggle(name, isOn) {
 function setLimit(name, directory = "", initialKind = "size") {
   const options = { size: "Size", objects: "Number of files and directories" };
   open({
-    title: `Limit a directory of ${name}`,
+    title: `Set a directory quota on ${name}`,
     verb: "Set limit",
     fields: [
       {
@@ -113,7 +113,7 @@ function setLimit(name, directory = "", initialKind = "size") {
 
 function removeLimit(name, path, kind) {
   open({
-    title: `Remove the limit of ${path}`,
+    title: `Remove the limit on ${path}`,
     verb: "Remove limit",
     request: () => ({
       method: "DELETE",

@@ -164,7 +164,7 @@ function schedule(volume) {
     fields: [
       { name: "name", label: "Name", value: `${volume}-nightly`, hint: "Replaces any schedule with the same name." },
       { name: "every", label: "Interval", value: "1d", hint: "Such as 15m, 6h, 1d or 1w." },
-      { name: "time", label: "First time of the day", value: "00:00", hint: "In UTC." },
+      { name: "time", label: "Start time", value: "00:00", hint: "In UTC." },
       { name: "keep", label: "Snapshots to keep", value: "7", hint: "Older ones are deleted." },
     ],
     request: ({ name, every, time, keep }) => ({

@@ -101,7 +101,7 @@ function rebalanceCard(name) {
         Failed: known(node => number(node.failed)),
         Time: known(node => duration(Number(node["run-time"]))),
       },
-      { ifEmpty: "No node has reported yet." },
+      { ifEmpty: "No node has reported its progress yet." },
     ),
   );
 }
