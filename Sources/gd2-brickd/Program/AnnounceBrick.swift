@@ -6,7 +6,7 @@ extension GD2Brickd {
     struct AnnounceBrick: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "announce-brick",
-            abstract: "Mark a new, empty brick as needing a heal from the other bricks of its set.",
+            abstract: "Mark a new, empty brick so that it is healed from the other replicas.",
             discussion: """
                 The daemon runs this command automatically before it starts a replacement brick.
                 Example: gd2-brickd announce-brick --volfile-id=gv0 --client=gv0-client-2 \
@@ -24,7 +24,7 @@ extension GD2Brickd {
             name: [.long, .customLong("folder")],
             help: "The mount point. The mount is visible only to this process.")
         var directory: String
-        @Option(help: "The replicate xlator of the brick's set, if the set has a thin arbiter.")
+        @Option(help: "The name of the brick's replicate xlator. Only needed with a thin arbiter.")
         var arbitratedSet: String?
         @Option(help: "The client's log file.") var logFile: String
         @Option(help: "The path of the client executable.") var glusterfs = "/usr/sbin/glusterfs"

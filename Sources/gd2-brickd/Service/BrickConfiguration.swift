@@ -23,13 +23,14 @@ public struct BrickConfiguration: DaemonConfiguration {
 
     public static let meanings = [
         "state-directory":
-            "Directory for gd2-brickd's state: the local cache of the store, geo-replication "
-            + "state, and fences (records that keep outdated bricks from being served).",
+            "Directory for gd2-brickd's state, such as its cache of the cluster's configuration, "
+            + "geo-replication state, and the records used to reject outdated brick operations.",
         "store-socket": "gd2-store's socket.",
         "brickd-socket": "The socket that gd2-rest and gd2-pmap connect to.",
         "local-socket": "gd2-pmap's root-only socket, from which bricks fetch their volfiles.",
         "rest-tasks-socket":
-            "The socket for listing and running gd2-rest's background tasks (its tasks-socket).",
+            "The socket for listing and running gd2-rest's background tasks. "
+            + "Must match tasks-socket in gd2-rest.toml.",
         "run-directory": "Directory for the sockets and PID files of bricks and self-heal daemons.",
         "log-directory": "Directory for GlusterFS logs. Brick logs are in its bricks subdirectory.",
         "gluster-directory":

@@ -19,7 +19,7 @@ package struct CSIConfiguration: DaemonConfiguration {
         "services": "The CSI services to run: controller, node or both.",
         "driver-name":
             "Name of the CSI driver. Do not change it after the driver has provisioned volumes, "
-            + "because each one records this name.",
+            + "because those volumes refer to the driver by this name.",
         "node-id": "Name of this node in the orchestrator. If empty, the host name is used.",
         "state-directory":
             "Directory for the mount points and logs of GlusterFS clients. "

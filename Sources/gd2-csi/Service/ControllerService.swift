@@ -98,7 +98,7 @@ struct ControllerService: CSIController.SimpleServiceProtocol {
         try await serving(context, log) {
             _ = try required(request.volumeID, "the volume ID")
             guard request.hasCapacityRange else {
-                throw ClaimError(.invalid, "the size is missing")
+                throw ClaimError(.invalid, "the requested size (capacity_range) is missing")
             }
             let bytes = try await provisioner.expand(
                 ClaimHandle(volumeID: request.volumeID), to: SizeRange(request.capacityRange))

@@ -109,9 +109,11 @@ public enum StoreError: Error, Hashable, Sendable, CustomStringConvertible {
         case .unavailable(let why): "the store is unavailable: \(why)"
         case .timedOut: "the request to the store timed out"
         case .denied(let why): "the store denied the request: \(why)"
-        case .compacted(let revision): "revision \(revision) has been compacted"
+        case .compacted(let revision):
+            "revision \(revision) is no longer in the store's history (compacted by etcd)"
         case .epochChanged(let old, let new):
-            "the store's recovery epoch changed from \(old) to \(new)"
+            "the store (etcd) has been restored or recovered "
+                + "(recovery epoch changed from \(old) to \(new))"
         case .invalid(let why): "invalid store request: \(why)"
         }
     }

@@ -217,7 +217,7 @@ public final class StoreMirror: Service {
                 // Upgrading gd2-store ends the watch, unless it happened just before the watch
                 // opened.
                 guard try await self.refusedPrefixes(identity.keys) == refused else {
-                    throw StoreError.unavailable("gd2-store was replaced")
+                    throw StoreError.unavailable("a different version of gd2-store is now running")
                 }
                 isChecked.withLock { $0 = true }
             }

@@ -12,9 +12,8 @@ extension MembershipPlan {
         if !roster.hasQuorum, !members.isEmpty {
             return
                 "cannot remove \(name): the store has no quorum (\(roster.arithmetic)); "
-                + "bring back one of the unreachable etcd voters (\(roster.names(roster.dead))), "
-                + "or, if they are permanently lost, "
-                + "run glustercli cluster recover on a surviving node"
+                + "bring the unreachable etcd voters (\(roster.names(roster.dead))) back online; "
+                + "if they are permanently lost, run glustercli cluster recover on a surviving node"
         }
         guard let member = roster.voters.first(where: { $0.peer == peer }) else { return nil }
         let others = roster.kept.filter { $0.peer != peer && $0.isUsable }
@@ -30,9 +29,9 @@ extension MembershipPlan {
         guard !force, member.isUsable, !dead.isEmpty else { return nil }
         let left = Roster.arithmetic(roster.voters.count - 1, roster.healthy - 1)
         return
-            "cannot remove \(name): \(roster.names(dead)) \(dead.count == 1 ? "is" : "are") "
-            + "unreachable (\(roster.arithmetic)), so the removal would leave \(left); "
+            "cannot remove \(name) while \(roster.names(dead)) \(dead.count == 1 ? "is" : "are") "
+            + "unreachable: the store (etcd) would be left with \(left); "
             + "bring back or remove \(roster.names(dead)) first, "
-            + "or use --force to remove \(name) as soon as quorum allows"
+            + "or use --force to remove \(name) as soon as quorum no longer depends on it"
     }
 }

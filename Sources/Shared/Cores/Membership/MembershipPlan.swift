@@ -45,8 +45,7 @@ public struct MembershipPlan {
         guard roster.hasQuorum else {
             return .wait(
                 "the store has no quorum (\(roster.arithmetic)); "
-                    + "one of the unreachable etcd voters (\(roster.names(roster.dead))) "
-                    + "must come back first"
+                    + "bring the unreachable etcd voters (\(roster.names(roster.dead))) back online"
             )
         }
         guard roster.leader != nil else { return .wait("etcd currently has no leader") }
@@ -116,11 +115,11 @@ public struct MembershipPlan {
         }
         guard let learner = roster.learners.first else { return nil }
         if roster.learners.count > 1, let other = roster.learners.last {
-            return remove(other, "the store already has a learner")
+            return remove(other, "the store already has a non-voting etcd member")
         }
         let isStandby = roster.target == 1 && roster.counted > 1
         if roster.kept.count > roster.target || roster.kept.count == roster.target && !isStandby {
-            return remove(learner, "the store already has enough voters")
+            return remove(learner, "the store already has enough etcd voters")
         }
         let isInMaintenance = learner.peer.flatMap { roster.candidates[$0]?.isInMaintenance }
         if !learner.isUsable, learner.unhealthyFor >= settings.replaceAfter,
@@ -179,10 +178,9 @@ public struct MembershipPlan {
         }
         if !isComplete, left.isMultiple(of: 2), left == roster.kept.count {
             return wait(
-                "removing \(roster.name(member)) would leave only \(left) etcd voters, "
-                    + "and \(absent); "
-                    + "\(roster.name(member)) remains a voter until another node can take over "
-                    + "or the unreachable nodes have been down for "
+                "\(roster.name(member)) must remain an etcd voter because only \(left) would "
+                    + "be left and \(absent); waiting until another node can take over, "
+                    + "or until the unreachable nodes have been down for "
                     + Roster.text(settings.replaceAfter)
             )
         }

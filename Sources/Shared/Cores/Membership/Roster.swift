@@ -28,13 +28,14 @@ struct Roster {
         var seen: Set<PeerID> = []
         for member in members.sorted(by: Self.isBetter) {
             guard let peer = member.peer, let candidate = byPeer[peer] else {
-                going.append((member, "it belongs to no node in this cluster"))
+                going.append(
+                    (member, "the etcd member does not belong to any node in this cluster"))
                 continue
             }
             if candidate.isLeaving {
                 going.append((member, "the node is leaving the cluster"))
             } else if !candidate.mayVote {
-                going.append((member, "the node is configured not to vote"))
+                going.append((member, "the node is configured not to be an etcd voter"))
             } else if !seen.insert(peer).inserted {
                 going.append((member, "the node already has another etcd member"))
             } else if member.isLearner {
@@ -121,11 +122,12 @@ struct Roster {
 
     func names(_ members: [Member]) -> String { members.map(name).sorted().joined(separator: ", ") }
 
-    /// "3 voters, 2 healthy, quorum 2".
+    /// For example, "2 of 3 voters healthy, 2 needed for quorum".
     var arithmetic: String { Self.arithmetic(voters.count, healthy) }
 
     static func arithmetic(_ voters: Int, _ healthy: Int) -> String {
-        "\(voters) voter\(voters == 1 ? "" : "s"), \(healthy) healthy, quorum \(quorum(voters))"
+        "\(healthy) of \(voters) voter\(voters == 1 ? "" : "s") healthy, "
+            + "\(quorum(voters)) needed for quorum"
     }
 
     static func text(_ duration: Duration) -> String {

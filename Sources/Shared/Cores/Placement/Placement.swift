@@ -70,7 +70,7 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .noBricks:
-            "a volume needs at least one brick in each set; specify bricks as HOST:/PATH"
+            "every subvolume of a volume needs at least one brick; specify bricks as HOST:/PATH"
         case .badNumber(let number):
             "invalid count \(number): expected a number from 0 to \(Placement.numberMax)"
         case .unknownType(let type):
@@ -98,8 +98,9 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
             "bricks \(one) and \(other) on the same node overlap; use separate directories that "
                 + "are not nested"
         case .sameHost(_, let subvolume):
-            "set \(subvolume + 1) has several bricks on the same node, so one node failure would "
-                + "take them all offline; use different nodes, or override with force"
+            "replica or disperse set \(subvolume + 1) has several bricks on the same node, "
+                + "so one node failure would take them all offline; "
+                + "use different nodes, or override with force"
         case .badThinArbiter:
             "a thin arbiter requires replica 2 and cannot be combined with a regular arbiter; "
                 + "use replica 2 thin-arbiter 1"

@@ -66,8 +66,9 @@ public enum ReductionError: Error, Equatable, CustomStringConvertible {
             "the volume would have no bricks left; to remove all of them, stop the volume and "
                 + "delete it (glustercli volume delete)"
         case .partOfSet(let set, let lost, let size, let isReplicated):
-            "set \(set + 1) would lose only \(lost) of its \(size) bricks; list all \(size) bricks "
-                + "to remove the whole set"
+            "you listed only \(lost) of the \(size) bricks in "
+                + "\(isReplicated ? "replica" : "disperse") set \(set + 1); "
+                + "list all \(size) bricks to remove the whole set"
                 + (isReplicated ? ", or specify a lower replica count" : "")
         case .noCopies: "only replicate volumes have a replica count"
         case .thinArbiter: "the replica count of a volume with a thin arbiter cannot be reduced"
@@ -75,11 +76,11 @@ public enum ReductionError: Error, Equatable, CustomStringConvertible {
             "the new replica count (\(size)) must be lower than the current one (\(present)) and "
                 + "at least 1"
         case .unequal(let set, let lost, let needed):
-            "set \(set + 1) would lose \(lost) \(lost == 1 ? "brick" : "bricks"), but the new "
-                + "replica count requires removing \(needed) from each set"
+            "you listed \(lost) \(lost == 1 ? "brick" : "bricks") from replica set \(set + 1), "
+                + "but the new replica count requires removing \(needed) from each set"
         case .arbiterStays:
             "cannot keep the arbiters when reducing the replica count: they hold no file data; "
-                + "add each set's arbiter to the list of bricks to remove"
+                + "add each replica set's arbiter to the list of bricks to remove"
         }
     }
 }

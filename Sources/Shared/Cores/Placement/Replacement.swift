@@ -90,9 +90,8 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .distribute:
-            "replace-brick needs a replicate or disperse volume, "
-                + "because each brick of a distribute volume holds the only copy of its files; "
-                + "use add-brick and then remove-brick, "
+            "a distribute volume has no replicas from which to fill the new brick; "
+                + "use add-brick and then remove-brick to migrate the files, "
                 + "or move the brick's directory yourself and then run move-brick"
         case .noBrick(let path): "\(path) is not a brick of this volume"
         case .samePlace(let path):
@@ -104,15 +103,16 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
             "\(new) and brick \(brick) on the same node would both use the internal name "
                 + "\(new.dashed) (slashes become dashes); choose a different path"
         case .sameHost(let set):
-            "set \(set + 1) would have several bricks on the same node, so one node failure would "
-                + "take them all offline; use another node, or override with force"
+            "replica or disperse set \(set + 1) would have several bricks on the same node, "
+                + "so one node failure would take them all offline; "
+                + "use another node, or override with force"
         case .noData(let online, let needed, let isDisperse):
             isDisperse
-                ? "rebuilding the brick requires \(needed) other bricks in its set, "
+                ? "rebuilding the brick requires \(needed) other bricks in its disperse set, "
                     + "but only \(online) \(online == 1 ? "is" : "are") online; "
                     + "bring more bricks online first (see glustercli volume status)"
-                : "no other data brick in the set is online to heal from; bring one online first "
-                    + "(see glustercli volume status)"
+                : "no other data brick in the replica set is online to heal from; "
+                    + "bring one online first (see glustercli volume status)"
         }
     }
 }

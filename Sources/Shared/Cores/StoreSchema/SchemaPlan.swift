@@ -46,7 +46,9 @@ public enum SchemaPlan {
         _ gate: FeatureGate, present: Int, build: SuiteBuild, nodes: [NodeBuilds]
     ) -> String? {
         guard present < gate.schema || build.newest < gate.schema else { return nil }
-        let reason = "\(gate.name) requires store schema \(gate.schema)"
+        let reason =
+            "\(gate.name) requires store schema \(gate.schema) "
+            + "(a newer format for the cluster's configuration)"
         guard build.newest >= gate.schema else {
             return
                 "\(reason), but gd2 \(build.version) on this node "
@@ -60,8 +62,8 @@ public enum SchemaPlan {
         }
         return
             "\(reason), but the store must stay at schema \(present) "
-            + "while an older gd2 version runs on \(old.joined(separator: ", ")); "
-            + "upgrade gd2 on those nodes, or remove any that are permanently lost "
+            + "until gd2 is upgraded on \(old.joined(separator: ", ")); "
+            + "if a listed node is permanently lost, remove it from the cluster "
             + "(see glustercli cluster version)"
     }
 }

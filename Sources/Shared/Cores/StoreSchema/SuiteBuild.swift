@@ -104,15 +104,15 @@ public struct BuildReport: Hashable, Sendable, Codable {
         if present > newest {
             return
                 "\(program) \(version) is too old for this cluster: it supports \(schemas), but "
-                + "the store is at schema \(present) and cannot be downgraded; install the "
-                + "version that the other nodes run (see glustercli cluster version)"
+                + "the cluster's configuration uses schema \(present) and cannot be downgraded; "
+                + "install the version that the other nodes run (see glustercli cluster version)"
         }
         if present < lowest {
             return
                 "\(program) \(version) is too new for this cluster: it supports \(schemas), but "
-                + "the store is at schema \(present); first install the version that the other "
-                + "nodes run, then upgrade all nodes to a version that enables schema \(lowest), "
-                + "and only then upgrade to this version (see glustercli cluster version)"
+                + "the cluster's configuration still uses schema \(present); go back to the "
+                + "version that the other nodes run (see glustercli cluster version), then upgrade "
+                + "all nodes through an intermediate version that enables schema \(lowest)"
         }
         return nil
     }

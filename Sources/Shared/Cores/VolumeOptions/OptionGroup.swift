@@ -60,7 +60,7 @@ public struct OptionGroup: Hashable, Sendable {
             ]),
         OptionGroup(
             name: "fast-failover",
-            description: "disconnects a brick or client that is dead or paused for 7 s",
+            description: "disconnects a brick or client that has not responded for 7 s",
             options: [
                 "client.tcp-user-timeout": "7",
                 "client.keepalive-time": "2",

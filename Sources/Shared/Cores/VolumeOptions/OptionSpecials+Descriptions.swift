@@ -41,11 +41,11 @@ extension OptionSpecials {
         "cluster.max-bricks-per-process":
             "Maximum number of bricks per process when cluster.brick-multiplex is on.",
         "cluster.server-quorum-type":
-            "If set to server, cluster.server-quorum-action applies to this volume when a node "
-            + "loses server quorum.",
+            "Whether server quorum applies to this volume (\"server\" enables it). "
+            + "cluster.server-quorum-action sets what happens when a node loses quorum.",
         "cluster.server-quorum-action":
-            "If set to stop-bricks, a node that loses server quorum stops the bricks of volumes "
-            + "whose cluster.server-quorum-type is server.",
+            "What happens when a node loses server quorum. With \"stop-bricks\", the node stops "
+            + "its bricks in volumes that have cluster.server-quorum-type set to \"server\".",
         "cluster.op-version":
             "The cluster's operating version. Options that need a higher one cannot be set.",
     ]

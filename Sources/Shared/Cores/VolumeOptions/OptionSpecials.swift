@@ -106,11 +106,11 @@ enum OptionSpecials {
     /// Options that must stay off, with their effect on GlusterFS 10.3.
     static let knownBroken: [String: String] = [
         // It reads the pattern after freeing it.
-        "cluster.switch": "no client could mount the volume",
+        "cluster.switch": "it prevents all clients from mounting the volume",
         // Clients start compressing immediately, and a running brick stores the data undecoded.
-        "network.compression": "files would be destroyed",
+        "network.compression": "it destroys the contents of files",
         // With EINVAL, on XFS and on ext4.
-        "storage.linux-aio": "reads and writes would fail",
+        "storage.linux-aio": "it makes reads and writes fail",
     ]
 
     /// Options that glusterd also rejects, because the feature is off or has its own commands.

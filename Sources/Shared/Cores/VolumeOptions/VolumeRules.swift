@@ -119,7 +119,7 @@ struct VolumeRules {
         switch (key, volume.head.state) {
         case ("storage.linux-aio", .started): "the volume is started; stop it first"
         case ("cluster.granular-entry-heal", .started), ("cluster.granular-entry-heal", .stopped):
-            "this option can be set directly only before the volume is first started; "
+            "this option cannot be set directly after the volume's first start; "
                 + "use glustercli volume heal \(volume.name) "
                 + "granular-entry-heal enable (or disable) instead"
         default: nil

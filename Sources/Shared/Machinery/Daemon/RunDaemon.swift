@@ -21,7 +21,8 @@ public struct DaemonOptions: ParsableArguments {
     @Option(
         name: .customLong("set"),
         help: ArgumentHelp(
-            "Override a setting, even one from the environment or file. Can be repeated.",
+            "Override a setting. Takes precedence over the environment and the configuration "
+                + "file. Can be repeated.",
             valueName: "key=value"))
     public var assignments: [String] = []
 

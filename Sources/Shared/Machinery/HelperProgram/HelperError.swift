@@ -26,7 +26,7 @@ public enum HelperError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .notStarted(let path, .busy): "\(path): the executable is being written to"
+        case .notStarted(let path, .busy): "\(path): the executable is still open for writing"
         case .notStarted(let path, .other(let why)): "\(path): \(why)"
         case .timedOut(let limit): "timed out after \(limit)"
         case .tooLong(let bytes): "output exceeded \(bytes) bytes"

@@ -99,11 +99,11 @@ enum LibraryError: Error, Equatable, CustomStringConvertible {
             "the xlator's built-in option table is invalid; the library may be damaged or "
                 + "incompatible"
         case .fork(let code): "fork: \(String(cString: strerror(code)))"
-        case .signal(let number): "the loader was killed by signal \(number)"
-        case .exit(let status): "the loader exited with status \(status)"
+        case .signal(let number): "the process loading the xlator was killed by signal \(number)"
+        case .exit(let status): "the process loading the xlator exited with status \(status)"
         case .timedOut: "loading timed out after \(Limits.xlatorTime)"
         case .tooLong: "the xlator's option table is larger than \(Limits.xlatorBytes) bytes"
-        case .damaged(let why): "invalid output from the loader: \(why)"
+        case .damaged(let why): "invalid output from the process loading the xlator: \(why)"
         case .notReached: "skipped because the time limit for reading xlators was reached"
         }
     }

@@ -11,11 +11,12 @@ public enum XlatorTableError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .tooLong(let bytes): "the table is larger than \(bytes) bytes"
-        case .damaged(let why): "the table is corrupt: \(why)"
+        case .tooLong(let bytes): "the xlator option table is larger than \(bytes) bytes"
+        case .damaged(let why): "the xlator option table is corrupt: \(why)"
         case .format(let found):
             "unsupported format \"\(found)\", expected \"\(XlatorTable.format)\""
-        case .outOfBounds(let what, let xlator): "\(what) of xlator \(xlator) is out of bounds"
+        case .outOfBounds(let what, let xlator):
+            "xlator \(xlator): \(what) is outside the limits that gd2 supports"
         case .repeated(let xlator): "duplicate xlator \(xlator)"
         }
     }

@@ -25,8 +25,8 @@ extension BrickDirectory {
         guard found != nil || flags.force else {
             throw refusal(
                 .conflict,
-                "\(text) has no brick ID (the brick has never run under this version of gd2), "
-                    + "so gd2 cannot verify that it is the correct brick; "
+                "\(text) cannot be identified as the brick being moved: it has no brick ID "
+                    + "because it has never run under this version of gd2; "
                     + "if you are sure that the path is correct, run the command again with force"
             )
         }

@@ -29,9 +29,10 @@ extension BrickDirectory {
         guard found.isEmpty else {
             throw refusal(
                 .conflict,
-                "\(text) is not empty (\(found.sorted().prefix(3).joined(separator: ", "))), and "
-                    + "its files would be mistaken for the volume's data; use an empty directory "
-                    + "(force does not skip this check)"
+                "\(text) is not empty "
+                    + "(found \(found.sorted().prefix(3).joined(separator: ", "))), "
+                    + "and its files would be mistaken for the volume's data; "
+                    + "use an empty directory (force does not skip this check)"
             )
         }
     }

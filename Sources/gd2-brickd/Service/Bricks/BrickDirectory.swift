@@ -314,7 +314,7 @@ struct BrickDirectory: Sendable {
         }
         guard let found = Self.read(Self.volumeID, text) else {
             let recovery =
-                "if this volume was deleted and reappeared when the store (etcd) was restored, "
+                "if this is a deleted volume that came back after a restore of the store (etcd), "
                 + "see docs/operators/recovery.md"
             return "\(text) has no volume ID; \(advice)"
                 + (suggestsReset && hasInternals == true ? "; \(recovery)" : "")

@@ -128,7 +128,9 @@ actor FormerVolumes {
     func remainder(of step: Step, isUndo: Bool, in epoch: Epoch) throws(GD2Error) -> Step {
         guard isUndo || step.name == .removeBricks else { return step }
         guard let seen = known.identity?.epoch, seen >= epoch else {
-            throw GD2Error(.unavailable, "this node has not read the restored store (etcd) yet")
+            throw GD2Error(
+                .unavailable,
+                "this node has not reloaded its configuration since the store (etcd) was restored")
         }
         guard !unreadable.contains(step.arguments.volume) else {
             throw GD2Error(

@@ -11,7 +11,7 @@ final class HealReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
             "heal",
-            summary: "Starts a heal when the number of entries waiting to heal stops decreasing.",
+            summary: "Starts another heal when healing stops making progress.",
             where: { self.isNeeded(by: $0) },
             run: { await self.run(for: $0, on: $1) })
     }

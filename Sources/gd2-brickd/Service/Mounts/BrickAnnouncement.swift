@@ -83,9 +83,9 @@ public enum BrickAnnouncement {
             case .call(let name, let code): "\(name): \(String(cString: strerror(code)))"
             case .isRunning: "a previous attempt is still running"
             case .oldTopology(let found):
-                "gd2-pmap returned an outdated volfile that still lists \(found)"
+                "gd2-pmap returned an outdated volfile that still lists the old brick \(found)"
             case .notBlamed:
-                "the thin arbiter is unreachable, or has marked the other replica as outdated"
+                "the thin arbiter is unreachable, or has marked the remaining replica as outdated"
             case .noSource: "no up-to-date replica is reachable"
             }
         }

@@ -144,7 +144,7 @@ final class SharedProcess: Sendable {
             guard brick(at: path) != nil, await multiplexer.has(path, in: place) == false else {
                 return
             }
-            await close(path, "dropped by the shared brick process")
+            await close(path, "the shared brick process stopped serving this brick")
         case .reload: send(.reload)
         }
     }

@@ -105,10 +105,12 @@ extension Supervisor {
         {
             report.phase = .failed
             report.message =
-                (namesakes.contains(volume.id)
-                    ? "a newer volume has the same name"
-                    : "the store (etcd) has an outdated brick list for this volume")
-                + "; run glustercli volume attach \(volume.name)"
+                namesakes.contains(volume.id)
+                ? "this volume came back when the store (etcd) was restored, "
+                    + "but a newer volume has the same name; see docs/operators/recovery.md, "
+                    + "then run glustercli volume attach \(volume.name)"
+                : "the restored store (etcd) has an outdated brick list for this volume; "
+                    + "to update the list, run glustercli volume attach \(volume.name)"
         }
         return report
     }

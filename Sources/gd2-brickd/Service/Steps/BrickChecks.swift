@@ -62,7 +62,7 @@ struct BrickChecks: Sendable {
         throw directory.refusal(
             .conflict,
             "\(directory.text) belongs to volume \(volume), "
-                + "whose records in the store are unreadable; run glustercli doctor"
+                + "whose configuration in the store (etcd) is unreadable; run glustercli doctor"
         )
     }
 }

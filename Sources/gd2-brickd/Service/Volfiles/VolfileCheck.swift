@@ -129,7 +129,8 @@ extension VolfileProbe.Outcome {
         switch self {
         case .accepted: return nil
         case .needsRestart: (kind, text) = (.needsRestart, "must restart to apply the new options")
-        case .unconfirmed: (kind, text) = (.unconfirmed, "has not confirmed the new options")
+        case .unconfirmed:
+            (kind, text) = (.unconfirmed, "has not confirmed that it applied the new options")
         case .rejected(let cause, _):
             let detail = cause.map { $0 + "; " } ?? ""
             (kind, text) = (.rejected, "rejected the new options (\(detail)see \(log))")

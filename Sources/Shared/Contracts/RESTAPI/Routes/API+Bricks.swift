@@ -11,11 +11,19 @@ extension API {
     public static let volumeShrinkStop = APIRoute<String, Void, Void>(
         "VolumeShrinkStop", .post, "/v1/volumes/{volume}/shrink/stop",
         "Stop migrating files off the bricks being removed, and keep those bricks.",
-        query: [.text("bricks", "Fail unless these bricks (`HOST:/PATH,...`) are being removed.")])
+        query: [
+            .text(
+                "bricks",
+                "The bricks being removed (`HOST:/PATH,...`). A mismatch fails the request.")
+        ])
     public static let volumeShrinkStatus = APIRoute<String, Void, RebalanceStatus>(
         "VolumeShrinkStatus", .get, "/v1/volumes/{volume}/shrink",
         "Get the progress of migrating files off bricks.",
-        query: [.text("bricks", "Fail unless these bricks (`HOST:/PATH,...`) are being removed.")])
+        query: [
+            .text(
+                "bricks",
+                "The bricks being removed (`HOST:/PATH,...`). A mismatch fails the request.")
+        ])
     public static let replaceBrick = APIRoute<String, ReplaceBrickReq, VolumeInfo>(
         "ReplaceBrick", .post, "/v1/volumes/{volume}/replacebrick",
         "Replace a brick with an empty one.", traits: [.job])
@@ -33,7 +41,7 @@ extension API {
         traits: [.job])
     public static let restartBricks = APIRoute<String, Void, Void>(
         "RestartBricks", .post, "/v1/volumes/{volume}/restart-bricks",
-        "Run pending brick restarts now, even if a restart would interrupt clients.",
+        "Immediately restart the bricks that need a restart, even if this interrupts clients.",
         access: RouteAccess(.operator))
     public static let rebalanceStart = APIRoute<String, RebalanceReq, String>(
         "RebalanceStart", .post, "/v1/volumes/{volume}/rebalance/start",

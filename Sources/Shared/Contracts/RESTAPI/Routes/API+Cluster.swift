@@ -21,10 +21,11 @@ extension API {
         "Start rotating the cluster's CAs.", status: [202])
     public static let clusterRoles = APIRoute<Void, Void, RolesInfo>(
         "ClusterRoles", .get, "/v1/cluster/roles",
-        "List the node roles (work that one node does for a volume) and which node holds each.")
+        "List which node runs each node role, such as a snapshot schedule or a full heal.")
     public static let clusterRolesExclude = APIRoute<Void, RoleExclusionReq, Void>(
         "ClusterRolesExclude", .post, "/v1/cluster/roles",
-        "Prevent a node from being assigned node roles, or allow it again.", status: [204])
+        "Exclude a node from node roles, such as running snapshot schedules, or include it again.",
+        status: [204])
     public static let opVersion = APIRoute<Void, Void, OpVersionInfo>(
         "OpVersion", .get, "/v1/cluster/op-version",
         "Get the current and the highest possible op-version.")

@@ -6,7 +6,7 @@ extension API {
         access: RouteAccess(.viewer))
     public static let ready = APIRoute<Void, Void, Void>(
         "Ready", .get, "/ready", "Check that this node has a copy of the cluster's configuration.",
-        query: [.flag("current", "Also require that the copy is up to date.")],
+        query: [.flag("current", "Also check that this node's configuration is up to date.")],
         access: RouteAccess(.viewer))
     public static let metrics = APIRoute<Void, Void, Void>(
         "Metrics", .get, "/metrics", "Get the metrics of this node in the Prometheus text format.")

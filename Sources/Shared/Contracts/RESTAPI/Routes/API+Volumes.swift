@@ -17,10 +17,10 @@ extension API {
         access: RouteAccess(.admin), traits: [.job])
     public static let volumeCapacity = APIRoute<Void, Void, CapacityInfo>(
         "VolumeCapacity", .get, "/v1/capacity",
-        "Estimate the space available for volumes that are created by size.",
+        "Estimate the space available on gd2-managed devices for a new volume.",
         query: [
             .text("volume", "Name of the new volume. Determines which capacity limits apply."),
-            .number("bricks", "Number of bricks in each set. Defaults to 1."),
+            .number("bricks", "Number of bricks in each replica or disperse set. Defaults to 1."),
             .number("data-bricks", "Number of data bricks in a disperse set. Defaults to 1."),
             .text("provisioner", "Count only devices of this type."),
             .text("device-tags", "Count only devices that have all these comma-separated tags."),
@@ -43,5 +43,5 @@ extension API {
         access: RouteAccess(.operator))
     public static let volfileProblems = APIRoute<String, Void, [VolfileProblem]>(
         "VolfileProblems", .get, "/v1/volumes/{volume}/volfile-problems",
-        "List the bricks and daemons that have not applied or confirmed a volume's options.")
+        "List the bricks and daemons that may not have applied a volume's current options.")
 }

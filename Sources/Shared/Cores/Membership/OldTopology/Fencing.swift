@@ -50,27 +50,24 @@ public struct Fencing: Hashable, Sendable {
                     isOne ? ("has", "it", "it") : ("have", "they", "them")
                 return
                     "\(Refusal.list(holders)); \(they) \(has) bricks of this volume and could "
-                    + "serve an outdated brick list while cut off from the cluster, "
-                    + "so client writes could be lost; "
-                    + "bring \(them) back first, or make sure that no "
-                    + "client can reach \(them) (for example by powering \(them) off) and "
-                    + "retry with \(flags)"
+                    + "serve an outdated brick list to clients, whose writes could then be lost; "
+                    + "bring \(them) back first, or make sure that no client can reach \(them) "
+                    + "(for example by powering \(them) off) and retry with \(flags)"
             case .withoutStore(let holders):
                 let names = holders.map(\.name).joined(separator: ", ")
                 return
                     "\(names) cannot reach the store (etcd) and would miss the change; "
-                    + "check the output of glustercli cluster status, "
-                    + "and of systemctl status gd2-store on "
+                    + "check glustercli cluster status, run systemctl status gd2-store on "
                     + "\(holders.count == 1 ? "that node" : "those nodes"), then try again"
             case .fencedAnswers(let holders):
                 let names = holders.map(\.name).joined(separator: ", ")
                 return
-                    "\(names) \(holders.count == 1 ? "is" : "are") reachable, and only "
-                    + "unreachable nodes can be fenced; retry without --fence"
+                    "\(names) \(holders.count == 1 ? "is" : "are") reachable, and --fence "
+                    + "applies only to unreachable nodes; retry without --fence"
             case .fencedElsewhere(let names):
                 return "\(names.joined(separator: ", ")) "
-                    + "\(names.count == 1 ? "has" : "have") no bricks of this volume, so there is "
-                    + "nothing to fence; retry without --fence"
+                    + "\(names.count == 1 ? "has" : "have") no bricks of this volume, "
+                    + "so --fence does not apply; retry without --fence"
             }
         }
 
