@@ -42,7 +42,7 @@ test_mistakes() {
     refused "restic is not installed" add /run/new
     umount /usr/bin/restic
     prints "is on volume $V" target "$M/repository"
-    refused "is on that volume" backup
+    refused "is on the volume being backed up" backup
     prints "glustercli backup unschedule $V" cli doctor
     refused "there is no good backup" drill
     refused "password is wrong" cli backup target set "$V" --credentials <(echo RESTIC_PASSWORD=other)
@@ -213,7 +213,7 @@ test_store() {
     eventually 30 prints '^gd2_backup_age_seconds{operation="drill",target="store"}' metrics
     umount "$B/disk"
     refused "has no repository" cli backup create --store --yes
-    prints "backup of the store with target store failed" cli doctor
+    prints "backup of the store [(]target store[)] failed" cli doctor
 }
 
 sshd_start() {

@@ -63,7 +63,7 @@ prints "restored 1 file " cli backup restore disk gv0 --path '/home/bob/[a]*?\ $
 equal "the restored files" '[a]*?\ $x' "$(ls $M/home/bob)"
 refused "does not contain /home/carl" cli backup restore disk gv0 --path /home/carl
 ln -s /run/outside $M/home/ann
-refused "/home/ann is now a file or a symbolic link" cli backup restore disk gv0 --path /home/ann/notes --overwrite --yes
+refused "/home/ann is a directory in the backup, but is now a file or a symbolic link" cli backup restore disk gv0 --path /home/ann/notes --overwrite --yes
 prints "to /restored-" cli backup restore disk gv0
 refused "no complete backup .* up to 2020-03-01T23:59:59Z" cli backup restore disk gv0 --at 2020-03-01
 refused "already exists" cli backup restore disk gv0 --to gv1 --bricks localhost:$B/other

@@ -37,7 +37,7 @@ mended options
 say "a head that cannot be read: its brick is nobody else's"
 damaged head '{'
 said=$(cli volume create gv1 localhost:/run/bricks/a force 2>&1) && fail "the brick was given away"
-[[ $said == *"records in the store are unreadable"* ]] || fail "another reason: $said"
+[[ $said == *"configuration in the store (etcd) is unreadable"* ]] || fail "another reason: $said"
 mended head
 umount /run/mnt
 

@@ -62,7 +62,7 @@ says_external() { cli_on 1 cluster status | grep -q "^Store: external etcd"; }
 wait_for 10 status says_external || fail "the status does not say where the store is"
 on 1 pgrep -x etcd && fail "an etcd runs on h1"
 on 1 kill -0 "$(on 1 cat /run/gd2-node/gd2-etcd.pid)" || fail "gd2-etcd has ended"
-wait_for 20 gd2-etcd on 1 grep "etcd does not run on this node: the store is the external etcd" /run/gd2-node/gd2-etcd.log || fail "gd2-etcd does not say why"
+wait_for 20 gd2-etcd on 1 grep "etcd does not run on this node because the cluster uses an external etcd" /run/gd2-node/gd2-etcd.log || fail "gd2-etcd does not say why"
 created() { cli_on 1 volume create gv0 h1:/run/bricks/a force --create-brick-dir --mode=script; }
 wait_for 30 create created || { created; fail create; }
 retry cli_on 1 volume start gv0 || fail start
@@ -232,7 +232,7 @@ on 1 "$BIN/gd2-store" --check-config && fail "plain http to another host was tak
 on 1 bash -c 'echo "etcd-insecure = true" >>/etc/gd2/gd2-store.toml'
 on 1 "$BIN/gd2-store" --check-config || fail "etcd-insecure does nothing"
 store_on_1
-another() { stopped && grep -q "this etcd (ID .*) does not hold cluster" "$E2E_DISK/err"; }
+another() { stopped && grep -q "the external etcd (ID .*) does not hold cluster" "$E2E_DISK/err"; }
 wait_for 40 "another etcd" another || fail "no clear error for another etcd: $(cat "$E2E_DISK/err")"
 cat "$E2E_DISK/err"
 [ -z "$(etcdctl --endpoints http://10.9.0.100:2410 get --prefix / --keys-only)" ] || fail "something was written into another etcd"

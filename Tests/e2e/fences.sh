@@ -37,7 +37,7 @@ said=$(cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --yes --fence h4 
 grep -q -- "retry with --fence h5" <<<"$said" || fail "refused with: $said"
 # Together, h4 and h5 could have accepted writes that h1 does not have.
 must_not "h4:$B/a cannot be examined" volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --yes
-cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --discard-data --dry-run | grep "if h4, h5 are started while cut off" || fail "the dry run does not warn"
+cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --discard-data --dry-run | grep "do not start nodes h4, h5 until" || fail "the dry run does not warn"
 cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --discard-data --yes || fail replace
 [ "$(cli_on 1 peer status | grep -c ": fenced because")" = 2 ] || fail "not two fences"
 wait_for 20 views heads '.generation == 2' 1 2 3 || fail "h1, h2 and h3 do not keep the new topology"

@@ -35,7 +35,7 @@ runs 3 >/dev/null || fail "the check stopped it"
 cli_on 1 node maintenance enter h3 || fail enter
 runs 3 && fail "the brick runs on"
 refused 6 "already in maintenance" node maintenance enter H3
-refused 6 "would have 1 brick online, and needs 2" node maintenance enter h2
+refused 6 "would have 1 brick online, but writes require 2" node maintenance enter h2
 on 1 bash -c 'echo two >>/run/mnt/f' || fail "clients cannot write"
 cli_on 1 volume status gv0 | grep -q "h3 is in maintenance" || { cli_on 1 volume status gv0; fail "status does not tell"; }
 off 3

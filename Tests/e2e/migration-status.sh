@@ -123,8 +123,8 @@ test_set_with_new_and_missing_brick() {
     wait_for 30 replacement cli volume replace-brick "$V" "$H/a" "$H/new" force --yes || fail "cannot replace a brick"
     mount -t tmpfs -o ro none "$B/b" && kill -9 "$(pgrep -f -- "[-]-brick-name $B/b ")" || fail "cannot hide a brick"
     eventually 30 prints "Number of entries: -" gluster volume heal "$V" info
-    refused "a set of bricks is unavailable" cli volume rebalance "$V" start
-    refused "a set of bricks is unavailable" cli volume remove-brick "$V" "$H"/{new,b,c} start
+    refused "part of the volume is unavailable" cli volume rebalance "$V" start
+    refused "part of the volume is unavailable" cli volume remove-brick "$V" "$H"/{new,b,c} start
     umount "$B/b"; must volume start "$V" force; must volume heal "$V" enable
     remount; intact "$M/d"; equal mode 777 "$(stat -c %a "$M")"
     eventually 60 cli volume rebalance "$V" start

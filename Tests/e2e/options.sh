@@ -33,7 +33,7 @@ bad 2 "only applies to disperse volumes" cli volume set rep disperse.quorum-coun
 bad 2 "only applies to replicate volumes" cli volume set dist cluster.self-heal-daemon off
 bad 2 "from 1 to 3" cli volume set rep cluster.quorum-count 4
 bad 2 "stop it first" cli volume set rep storage.linux-aio off
-bad 2 "reads and writes would fail" cli volume set rep storage.linux-aio on
+bad 2 "it makes reads and writes fail" cli volume set rep storage.linux-aio on
 bad 2 "from -1 to 2" cli volume set rep cluster.read-subvolume-index 3
 bad 2 "whole number" cli volume set rep network.tcp-window-size 1MB
 bad 2 "quota" cli volume set rep features.quota on

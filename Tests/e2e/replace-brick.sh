@@ -61,7 +61,7 @@ write_on
 say "what is refused"
 refused 2 "does not exist" gv0 h3:$B/a h4:$B/none --allow-root-dir
 on 4 bash -c "mkdir $B/full && touch $B/full/file"
-refused 6 "is not empty (file)" gv0 h3:$B/a h4:$B/full force
+refused 6 "is not empty (found file)" gv0 h3:$B/a h4:$B/full force
 on 4 bash -c "! getfattr -d -m trusted.gd2 $B/full 2>/dev/null | grep -q gd2" || fail "a refused directory is marked"
 [ "$(cli_on 1 volume info gv0 -o json | jq -r '.[0].subvols[0].bricks[2]."peer-id"')" = "$(cli_on 1 peer show h3 -o json | jq -r .id)" ] || fail "a refusal changed the volume"
 
@@ -148,11 +148,11 @@ ended() { ! on 2 bash -c "pgrep -f -- '[-]-brick-name $B/e '"; }
 wait_for 10 end ended || fail "the brick of h2 runs"
 on 1 bash -c 'umount /run/mnt; mount -t glusterfs h1:/gv2 /run/mnt && cd /run/mnt && sha256sum -c --quiet /run/before' || fail "the new fragments are not those of the files"
 on 1 umount /run/mnt
-refused 6 "requires 2 other bricks in its set, but only 1 is online" gv2 h4:$B/e h3:$B/e2 force
+refused 6 "requires 2 other bricks in its disperse set, but only 1 is online" gv2 h4:$B/e h3:$B/e2 force
 on 2 rm /run/gd2-node/gd2-brickd.hold
 
 say "bricks that are the only ones"
 cli_on 1 volume create gv3 h1:$B/s h2:$B/s force --create-brick-dir || fail create
 cli_on 1 volume start gv3 || fail start
-refused 6 "each brick of a distribute volume holds the only copy" gv3 h2:$B/s h3:$B/s force
+refused 6 "a distribute volume has no replicas from which to fill" gv3 h2:$B/s h3:$B/s force
 say "done"

@@ -40,7 +40,7 @@ reset gv0 h3:$B/a start
 runs 3 $B/a && fail "the brick runs on"
 cli_on 1 volume status gv0 | grep -q "the brick is being reset" || { cli_on 1 volume status gv0; fail "status does not say it"; }
 refused 6 "is already being reset" gv0 h3:$B/a start
-refused 6 "its set would lose write quorum, with 1 brick online and 2 required" gv0 h2:$B/a start
+refused 6 "its replica or disperse set would lose write quorum, with 1 brick online and 2 required" gv0 h2:$B/a start
 on 3 rm -rf $B/a
 on 3 bash -c "kill \$(cat /run/gd2-node/gd2-brickd.pid)"
 settle

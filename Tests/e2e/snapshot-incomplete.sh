@@ -82,7 +82,7 @@ case_dispersed() {
     is_old dispersed
     lose_copy 1
     must_not "is missing" snapshot clone none dispersed
-    prints "too few copies" snapshot list
+    prints "too few bricks" snapshot list
 }
 
 case_replicas() {

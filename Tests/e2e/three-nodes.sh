@@ -32,7 +32,7 @@ cli_on 1 peer edit h2 --remove-metadata owner --zone z9 >/dev/null || fail "peer
 
 say "another name and other addresses of a peer that runs"
 cli_on 1 peer edit h3 --address 10.9.0.99 2>"$E2E_DISK/error"; status=$?
-[ $status = 6 ] && grep -q "h3 would become unreachable (10.9.0.99:24008: request timed out)" "$E2E_DISK/error" || fail "h3 is sent where it does not answer ($status): $(cat "$E2E_DISK/error")"
+[ $status = 6 ] && grep -q "h3 would become unreachable with the new addresses (10.9.0.99:24008: request timed out)" "$E2E_DISK/error" || fail "h3 is sent where it does not answer ($status): $(cat "$E2E_DISK/error")"
 cli_on 3 peer edit h3 --address 10.9.0.99 2>"$E2E_DISK/error"; [ $? = 6 ] || fail "h3 sends itself where it does not answer: $(cat "$E2E_DISK/error")"
 id=$(cli_on 1 peer show h3 -o json | jq -r .id)
 cli_on 2 peer edit h3 --name store3 --address 10.9.0.99 --address 10.9.0.3 >/dev/null || fail "two addresses, of which one leads to h3"
@@ -109,7 +109,7 @@ for what in "stop gv0 --yes" "start gv0"; do
     grep -q "^warning: h3 is unreachable and will apply the change later" "$E2E_DISK/err" || fail "$what with h3 away"
 done
 exits 3000 7 3 volume set gv0 user.x 2
-grep -qE "of 3 voters (is reachable \(quorum is 2|reachable, 2 required)" "$E2E_DISK/err" || fail "h3 alone makes a change, or does not say why not"
+grep -qE "of 3 (etcd )?voters (is reachable \(quorum is 2|reachable, 2 required)" "$E2E_DISK/err" || fail "h3 alone makes a change, or does not say why not"
 cli_on 3 cluster status
 cli_on 3 cluster status -o json 2>/dev/null | jq -e '.degraded and (.writable | not)' >/dev/null || fail "h3 thinks that it may be changed"
 cli_on 3 volume list 2>&1 >/dev/null | grep -q "^warning: the store has been unreachable" || fail "h3 does not say that its view is old"

@@ -27,7 +27,7 @@ wait_for 30 lost lost || fail "h2 does not say that its view is old"
 cli_on 2 volume status gv0
 cli_on 2 cluster status
 cli_on 2 volume set gv0 user.a 2 2>"$E2E_DISK/err"; [ $? = 7 ] || fail "a change without the voter"
-says() { ! cli_on 2 volume set gv0 user.a 2 2>"$E2E_DISK/err" && grep "the only voter, h1, is unreachable" "$E2E_DISK/err"; }
+says() { ! cli_on 2 volume set gv0 user.a 2 2>"$E2E_DISK/err" && grep "the only etcd voter, h1, is unreachable" "$E2E_DISK/err"; }
 wait_for 20 reason says || fail "no reason: $(cat "$E2E_DISK/err")"
 [ "$(on 2 bash -c '. Tests/e2e/node.sh; brick_pids | wc -l')" -ge 1 ] || fail "h2's brick has ended"
 

@@ -134,7 +134,7 @@ exchange_refused 1 "upgrade this node"
 say "h1 is upgraded"
 install 1 next $PROGRAMS
 # The node publishes its versions to the store within a second or two.
-waits() { thin 1; grep -q 'an older gd2 version runs on h2 (gd2-brickd .*gd2-store .*h3 (' "$E2E_DISK/out"; }
+waits() { thin 1; grep -q 'until gd2 is upgraded on h2 (gd2-brickd .*gd2-store .*h3 (' "$E2E_DISK/out"; }
 wait_for 20 waits waits || fail "refusal of h1: $(cat "$E2E_DISK/out")"
 refused 1 "h2 (gd2-brickd .*-previous.*); h3\|h2 (gd2-brickd .*-previous.*), h3"
 exchange_refused 1 "h3 (gd2-brickd"
@@ -150,7 +150,7 @@ noted || fail "a change by an older node takes a newer one's field away"
 say "h2, and h3 but for its gd2-rest"
 install 2 next $PROGRAMS
 install 3 next gd2-store gd2-pmap gd2-brickd
-only() { thin 1; grep -q 'an older gd2 version runs on h3 (gd2-rest [^,]*)' "$E2E_DISK/out" && ! grep -q 'h2 (' "$E2E_DISK/out"; }
+only() { thin 1; grep -q 'until gd2 is upgraded on h3 (gd2-rest [^,]*)' "$E2E_DISK/out" && ! grep -q 'h2 (' "$E2E_DISK/out"; }
 wait_for 30 only only || fail "not only gd2-rest of h3 holds the gate: $(cat "$E2E_DISK/out")"
 cli_on 2 cluster version
 cli_on 2 cluster status | grep '^Schema\|^Warning' || fail "status has no schema"
@@ -183,7 +183,7 @@ kept=$(option 1 gatedNote)
 install "$back" this $PROGRAMS
 denied() {
     cli_on "$back" volume set gv0 user.x 1 >"$E2E_DISK/out" 2>&1; status=$?
-    [ $status = 7 ] && grep -q "gd2-.* $version is too old for this cluster: it supports schemas 1 to $((next - 1)), but the store is at schema $next" "$E2E_DISK/out"
+    [ $status = 7 ] && grep -q "gd2-.* $version is too old for this cluster: it supports schemas 1 to $((next - 1)), but the cluster's configuration uses schema $next" "$E2E_DISK/out"
 }
 wait_for 30 denied denied || fail "status $status: $(cat "$E2E_DISK/out")"
 say "$(cat "$E2E_DISK/out")"

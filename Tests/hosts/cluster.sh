@@ -122,7 +122,7 @@ wait_for 60 online || fail "the bricks are not back"
 
 say "two of three die"
 boot kill h2 h3
-refused() { on h1 glustercli volume set gv0 performance.cache-size 34MB 2>&1 | grep -qE 'of 3 voters ((is|are) reachable \(quorum is 2|reachable, 2 required)'; }
+refused() { on h1 glustercli volume set gv0 performance.cache-size 34MB 2>&1 | grep -qE 'of 3 (etcd )?voters ((is|are) reachable \(quorum is 2|reachable, 2 required)'; }
 wait_for 30 refused || fail "a change without quorum is not refused with the arithmetic"
 reads h1
 
@@ -195,7 +195,7 @@ silent() { [ "$(on h1 glustercli peer show h2 -o json | jq .reachable)" = false 
 wait_for 30 silent || fail "h1 does not see that h2 is gone"
 # h2 may have been the only voter of the two nodes.
 said=$(on h1 glustercli peer remove h2 --yes 2>&1) && fail "a dead peer leaves without --force"
-grep -q -e --force -e 'the only voter, h2, is unreachable' <<<"$said" || fail "a dead peer does not leave: $said"
+grep -q -e --force -e 'the only etcd voter, h2, is unreachable' <<<"$said" || fail "a dead peer does not leave: $said"
 if ! LIMIT_ON=70 retry on h1 glustercli peer remove h2 --force --yes; then
     # In that case, the survivor must recover the store first.
     LIMIT_ON=60 on h1 glustercli cluster recover --yes || fail "recover with one of two"

@@ -161,9 +161,9 @@ import Transaction
         #expect(try await verdict([Self.bad, Self.good, Self.good], isDispersed: true) == "[0]")
         for third in [old, ScrubbedCopy(.missing)] {
             let reason = try await verdict([Self.bad, Self.good, third], isDispersed: true)
-            #expect(reason.contains("1 current fragment,"))
+            #expect(reason.contains("fragments, but the other bricks have 1;"))
         }
-        #expect(try await verdict([Self.bad, old, old], isDispersed: true).contains("0 current"))
+        #expect(try await verdict([Self.bad, old, old], isDispersed: true).contains("have 0;"))
     }
 
     @Test func aRefusedFileDoesNotBlockTheNextFile() async throws {

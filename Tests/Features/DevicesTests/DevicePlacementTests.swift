@@ -54,7 +54,7 @@ import Testing
         let site = DeviceSite()
         for node in 1...4 { try await site.add(node, "/d1", 100 * gib, zone: node < 4 ? "a" : "b") }
         let output = await site.refusal { _ = try await site.plan("v", gib) }
-        #expect(output.contains("the set would not survive the loss of zone a (use --force"))
+        #expect(output.contains("the volume would not survive the loss of zone a (use --force"))
         let forced = try await site.plan("v", gib) { $0.force = true }.topology
         #expect(site.places(forced.bricks).contains("n4:/d1"))
     }
@@ -136,7 +136,7 @@ import Testing
             ("no peer n9", { $0.limitPeers = ["n9"] }),
             ("between 1 and 100", { ($0.snapshot, $0.snapshotReserveFactor) = (true, 1e300) }),
             ("tags", { $0.deviceTags = ["a b"] }),
-            ("already has a brick in this set", { $0.replica = 4 }),
+            ("already has a brick of the same replica or disperse set", { $0.replica = 4 }),
         ]
         for (argv, spec) in specs {
             let output = await site.refusal { _ = try await site.plan("v", gib, spec) }

@@ -156,9 +156,9 @@ import VolumeOptions
         let site = try await ExportSite.withGateway()
         try await site.add(ExportSite.share("/p/q") { $0.clients = ["10.0.0.0/24"] })
         let cases: [(ExportCreateReq, String?)] = [
-            (ExportSite.share("/p"), "includes the files of export q"),
+            (ExportSite.share("/p"), "bypass the restrictions of export q"),
             (ExportSite.share("/p") { $0.clients = ["10.0.0.9/25"] }, nil),
-            (ExportSite.share("/p/q/r") { $0.readOnly = true }, "clients of export q can also"),
+            (ExportSite.share("/p/q/r") { $0.readOnly = true }, "available through export q"),
             (ExportSite.share("/p/q/r"), nil), (ExportSite.share("/p/qq") { $0.guest = true }, nil),
         ]
         for (request, expected) in cases {
@@ -197,7 +197,7 @@ import VolumeOptions
             (nfs { $0.clients = ["*"] }, "invalid subnet"),
             (nfs { $0.clients = ["10.0.0.9/3"] }, "would allow all of 0.0.0.0/3"),
             (nfs { $0.clients = ["fd00::/64"] }, "same IP version"),
-            (nfs { $0.clients = ["10.0.0.0/8", "fd00::/112"] }, "100 to 127"),
+            (nfs { $0.clients = ["10.0.0.0/8", "fd00::/112"] }, "/100 to /127"),
             (nfs { ($0.clients, $0.guest) = (["10.0.0.9"], true) }, "only to SMB"),
             (ExportSite.share("/") { $0.rootSquash = true }, "only to NFS"),
             (ExportSite.share("/") { $0.users = ["ann"] }, "does not exist"),

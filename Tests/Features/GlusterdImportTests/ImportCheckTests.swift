@@ -61,7 +61,7 @@ import Testing
         #expect(codes(found).contains("COPIES_DIFFER"))
         let finding = try #require(found.findings.first { $0.code == "COPIES_DIFFER" })
         #expect(finding.severity == "error")
-        #expect(finding.why.contains("and h1 (its bricks)"))
+        #expect(finding.why.contains("and h1 (brick list)"))
         #expect(found.volumes.first?.ready == false)
     }
 

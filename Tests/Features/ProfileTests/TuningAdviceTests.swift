@@ -134,7 +134,7 @@ import VolumeOptions
 
     @Test func negativeLookupCacheGetsAWarning() throws {
         let advice = try advise(RecordedProfiles.large, options: options(of: "nl-cache"))
-        #expect(advice.text.contains("can hide a file"))
+        #expect(advice.text.contains("may not see a file"))
     }
 
     @Test func tooFewOperationsGiveNoAdvice() throws {

@@ -175,6 +175,6 @@ private final class Core: QuietCore {
             [1: record(old, on: 1), 2: FormerVolume(id: old.id, name: old.name)],
             stored: [try gv0(bricks: 4, generation: 2)])
         let error = await #expect(throws: GD2Error.self) { try await core.attach() }
-        #expect(error?.message.contains("h2:/b3 may contain files written since") == true)
+        #expect(error?.message.contains("h2:/b3, which may contain files written since") == true)
     }
 }

@@ -66,7 +66,7 @@ import Testing
             ($0.replica, $0.disperse, $0.disperseRedundancy) = (nil, 6, 2)
         }
         site.setDown(5, 6)
-        #expect(try await blockers(site).map { $0.contains("only one node") } == [true, true])
+        #expect(try await blockers(site).map { $0.contains("only one failed") } == [true, true])
     }
 
     @Test func manyFailedDevicesStopThePlan() async throws {

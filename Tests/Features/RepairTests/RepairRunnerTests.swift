@@ -174,7 +174,7 @@ import Testing
 
     @Test(arguments: [
         ("maintenance", "node n4 is in maintenance", "peer maintenance exit n4"),
-        ("rollout", "a rollout is in progress", "rollout stop"),
+        ("rollout", "a GlusterFS upgrade (rollout) is in progress", "rollout stop"),
         ("space", "not enough space", "device list"),
         ("responding", "n3 still responds at 10.1.0.3", "peer show n3"),
         ("refusal", "it has missed changes", "repair plan"),

@@ -97,12 +97,12 @@ struct ExternalEtcdTests {
         #expect(own.contains("delete everything in /s"))
         #expect(
             Self.refusal(try Self.admission(joined: true, stored: nil)).contains(
-                "this etcd (ID aa) does not hold"))
+                "the external etcd (ID aa) does not hold"))
         #expect(
             Self.refusal(try Self.admission("bb", stored: nil)).contains("is stored in etcd bb"))
         #expect(
             Self.refusal(try Self.admission("aa", stored: nil)).contains(
-                "is missing from this etcd"))
+                "is missing from the external etcd"))
     }
 
     @Test func sameEtcdStaysAdmittedRegardlessOfEpoch() throws {

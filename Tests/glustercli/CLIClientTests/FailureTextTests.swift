@@ -117,7 +117,7 @@ import Testing
                 + "showing its last known state")
         #expect(
             APIClient.staleness("42", laterEpoch: "3").hasSuffix(
-                "(recovery epoch 3), so some changes may have been rolled back"
+                "rolled back when the store was later recovered or restored (recovery epoch 3)"
             ))
         #expect(!APIClient.staleness("unknown", laterEpoch: nil).contains("unknown"))
     }

@@ -247,7 +247,7 @@ def split_brain():
     shows(card("Split brain"), MARKUP)
     look("split-brain")
     push(f"Resolve /{MARKUP}")
-    change("Overwrite the other replicas", {"The replica on one brick": True, "Brick": "h2:/srv/disk1/two"}, name="two")
+    change("Overwrite the other replicas", {"The replica on a brick that you choose": True, "Brick": "h2:/srv/disk1/two"}, name="two")
     until("the chosen replica", lambda: attempt(f"cat {name}").stdout.startswith("h2"))
     remove("two")
 

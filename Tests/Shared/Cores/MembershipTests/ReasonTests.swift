@@ -14,28 +14,28 @@ import Testing
         (
             Cluster(peers: 3, voters: [1, 2, 3]).dead(3),
             "h3 has been unreachable for 16 min, and no other node is available to replace it "
-                + "as an etcd voter (3 voters, 2 healthy, quorum 2)"
+                + "as an etcd voter (2 of 3 voters healthy, 2 needed for quorum)"
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).dead(3, 40),
             "h3 has been unreachable for 40 s and will be replaced as an etcd voter after 10 min "
-                + "(3 voters, 2 healthy, quorum 2)"
+                + "(2 of 3 voters healthy, 2 needed for quorum)"
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).dead(2).dead(3),
-            "the store has no quorum (3 voters, 1 healthy, quorum 2); one of the unreachable "
-                + "etcd voters (h2, h3) must come back first"
+            "the store has no quorum (1 of 3 voters healthy, 2 needed for quorum); "
+                + "bring the unreachable etcd voters (h2, h3) back online"
         ),
         (
             Cluster(peers: 3, voters: [1], learners: [2]).gone(3, 5),
             "the store needs 2 more etcd voters, but h3 is unreachable "
-                + "(1 voter, 1 healthy, quorum 1)"
+                + "(1 of 1 voter healthy, 1 needed for quorum)"
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).leaving(3).gone(4, 5),
-            "removing h3 would leave only 2 etcd voters, and h4 is unreachable; h3 remains a voter "
-                + "until another node can take over or the unreachable nodes have been down for "
-                + "10 min (3 voters, 3 healthy, quorum 2)"
+            "h3 must remain an etcd voter because only 2 would be left and h4 is unreachable; "
+                + "waiting until another node can take over, or until the unreachable nodes have "
+                + "been down for 10 min (3 of 3 voters healthy, 2 needed for quorum)"
         ),
         (
             Cluster(peers: 2, voters: [1, 2]),
@@ -61,23 +61,22 @@ import Testing
             (Cluster(peers: 2, voters: [1], learners: [2]), 2, nil),
             (
                 Cluster(peers: 3, voters: [1, 2, 3]).dead(3), 2,
-                "cannot remove h2: h3 is unreachable (3 voters, 2 healthy, quorum 2), so the "
-                    + "removal would leave 2 voters, 1 healthy, quorum 2; bring back or remove h3 "
-                    + "first, or use --force to remove h2 as soon as quorum allows"
+                "cannot remove h2 while h3 is unreachable: the store (etcd) would be left with "
+                    + "1 of 2 voters healthy, 2 needed for quorum; bring back or remove h3 first, "
+                    + "or use --force to remove h2 as soon as quorum no longer depends on it"
             ),
             (
                 Cluster(peers: 3, voters: [1, 2, 3]).dead(2).dead(3), 3,
-                "cannot remove h3: the store has no quorum (3 voters, 1 healthy, quorum 2); bring "
-                    + "back one of the unreachable etcd voters (h2, h3), "
-                    + "or, if they are permanently "
-                    + "lost, run glustercli cluster recover on a surviving node"
+                "cannot remove h3: the store has no quorum (1 of 3 voters healthy, 2 needed for "
+                    + "quorum); bring the unreachable etcd voters (h2, h3) back online; if they "
+                    + "are permanently lost, run glustercli cluster recover on a surviving node"
             ),
             (
                 Cluster(peers: 2, voters: [1], learners: [2]).gone(2), 1,
                 "cannot remove h1: it is the last etcd voter "
                     + "and no other node is available to take "
-                    + "over (1 voter, 1 healthy, quorum 1); start gd2-store and gd2-etcd on "
-                    + "another node first"
+                    + "over (1 of 1 voter healthy, 1 needed for quorum); "
+                    + "start gd2-store and gd2-etcd on another node first"
             ),
         ])
     func aRefusalHasTheArithmeticAndTheSafeOrder(cluster: Cluster, peer: Int, text: String?) {

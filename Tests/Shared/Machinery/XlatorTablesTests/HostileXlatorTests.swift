@@ -39,10 +39,14 @@ struct HostileXlatorTests {
             #expect(table.failures.count == 9)
             let errors = Dictionary(
                 uniqueKeysWithValues: table.failures.map { ($0.xlator, $0.error) })
-            #expect(errors["test/b-aborts"] == "the loader was killed by signal 6")
+            #expect(
+                errors["test/b-aborts"]
+                    == "the process loading the xlator was killed by signal 6")
             #expect(errors["test/c-hangs"] == "loading timed out after \(Limits.xlatorTime)")
-            #expect(errors["test/d-exits"] == "the loader exited with status 0")
-            #expect(errors["test/e-crashes"] == "the loader was killed by signal 11")
+            #expect(errors["test/d-exits"] == "the process loading the xlator exited with status 0")
+            #expect(
+                errors["test/e-crashes"]
+                    == "the process loading the xlator was killed by signal 11")
             #expect(try Data(contentsOf: URL(fileURLWithPath: file)).isEmpty)
             #expect(errors["test/l-garbage"]?.hasPrefix("failed to load:") == true)
             #expect(table.xlators.last?.options.map(\.type) == [.any])

@@ -70,7 +70,7 @@ private struct Core: QuietCore {
     @Test func filesMoveOnlyOnAStartedIdleVolume() async throws {
         let (start, shrink) = (RebalanceReq(), VolShrinkReq(bricks: []))
         let cases: [(String, any Sendable, Core, String)] = try [
-            ("RebalanceStart", start, Core(sets: 1), "only one set"),
+            ("RebalanceStart", start, Core(sets: 1), "it is not distributed"),
             ("RebalanceStart", start, Core(state: .stopped), "must be started"),
             ("RebalanceStop", (), Core(state: .stopped, hasTask: true), "must be started"),
             ("RebalanceStart", start, Core(hasTask: true, leaving: [1]), "commit or stop"),
@@ -78,8 +78,8 @@ private struct Core: QuietCore {
             ("VolumeShrinkStart", shrink, Core(hasTask: true), "migration is already running"),
             ("RebalanceStart", start, Core(version: "11.0"), "h1 runs GlusterFS 11.0"),
             ("VolumeShrinkStart", shrink, Core(version: "11.0"), "h1 runs GlusterFS 11.0"),
-            ("RebalanceStart", start, Core(), "a set of bricks is unavailable"),
-            ("VolumeShrinkStart", shrink, Core(), "a set of bricks is unavailable"),
+            ("RebalanceStart", start, Core(), "part of the volume is unavailable"),
+            ("VolumeShrinkStart", shrink, Core(), "part of the volume is unavailable"),
         ]
         let routes = RebalanceRoutes.all + ShrinkRoutes.all
         for (name, body, core, cause) in cases {

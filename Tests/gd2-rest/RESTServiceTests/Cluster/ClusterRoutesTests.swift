@@ -170,7 +170,7 @@ import Testing
             #expect(found.exchange?.lacking.map(\.name) == ["n2"])
             let cluster = try await rest.send(.get, "/v1/cluster").value(ClusterInfo.self)
             #expect(cluster.exchange?.phase == "trusting")
-            #expect(cluster.warnings.contains { $0.contains("CA for nodes has expired") })
+            #expect(cluster.warnings.contains { $0.contains("\"nodes\" CA has expired") })
             #expect(found.removed == nil && cluster.removedHolders == nil)
             known.removed = [
                 .init(

@@ -197,7 +197,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         facts.nodes[1].outage = .init(seconds: 9, why: "")
         let found = Diagnosis(of: facts).findings.first { $0.code == .volumeUnwritable }
         #expect(found?.object == .volume("gv0") && found?.severity == .error)
-        #expect(found?.why.contains("2 of its 3 bricks") == true)
+        #expect(found?.why.contains("2 of the 3 bricks") == true)
         #expect(found?.why.hasSuffix("(h1:/b, h2:/b)") == true)
     }
 

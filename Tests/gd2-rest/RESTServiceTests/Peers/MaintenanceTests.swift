@@ -29,7 +29,7 @@ import Testing
             let refused = try await rest.send(.post, "/v1/peers/n8/maintenance/enter")
             let text = String(decoding: refused.body, as: UTF8.self)
             #expect(refused.status == 409, "\(text)")
-            #expect(text.contains("would have 1 brick online, and needs 2"), "\(text)")
+            #expect(text.contains("would have 1 brick online, but writes require 2"), "\(text)")
             let planned = try await rest.send(.post, "/v1/peers/n9/maintenance/enter?dry-run=true")
             let plan = String(decoding: planned.body, as: UTF8.self)
             #expect(planned.status == 200 && plan.contains("would be stopped"), "\(plan)")
@@ -54,7 +54,7 @@ import Testing
             try await rest.write(schema: 3)
             await rest.cluster.set(states: nil)
             let answer = try await rest.send(.post, "/v1/peers/n10/maintenance/enter?dry-run=true")
-            #expect(String(decoding: answer.body, as: UTF8.self).contains("which voters"))
+            #expect(String(decoding: answer.body, as: UTF8.self).contains("which etcd voters"))
         }
     }
 

@@ -27,8 +27,8 @@ import Testing
         (three, "expand", bricks("n10") + #","replica":3,"arbiter":1"#, "two data bricks"),
         (three, "expand", bricks("n10", "n1") + #","replica":4"#, "expected 1 in total, got 2"),
         (three, "expand", bricks("n7") + #","replica":4"#, "several bricks on the same node"),
-        (arbiter, "expand", bricks("n10") + #","replica":4"#, "sets that have an arbiter"),
-        (three, "shrink", removed + #","replica":1"#, "set 1 would lose 1 brick"),
+        (arbiter, "expand", bricks("n10") + #","replica":4"#, "volume that has arbiters"),
+        (three, "shrink", removed + #","replica":1"#, "listed 1 brick from replica set 1"),
         (three, "replacebrick", replacement(on: "n9", at: "/bricks/gv0"), "new brick are both"),
         (three, "replacebrick", replacement(on: "n7", at: "/bricks/gv0/a"), "overlaps"),
     ]

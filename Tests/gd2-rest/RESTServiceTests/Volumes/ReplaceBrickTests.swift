@@ -113,7 +113,7 @@ import Transaction
             // No remaining brick has the data.
             (
                 body(#""fence":["n7","n8"],"force":true"#), [7, 8], 409,
-                "no other data brick in the set"
+                "no other data brick in the replica set"
             ),
         ] as [(String, [UInt64], Int, String)])
     func whatIsNotPossibleIsRefusedAndChangesNothing(
@@ -136,7 +136,7 @@ import Transaction
             VolumeState.stopped, SubvolumeLayout.replicate(copies: 3, arbiter: false),
             "unless the volume is started"
         ),
-        (.started, .distribute, "a distribute volume holds the only copy"),
+        (.started, .distribute, "a distribute volume has no replicas"),
     ])
     func volumesThatCannotBeHealedAreRefused(
         state: VolumeState, layout: SubvolumeLayout, says: String
@@ -182,7 +182,7 @@ import Transaction
                     == ["brick/n10:/bricks/new", "brick/n9:/bricks/gv0", "peer/n8", "peer/n9"])
             #expect(plan.changes.last?.isLoss == true)
             #expect(plan.changes.dropLast().map(\.action) == [.prepare, .release, .fence, .fence])
-            #expect(plan.notes.contains { $0.contains("if n8, n9 are started while cut off") })
+            #expect(plan.notes.contains { $0.contains("do not start nodes n8, n9 until") })
             #expect(await rest.store.revision == before)
         }
     }

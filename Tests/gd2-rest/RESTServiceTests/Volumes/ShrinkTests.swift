@@ -38,12 +38,12 @@ import Testing
         arguments: [
             (body([]), [], 400, "specify the bricks to remove"),
             (body(["n7", "n7"]), [], 400, "/bricks/gv0 is listed more than once"),
-            (body(["n7"]), [], 400, "set 1 would lose only 1 of its 3 bricks"),
+            (body(["n7"]), [], 400, "you listed only 1 of the 3 bricks in replica set 1"),
             (body(["n7", "n8", "n9"]), [], 400, "would have no bricks"),
             (body(["n10"], #","replica":2"#), [], 404, "n10:/bricks/gv0 is not a brick"),
             (
                 body(["n7"], #","replica":2,"force":true"#), [8], 409,
-                "n8:/bricks/gv0 would remain in set 1"
+                "n8:/bricks/gv0 is offline, and the bricks that remain in replica set 1"
             ),
         ] as [(String, [UInt64], Int, String)])
     func whatIsNotPossibleIsRefusedAndChangesNothing(

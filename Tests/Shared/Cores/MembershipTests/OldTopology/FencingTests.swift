@@ -42,11 +42,11 @@ import Testing
             // A reachable node cannot be fenced, whatever its state.
             (
                 [holder(1, .follows), holder(2, .follows)], [2],
-                "h2 is reachable, and only unreachable nodes can be fenced"
+                "h2 is reachable, and --fence applies only to unreachable nodes"
             ),
             (
                 [holder(1, .hasNoStore)], [1],
-                "h1 is reachable, and only unreachable nodes can be fenced"
+                "h1 is reachable, and --fence applies only to unreachable nodes"
             ),
             // A node without bricks of the volume cannot be fenced either.
             ([holder(1, .follows)], [9], "h9 has no bricks of this volume"),
