@@ -54,7 +54,7 @@ extension QuietCore {
     ) async throws(GD2Error) {}
     public func hasFinished(_ task: VolumeTask) -> Bool { false }
     public func markHealed(_ bricks: Set<Int>, of volume: Volume) async throws(GD2Error) {}
-    public func carryOut(
+    public func execute(
         _ change: FeatureChange, _ feature: String, of volume: Volume, for call: RouteCall
     ) async throws(GD2Error) {}
     public func takenNames(_ feature: String) async throws(GD2Error) -> [String: VolumeID] { [:] }

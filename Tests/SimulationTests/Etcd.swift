@@ -97,7 +97,7 @@ final class Etcd {
         let step = MembershipPlan.next(
             members: seen(by: leader, world), candidates: candidates(leader, world),
             settings: settings)
-        carryOut(step, world)
+        execute(step, world)
         guard let leader = self.leader else { return }
         let well = voters.count { sees(leader, $0, world) }
         if isChange(step), well < voters.count / 2 + 1 {
@@ -144,7 +144,7 @@ final class Etcd {
             candidates: candidates(leader, world), force: false) == nil
     }
 
-    private func carryOut(_ step: MembershipStep, _ world: World) {
+    private func execute(_ step: MembershipStep, _ world: World) {
         switch step {
         case .nothing, .wait: return
         case .addLearner(let peer): add(peer, isLearner: true, world)

@@ -59,7 +59,7 @@ public actor InMemoryStore: KeyValueStore {
             return TxnResult(succeeded: false, revision: revision)
         }
         var entry = Entry(revision: revision + 1, puts: [], deletes: [])
-        for operation in operations { try carryOut(operation, in: &entry) }
+        for operation in operations { try execute(operation, in: &entry) }
         commit(entry)
         return TxnResult(succeeded: true, revision: revision)
     }
@@ -217,7 +217,7 @@ extension InMemoryStore {
         }
     }
 
-    private func carryOut(_ operation: StoreAPI.Operation, in entry: inout Entry) throws {
+    private func execute(_ operation: StoreAPI.Operation, in entry: inout Entry) throws {
         switch operation {
         case .put(let key, let value, let lease):
             let new = KeyValue(

@@ -58,7 +58,7 @@ import Transaction
             async throws(GD2Error)
         {}
 
-        func carryOut(
+        func execute(
             _ change: FeatureChange, _ feature: String, of volume: Volume, for call: RouteCall
         ) async throws(GD2Error) {
             for step in change.steps {

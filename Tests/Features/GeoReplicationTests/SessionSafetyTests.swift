@@ -17,7 +17,7 @@ import Testing
             volume: "gv0", remoteHosts: [GeorepHost("far1")], remoteVolume: "copy")
         request.force = force
         _ = try await SessionCreation(request, remoteID: nil, core)
-            .carryOut(for: RouteCall(caller: "test", parameters: [:]))
+            .execute(for: RouteCall(caller: "test", parameters: [:]))
     }
 
     @Test func aVolumeWithFilesNeedsForce() async throws {

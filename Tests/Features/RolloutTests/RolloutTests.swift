@@ -111,8 +111,8 @@ import Testing
 
     @Test func nodesUpgradeInNameOrder() async throws {
         #expect(try await cluster.info().state == .none)
-        try await RolloutVerb.start.carryOut(cluster)
-        await #expect(throws: GD2Error.self) { try await RolloutVerb.start.carryOut(cluster) }
+        try await RolloutVerb.start.execute(cluster)
+        await #expect(throws: GD2Error.self) { try await RolloutVerb.start.execute(cluster) }
         try await cluster.tick()
         #expect(cluster.diary == ["a", "b", "c"].flatMap { ["\($0) stops", "\($0) starts"] })
         let info = try await cluster.info()
@@ -123,7 +123,7 @@ import Testing
         cluster.state.withLock { $0.isHealing = true }
         await #expect(throws: GD2Error.self) { try await RolloutVerb.start.plan(cluster) }
         cluster.state.withLock { ($0.isHealing, $0.isOffline) = (false, true) }
-        try await RolloutVerb.start.carryOut(cluster)
+        try await RolloutVerb.start.execute(cluster)
         try await cluster.tick()
         #expect(try await cluster.info().obstacle == "a: a brick is offline")
         cluster.state.withLock { ($0.isHealing, $0.isOffline) = (true, false) }
@@ -138,19 +138,19 @@ import Testing
             try await RolloutVerb.start.plan(cluster)
         }
         #expect(error?.message == "cannot start the rollout: on c, not executable")
-        await #expect(throws: GD2Error.self) { try await RolloutVerb.start.carryOut(cluster) }
+        await #expect(throws: GD2Error.self) { try await RolloutVerb.start.execute(cluster) }
         try await cluster.tick()
         #expect(cluster.diary.isEmpty)
     }
 
     @Test func aFailedNodeStaysStoppedUntilItIsRetried() async throws {
         cluster.state.withLock { $0.outcomes["a"] = .failed("no mirror") }
-        try await RolloutVerb.start.carryOut(cluster)
+        try await RolloutVerb.start.execute(cluster)
         try await cluster.tick()
         cluster.state.withLock { $0.outcomes = [:] }
         try await cluster.tick()
         #expect(try await cluster.info().state == .failed && cluster.diary == ["a stops"])
-        try await RolloutVerb.resume.carryOut(cluster)
+        try await RolloutVerb.resume.execute(cluster)
         try await cluster.tick()
         #expect(try await cluster.info().state == .done)
         #expect(cluster.state.withLock { $0.attempts.count } == 2)
@@ -159,9 +159,9 @@ import Testing
     @Test(arguments: [RolloutVerb.pause, .stop])
     func theCurrentNodeFinishesAfterPauseOrStop(verb: RolloutVerb) async throws {
         cluster.state.withLock { $0.outcomes["a"] = .running }
-        try await RolloutVerb.start.carryOut(cluster)
+        try await RolloutVerb.start.execute(cluster)
         try await cluster.tick()
-        try await verb.carryOut(cluster)
+        try await verb.execute(cluster)
         cluster.state.withLock { $0.outcomes = [:] }
         try await cluster.tick()
         #expect(cluster.diary == ["a stops", "a starts"])
@@ -169,7 +169,7 @@ import Testing
     }
 
     @Test func manualMaintenanceIsLeftAlone() async throws {
-        try await RolloutVerb.start.carryOut(cluster)
+        try await RolloutVerb.start.execute(cluster)
         cluster.state.withLock { $0.peers[0].isInMaintenance = true }
         try await cluster.tick()
         #expect(cluster.diary.isEmpty)

@@ -24,7 +24,7 @@ import Testing
     private var datasets: [String: FakeZFS.Dataset] { node.pool.withLock { $0.datasets } }
 
     private func run(_ work: CopyWork, _ snapshot: Int) async throws {
-        try await brick.copy(of: id(snapshot), on: disk, node).carryOut(work)
+        try await brick.copy(of: id(snapshot), on: disk, node).execute(work)
     }
 
     /// Runs the first `calls` commands of `body`, as if gd2-brickd were killed at that point.

@@ -19,7 +19,7 @@ struct IncompleteSnapshotTests {
 
     private func take() async throws -> SnapshotCreation {
         let creation = try await SnapshotCreation(SnapCreateReq(volume: "gv0", name: "s1"), core)
-        try await creation.carryOut(for: call)
+        try await creation.execute(for: call)
         return creation
     }
 

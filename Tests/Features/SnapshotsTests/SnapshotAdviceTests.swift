@@ -16,7 +16,7 @@ struct SnapshotAdviceTests {
         let core = try SnapshotVolumes()
         core.state.withLock { ($0.poolUse, $0.members) = (poolUse, [1, 2]) }
         try await SnapshotCreation(SnapCreateReq(volume: "gv0", name: "s1"), core)
-            .carryOut(for: RouteCall(caller: "test", parameters: [:]))
+            .execute(for: RouteCall(caller: "test", parameters: [:]))
         return core
     }
 

@@ -84,7 +84,7 @@ final class SnapshotVolumes: QuietCore {
     ) async throws(GD2Error) {}
 
     /// Records the change as if all its steps had succeeded.
-    func carryOut(
+    func execute(
         _ change: FeatureChange, _ feature: String, of volume: Volume, for call: RouteCall
     ) async throws(GD2Error) {
         state.withLock { state in

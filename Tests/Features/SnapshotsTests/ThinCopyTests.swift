@@ -95,10 +95,10 @@ private final class ThinNode: QuietNode {
 
     @Test func takingAndRemovingACopyAreIdempotent() async throws {
         let node = ThinNode()
-        for _ in 1...2 { try await copy(node).carryOut(.take) }
+        for _ in 1...2 { try await copy(node).execute(.take) }
         let call = "/sbin/lvcreate --yes --snapshot --name gd2-\(snapshot)-0 vg/brick1"
         #expect(node.calls == [call, call] && node.volumes == ["brick1", "gd2-\(snapshot)-0"])
-        for _ in 1...2 { try await copy(node).carryOut(.remove) }
+        for _ in 1...2 { try await copy(node).execute(.remove) }
         #expect(node.volumes == ["brick1"])
     }
 
@@ -110,40 +110,40 @@ private final class ThinNode: QuietNode {
     ])
     func restoresAfterAFailure(_ failing: String?) async throws {
         let node = ThinNode()
-        try await copy(node).carryOut(.take)
+        try await copy(node).execute(.take)
         node.state.withLock { $0.failing = failing }
         let exchange = CopyWork.exchange(restore: restore)
         if failing != nil {
             let error = await #expect(throws: GD2Error.self) {
-                try await copy(node).carryOut(exchange)
+                try await copy(node).execute(exchange)
             }
             #expect(error?.message.hasSuffix("exited with status 5: it is busy") == true)
         }
-        try await copy(node).carryOut(exchange)
+        try await copy(node).execute(exchange)
         let copyName = "gd2-\(snapshot)-0"
         #expect(node.volumes == ["brick1", copyName, "gd2-before-\(restore)-0"])
         #expect(
             node.calls.last == "/bin/mount -t xfs -o rw,noatime /dev/vg/brick1 /nowhere/b1")
-        try await copy(node).carryOut(.drop(restore: restore))
+        try await copy(node).execute(.drop(restore: restore))
         #expect(node.volumes == ["brick1", copyName])
     }
 
     @Test(arguments: ["/sbin/lvrename", "/sbin/lvcreate --yes --snapshot --set", "/bin/mount"])
     func undoesAFailedRestore(_ failing: String) async throws {
         let node = ThinNode()
-        try await copy(node).carryOut(.take)
+        try await copy(node).execute(.take)
         node.state.withLock { $0.failing = failing }
         await #expect(throws: GD2Error.self) {
-            try await copy(node).carryOut(.exchange(restore: restore))
+            try await copy(node).execute(.exchange(restore: restore))
         }
-        for _ in 1...2 { try await copy(node).carryOut(.exchangeBack(restore: restore)) }
+        for _ in 1...2 { try await copy(node).execute(.exchangeBack(restore: restore)) }
         #expect(node.volumes == ["brick1", "gd2-\(snapshot)-0"])
     }
 
     @Test func doesNotRestoreFromAMissingCopy() async throws {
         let node = ThinNode()
         let error = await #expect(throws: GD2Error.self) {
-            try await copy(node).carryOut(.exchange(restore: restore))
+            try await copy(node).execute(.exchange(restore: restore))
         }
         #expect(error?.code == .notFound)
         #expect(node.calls.isEmpty)

@@ -41,23 +41,23 @@ import Testing
         let own = Opening(zone: "eth0", port: 24_007)
         firewall.ports = [own]
         var places = [place(24_007, "eth0", "eth1"), place(49_152, "eth1")]
-        var done = try FirewallChange(places: places, opened: [], last: nil).carryOut(on: firewall)
+        var done = try FirewallChange(places: places, opened: [], last: nil).execute(on: firewall)
         #expect(done.opened.count == 2 && !done.opened.contains(own), "one was open already")
         #expect(firewall.ports.count == 3)
 
         firewall.changes = 0
         done = try FirewallChange(places: places, opened: done.opened, last: done.wanted)
-            .carryOut(on: firewall)
+            .execute(on: firewall)
         #expect(firewall.changes == 0, "nothing is done while nothing changes")
 
         places = [place(49_153, "eth1")]
         done = try FirewallChange(places: places, opened: done.opened, last: done.wanted)
-            .carryOut(on: firewall)
+            .execute(on: firewall)
         #expect(firewall.ports == [own, Opening(zone: "eth1", port: 49_153)])
 
         firewall.ports = [own]
         done = try FirewallChange(places: places, opened: done.opened, last: done.wanted)
-            .carryOut(on: firewall)
+            .execute(on: firewall)
         #expect(firewall.ports == [own, Opening(zone: "eth1", port: 49_153)])
         #expect(done.opened.count == 1)
     }
@@ -68,7 +68,7 @@ import Testing
         firewall.ports = [nfs]
         let done = try FirewallChange(
             places: [place(49_152, "eth0")], opened: [nfs], last: [nfs], isComplete: false
-        ).carryOut(on: firewall)
+        ).execute(on: firewall)
         #expect(firewall.ports == [nfs, brick] && done.opened == [nfs, brick])
     }
 
@@ -122,7 +122,7 @@ import Testing
         ]
         let place = FirewallChange.Place(port: 24_008, interfaces: ["eth0"], subnets: subnets)
         _ = try FirewallChange(places: [place], opened: [], last: nil, nodes: ["h2", "10.9.0.2"])
-            .carryOut(on: firewall)
+            .execute(on: firewall)
         #expect(firewall.ports.map(\.zone).sorted() == zones)
     }
 }

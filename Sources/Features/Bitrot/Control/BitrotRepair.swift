@@ -144,7 +144,7 @@ struct BitrotRepair {
                     Step(name: name, peer: peer, arguments: arguments, stage: stage, input: json))
             }
         }
-        try await core.carryOut(
+        try await core.execute(
             FeatureChange(operation: "repair-file", steps: steps, records: [:]),
             Feature.bitrot.name, of: volume, for: call)
         // If this fails, the self-heal daemons find the file in their next periodic run.

@@ -47,7 +47,7 @@ struct BlockVolumeRegistry: Sendable {
                 operation: "create-block-volume",
                 steps: [try await step(.createImage, image, volume)],
                 records: [image.name: Array(try JSONEncoder().encode(image))], taken: [image.name])
-            try await core.carryOut(change, BlockImage.feature, of: volume, for: call)
+            try await core.execute(change, BlockImage.feature, of: volume, for: call)
             return image.info(in: volume)
         }
     }
@@ -92,7 +92,7 @@ struct BlockVolumeRegistry: Sendable {
                 operation: "delete-block-volume",
                 steps: [try await step(.deleteImage, image, volume)], records: [name: nil],
                 released: [name])
-            try await core.carryOut(change, BlockImage.feature, of: volume, for: call)
+            try await core.execute(change, BlockImage.feature, of: volume, for: call)
             guard BlockHosting.isAutomatic(volume), try await images(in: volume).isEmpty,
                 (try? await core.sendToAny(BlockCalls.isEmpty, volume.id, of: volume)) == true
             else { return }

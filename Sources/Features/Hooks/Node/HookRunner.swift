@@ -86,7 +86,7 @@ final class HookRunner: VolumeObserver {
             switch work {
             case .begin(let volumes, let files):
                 try? await NIOThreadPool.singleton.runIfActive { files.replaceAll(with: volumes) }
-            case .change(let change): await carryOut(change, node)
+            case .change(let change): await execute(change, node)
             case .identify(let identity):
                 let files = NodeFiles(directories: node.directories)
                 let contents = NodeFiles.contents(
@@ -100,7 +100,7 @@ final class HookRunner: VolumeObserver {
         }
     }
 
-    private func carryOut(_ change: Change, _ node: any NodeTools) async {
+    private func execute(_ change: Change, _ node: any NodeTools) async {
         await run("pre", of: change, node)
         change.ready?.finish()
         try? await NIOThreadPool.singleton.runIfActive {

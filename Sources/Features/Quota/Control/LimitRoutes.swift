@@ -19,7 +19,7 @@ enum LimitRoutes {
         },
         API.quotaLimit.change(plan: planLimit) { try await set($0, $1, $2) },
         API.quotaRemove.change(plan: planRemoval) { call, core in
-            try await carryOut(removing(call, core), core)
+            try await execute(removing(call, core), core)
         },
     ]
 
@@ -34,11 +34,11 @@ enum LimitRoutes {
     static func set(_ body: QuotaLimitReq, _ call: RouteCall, _ core: any VolumeCore)
         async throws(GD2Error)
     {
-        try await carryOut(limiting(body, call, core), core)
+        try await execute(limiting(body, call, core), core)
     }
 
     /// Writes to the store first, so that the nodes can complete an interrupted change.
-    private static func carryOut(_ change: Change, _ core: any VolumeCore) async throws(GD2Error) {
+    private static func execute(_ change: Change, _ core: any VolumeCore) async throws(GD2Error) {
         let (volume, gfid) = (change.volume, change.gfid)
         let feature = QuotaLimits.feature
         try await core.setRecords([gfid: change.limits], feature, of: volume)

@@ -21,7 +21,7 @@ enum RolloutRoutes {
         api.change(
             plan: { _, core in try await verb.plan(core) },
             answer: { call, core in
-                try await verb.carryOut(core)
+                try await verb.execute(core)
                 guard verb == .start else { return }
                 try await core.follow(
                     .rollout, "", object: "cluster", parts: RolloutRecord.order(core).count,
@@ -49,7 +49,7 @@ enum RolloutVerb: String {
             })
     }
 
-    func carryOut(_ core: any VolumeCore) async throws(GD2Error) {
+    func execute(_ core: any VolumeCore) async throws(GD2Error) {
         try await core.exclusively(RolloutRecord.feature) {
             let record = try await checked(core)
             switch self {

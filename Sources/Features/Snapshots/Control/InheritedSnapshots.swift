@@ -32,7 +32,7 @@ enum InheritedSnapshots {
             for (name, record) in records where known[name] == nil {
                 let change = FeatureChange(
                     operation: "import-snapshot", steps: [], records: [name: record], taken: [name])
-                try await core.carryOut(change, Snapshot.feature, of: volume, for: call)
+                try await core.execute(change, Snapshot.feature, of: volume, for: call)
             }
         }
     }

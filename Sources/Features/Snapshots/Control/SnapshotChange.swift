@@ -30,7 +30,7 @@ struct SnapshotChange {
             operation: SnapshotOperation.delete.rawValue,
             steps: steps.filter { peers.contains($0.peer) },
             records: ["\(name)": nil], released: ["\(name)"])
-        try await core.carryOut(change, Snapshot.feature, of: volume, for: call)
+        try await core.execute(change, Snapshot.feature, of: volume, for: call)
     }
 }
 

@@ -112,7 +112,7 @@ struct SnapshotClone {
         return options.filter { option in !lost.contains { option.key.hasPrefix($0) } }
     }
 
-    func carryOut(for call: RouteCall) async throws(GD2Error) {
+    func execute(for call: RouteCall) async throws(GD2Error) {
         let json: JSONValue
         do { json = try JSONValue(encoding: input) } catch {
             throw GD2Error(.internal, "cannot encode a job step: \(error)")

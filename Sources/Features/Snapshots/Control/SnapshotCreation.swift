@@ -143,10 +143,10 @@ struct SnapshotCreation {
         let change = FeatureChange(
             operation: SnapshotOperation.create.rawValue, steps: steps,
             records: ["\(name)": try snapshot.encoded()], taken: ["\(name)"])
-        try await core.carryOut(change, Snapshot.feature, of: volume, for: call)
+        try await core.execute(change, Snapshot.feature, of: volume, for: call)
     }
 
-    func carryOut(for call: RouteCall) async throws(GD2Error) {
+    func execute(for call: RouteCall) async throws(GD2Error) {
         try await take(for: call)
         do {
             if let old = try await displaced() { try await old.delete(for: call) }

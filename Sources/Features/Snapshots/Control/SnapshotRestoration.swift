@@ -49,13 +49,13 @@ struct SnapshotRestoration {
         }
     }
 
-    func carryOut(for call: RouteCall) async throws(GD2Error) {
+    func execute(for call: RouteCall) async throws(GD2Error) {
         let change = FeatureChange(
             operation: SnapshotOperation.restore.rawValue,
             steps: try Step.each(.exchangeBricks, volume, input)
                 + Step.each(.dropBricks, volume, input, isAfterCommit: true),
             records: [:])
-        try await core.carryOut(change, Snapshot.feature, of: volume, for: call)
+        try await core.execute(change, Snapshot.feature, of: volume, for: call)
     }
 
     private var refusal: String { "cannot restore snapshot \(name)" }

@@ -20,7 +20,7 @@ enum SnapshotRoutes {
         answer: { body, call, core in
             let creation = try await SnapshotCreation(body, core)
             let rotation = try SnapshotRotation(body, of: creation.volume, core)
-            try await creation.carryOut(for: call)
+            try await creation.execute(for: call)
             try await rotation?.deleteOld(after: creation.name, for: call)
             return try await SnapshotCatalog(core: core).info(creation.snapshot, creation.name)
         })
@@ -40,14 +40,14 @@ enum SnapshotRoutes {
         answer: { body, call, core in
             let (name, snapshot) = try await named(call, core)
             let clone = try await SnapshotClone(body, of: snapshot, name, core)
-            try await clone.carryOut(for: call)
+            try await clone.execute(for: call)
             return try await core.info(of: clone.volume)
         })
 
     private static let restore = API.snapshotRestore.change(plan: planRestore) { _, call, core in
         let (name, snapshot) = try await named(call, core)
         let restore = try await SnapshotRestoration(snapshot, name, core)
-        try await restore.carryOut(for: call)
+        try await restore.execute(for: call)
         return try await core.info(of: restore.volume)
     }
 

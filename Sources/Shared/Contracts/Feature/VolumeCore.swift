@@ -114,7 +114,7 @@ public protocol VolumeCore: Sendable {
     ) async throws(GD2Error)
     /// Runs a transaction with the volume locked. Throws `conflict` if `volume` is outdated or a
     /// name is already taken.
-    func carryOut(
+    func execute(
         _ change: FeatureChange, _ feature: String, of volume: Volume, for call: RouteCall
     ) async throws(GD2Error)
 

@@ -38,7 +38,7 @@ struct FirewallChange {
     /// False if some needed ports are unknown. No port is closed then.
     var isComplete = true
 
-    func carryOut(
+    func execute(
         on firewall: some HostFirewall
     ) throws(FirewalldError) -> (opened: Set<Opening>, wanted: Set<Opening>) {
         var zones: [String: String] = [:]

@@ -133,7 +133,7 @@ actor FirewallController {
             isComplete: isComplete)
         do {
             let result = try await NIOThreadPool.singleton.runIfActive {
-                Result { () throws(FirewalldError) in try change.carryOut(on: Firewalld()) }
+                Result { () throws(FirewalldError) in try change.execute(on: Firewalld()) }
             }
             let done = try result.get()
             let isNew = done.opened != opened

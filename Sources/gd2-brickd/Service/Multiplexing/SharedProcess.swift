@@ -117,7 +117,7 @@ final class SharedProcess: Sendable {
                 }
             }
             group.addTask { await self.lookForDroppedBricks() }
-            for await order in orders.stream where !Task.isCancelled { await carryOut(order) }
+            for await order in orders.stream where !Task.isCancelled { await execute(order) }
             group.cancelAll()
         }
     }
@@ -126,7 +126,7 @@ final class SharedProcess: Sendable {
     private var paths: [BrickPath] { state.withLock { Array($0.bricks.keys) } }
     private var multiplexer: any Multiplexer { host.multiplexer }
 
-    private func carryOut(_ order: Order) async {
+    private func execute(_ order: Order) async {
         switch order {
         case .add(let start, let outcome):
             do { outcome.yield(.success(try await begin(start))) } catch {

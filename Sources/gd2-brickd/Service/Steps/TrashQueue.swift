@@ -37,7 +37,7 @@ struct TrashQueue: Service {
                 try Data(path.utf8).write(to: URL(filePath: file), options: .atomic)
             } != nil
         let note = Note(path: path, file: file)
-        guard isNoted, case .enqueued = continuation.yield(note) else { return carryOut(note) }
+        guard isNoted, case .enqueued = continuation.yield(note) else { return execute(note) }
     }
 
     func run() async throws {
@@ -53,13 +53,13 @@ struct TrashQueue: Service {
         for name in directoryEntries(directory) ?? [] {
             let file = "\(directory)/\(name)"
             guard let data = fileContents(file) else { continue }
-            carryOut(Note(path: String(decoding: data, as: UTF8.self), file: file))
+            execute(Note(path: String(decoding: data, as: UTF8.self), file: file))
         }
     }
 
-    @concurrent private func remove(_ note: Note) async { carryOut(note) }
+    @concurrent private func remove(_ note: Note) async { execute(note) }
 
-    private func carryOut(_ note: Note) {
+    private func execute(_ note: Note) {
         // A corrupt record must not cause anything else to be removed.
         if let name = note.path.split(separator: "/").last,
             name.hasPrefix(BrickDirectory.removed)

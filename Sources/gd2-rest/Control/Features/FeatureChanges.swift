@@ -7,7 +7,7 @@ import Transaction
 
 /// Runs transactions on behalf of features.
 extension VolumeTransactions {
-    func carryOut(
+    func execute(
         _ spec: FeatureChange, _ feature: String, of volume: Volume, _ changeRequest: ChangeRequest
     ) async throws {
         let state = try await cluster.fresh()

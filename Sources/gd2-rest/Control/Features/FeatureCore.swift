@@ -303,11 +303,11 @@ struct FeatureCore: VolumeCore {
         try await Self.failing { try await records.set(changes, feature, of: volume) }
     }
 
-    func carryOut(
+    func execute(
         _ change: FeatureChange, _ feature: String, of volume: Volume, for call: RouteCall
     ) async throws(GD2Error) {
         try await Self.failing {
-            try await transactions.carryOut(
+            try await transactions.execute(
                 change, feature, of: volume, ChangeRequest(by: call.caller))
         }
     }

@@ -59,7 +59,7 @@ final class JobController: Service {
                 group.addTask { await self.adoptForEver() }
                 group.addTask { await self.trimForEver() }
                 for await wait in self.waits {
-                    group.addTask { await onEventLoop { await self.carryOut(wait) } }
+                    group.addTask { await onEventLoop { await self.execute(wait) } }
                 }
                 group.cancelAll()
             }
@@ -115,7 +115,7 @@ final class JobController: Service {
         return results
     }
 
-    private func carryOut(_ wait: Wait) async {
+    private func execute(_ wait: Wait) async {
         defer {
             _ = running.withLock { $0.remove(wait.job) }
             wait.result.finish()

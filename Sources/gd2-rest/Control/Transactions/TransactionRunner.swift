@@ -94,7 +94,7 @@ final class TransactionRunner: Service {
                     group.addTask {
                         await Span.$current.withValue(work.span) {
                             await self.session.keeping {
-                                await self.clock.onLoop { await self.carryOut(work) }
+                                await self.clock.onLoop { await self.execute(work) }
                             }
                         }
                     }
@@ -169,7 +169,7 @@ final class TransactionRunner: Service {
         }
     }
 
-    private func carryOut(_ work: Work) async {
+    private func execute(_ work: Work) async {
         var run = Run(work)
         defer {
             _ = running.withLock { $0.remove(work.engine.record.id) }
@@ -179,7 +179,7 @@ final class TransactionRunner: Service {
         while let effect = effects.first {
             effects.removeFirst()
             do {
-                guard let event = try await carryOut(effect, &run) else { return }
+                guard let event = try await execute(effect, &run) else { return }
                 if run.engine.record.fence.token == 0 {
                     run.engine.locked(by: run.work.lock.fence)
                 }
@@ -194,7 +194,7 @@ final class TransactionRunner: Service {
     }
 
     /// Returns the result of `effect`, or nil if the transaction has finished.
-    private func carryOut(
+    private func execute(
         _ effect: TransactionEffect, _ run: inout Run
     ) async throws -> TransactionEvent? {
         let record = run.engine.record

@@ -110,7 +110,7 @@ final class MembershipController: Service {
         let step = MembershipPlan.next(
             members: members, candidates: observer.candidates,
             settings: node.configuration.membership)
-        try await carryOut(step)
+        try await execute(step)
         leadership.settle(step.isIdle)
         try await removal.finish { peer in members.contains { $0.peer == peer } }
     }
@@ -148,7 +148,7 @@ final class MembershipController: Service {
             "leadership transferred", metadata: ["member": "\(String(other.id, radix: 16))"])
     }
 
-    private func carryOut(_ step: MembershipStep) async throws {
+    private func execute(_ step: MembershipStep) async throws {
         switch step {
         case .nothing: leadership.plan("no membership changes needed")
         case .wait(let why): leadership.plan("waiting: \(why)")

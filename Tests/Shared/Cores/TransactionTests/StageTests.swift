@@ -22,12 +22,12 @@ import Transaction
             var (queue, count) = (first, 0)
             while !queue.isEmpty, count < effectsMax {
                 count += 1
-                guard let event = carryOut(queue.removeFirst(), failing, cancelAt) else { return }
+                guard let event = execute(queue.removeFirst(), failing, cancelAt) else { return }
                 queue += engine.next(on: event)
             }
         }
 
-        private mutating func carryOut(
+        private mutating func execute(
             _ effect: TransactionEffect, _ failing: Int?, _ cancelAt: Int?
         ) -> TransactionEvent? {
             switch effect {

@@ -24,8 +24,8 @@ private struct World {
         while !queue.isEmpty, done < effectsMax {
             let effect = queue.removeFirst()
             done += 1
-            if twice { _ = carryOut(effect, failing: failing, refusing: refusing) }
-            guard let event = carryOut(effect, failing: failing, refusing: refusing) else { break }
+            if twice { _ = execute(effect, failing: failing, refusing: refusing) }
+            guard let event = execute(effect, failing: failing, refusing: refusing) else { break }
             queue += engine.next(on: event)
         }
         return done
@@ -36,12 +36,12 @@ private struct World {
         _ engine: inout TransactionEngine, _ effects: [TransactionEffect]
     ) -> [TransactionEffect] {
         guard let first = effects.first,
-            let event = carryOut(first, failing: nil, refusing: false)
+            let event = execute(first, failing: nil, refusing: false)
         else { return [] }
         return effects.dropFirst() + engine.next(on: event)
     }
 
-    private mutating func carryOut(
+    private mutating func execute(
         _ effect: TransactionEffect, failing: Int?, refusing: Bool
     ) -> TransactionEvent? {
         switch effect {
@@ -64,7 +64,7 @@ private struct World {
         case .runTogether(let steps):
             var failed: TransactionEvent?
             for step in steps {
-                switch carryOut(.run(step: step), failing: failing, refusing: refusing) {
+                switch execute(.run(step: step), failing: failing, refusing: refusing) {
                 case nil: return nil
                 case .stepDone: break
                 case .nodeAway: failed = failed ?? .stepFailed(step: step, cause: .no("it is away"))

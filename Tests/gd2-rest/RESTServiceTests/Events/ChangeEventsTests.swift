@@ -134,7 +134,7 @@ import Transaction
     @Test func snapshotJobHasOnlyItsOwnEvent() async throws {
         let events = try await Self.events { volume, call, core in
             let change = FeatureChange(operation: "restore-snapshot", steps: [], records: [:])
-            try await core.carryOut(change, "turner", of: volume, for: call)
+            try await core.execute(change, "turner", of: volume, for: call)
         }
         #expect(events.map(\.name) == ["snapshot.restored"])
         #expect(events.first?.data["job.operation"] == "restore-snapshot")

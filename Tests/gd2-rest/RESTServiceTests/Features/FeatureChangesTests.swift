@@ -23,7 +23,7 @@ import Testing
                     let change = FeatureChange(
                         operation: "keep", steps: [], records: [name: [1]], taken: [name])
                     let volume = try await core.volume(call.volume)
-                    try await core.carryOut(change, "keeper", of: volume, for: call)
+                    try await core.execute(change, "keeper", of: volume, for: call)
                 })
         ],
         admission: KeptNames())

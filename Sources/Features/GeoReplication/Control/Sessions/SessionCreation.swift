@@ -141,7 +141,7 @@ struct SessionCreation {
         return found
     }
 
-    func carryOut(for call: RouteCall) async throws(GD2Error) -> GeorepSession {
+    func execute(for call: RouteCall) async throws(GD2Error) -> GeorepSession {
         if isEmpty { try await SyncTime.reset(of: session, on: volume, core) }
         try await core.setOptions(GeoSessions.volumeOptions, of: volume, for: call)
         if session.isFailback == true { try await Promotion.seed(session, of: volume, core) }

@@ -51,7 +51,7 @@ enum SessionRoutes {
                                 + "and secondary volume \(creation.session.volumeID)")
                     }
                 }
-                return try await creation.carryOut(for: call)
+                return try await creation.execute(for: call)
             })
     }
 

@@ -28,7 +28,7 @@ enum ActivationRoutes {
     private static func route(
         _ route: APIRoute<String, SnapActivateReq, SnapInfo>, _ action: PendingChange.Action,
         check: @escaping @Sendable (SnapshotChange, _ isForced: Bool) async throws -> Void,
-        _ carryOut: @escaping @Sendable (SnapshotChange, RouteCall) async throws -> Void
+        _ execute: @escaping @Sendable (SnapshotChange, RouteCall) async throws -> Void
     ) -> FeatureRoute {
         let result = action == .start ? "activated" : "deactivated"
         return route.change(
@@ -46,7 +46,7 @@ enum ActivationRoutes {
             answer: { body, call, core in
                 let change = try await named(call, core)
                 try await check(change, body.force == true)
-                try await carryOut(change, call)
+                try await execute(change, call)
                 return try await SnapshotCatalog(core: core).info(change.snapshot, change.name)
             })
     }

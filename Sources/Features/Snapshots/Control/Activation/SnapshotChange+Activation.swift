@@ -34,7 +34,7 @@ extension SnapshotChange {
     }
 
     func activate(for call: RouteCall) async throws(GD2Error) {
-        if try await serving() == nil { try await hiddenClone().carryOut(for: call) }
+        if try await serving() == nil { try await hiddenClone().execute(for: call) }
         try await core.setStarted(true, core.volume(snapshot.servingName), for: call)
     }
 

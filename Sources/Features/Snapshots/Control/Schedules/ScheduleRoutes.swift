@@ -26,7 +26,7 @@ enum ScheduleRoutes {
         },
         answer: { body, call, core in
             let (change, schedule) = try await ScheduleChange.setting(body, core)
-            try await change.carryOut(core, for: call)
+            try await change.execute(core, for: call)
             return schedule.shape(of: change.volume, now: .now)
         })
 
@@ -34,7 +34,7 @@ enum ScheduleRoutes {
         plan: { call, core in
             try await deletion(call, core).plan(.delete, "would be deleted")
         },
-        answer: { call, core in try await deletion(call, core).carryOut(core, for: call) })
+        answer: { call, core in try await deletion(call, core).execute(core, for: call) })
 
     private static func deletion(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error)
         -> ScheduleChange
@@ -108,7 +108,7 @@ struct ScheduleChange {
         ])
     }
 
-    func carryOut(_ core: any VolumeCore, for call: RouteCall) async throws(GD2Error) {
+    func execute(_ core: any VolumeCore, for call: RouteCall) async throws(GD2Error) {
         let task = try schedules.task(for: volume, now: .now)
         try await core.setTask(task, for: SnapshotSchedules.kind, of: volume, events: [], for: call)
     }

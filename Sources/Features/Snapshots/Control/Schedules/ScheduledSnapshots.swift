@@ -93,7 +93,7 @@ final class ScheduledSnapshots: Sendable {
         let call = RouteCall(caller: "schedule \(schedule.name)", parameters: [:])
         let creation = try await SnapshotCreation(spec, core, due: turn)
         let rotation = try SnapshotRotation(spec, of: creation.volume, core)
-        try await creation.carryOut(for: call)
+        try await creation.execute(for: call)
         try await rotation?.deleteOld(after: creation.name, for: call)
     }
 }

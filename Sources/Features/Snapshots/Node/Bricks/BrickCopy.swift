@@ -6,7 +6,7 @@ import GlusterModel
 /// One brick's part of a snapshot, created with the snapshot mechanism of its disk. Every operation
 /// can be repeated after an interrupted run.
 protocol BrickCopy: Sendable {
-    func carryOut(_ work: CopyWork) async throws(GD2Error)
+    func execute(_ work: CopyWork) async throws(GD2Error)
 }
 
 enum CopyWork: Sendable {

@@ -36,7 +36,7 @@ struct DatasetCopy: BrickCopy {
         pool = ZFSPool(disk.group, on: node)
     }
 
-    func carryOut(_ work: CopyWork) async throws(GD2Error) {
+    func execute(_ work: CopyWork) async throws(GD2Error) {
         do {
             switch work {
             case .take: try await take()

@@ -15,7 +15,7 @@ struct EmptiedBrick: BrickCopy {
     let refill: SnapshotStep.Refill
     let node: any NodeTools
 
-    func carryOut(_ work: CopyWork) async throws(GD2Error) {
+    func execute(_ work: CopyWork) async throws(GD2Error) {
         switch work {
         case .take, .remove: break
         case .exchange(let restore):

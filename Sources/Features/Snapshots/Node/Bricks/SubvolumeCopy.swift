@@ -17,7 +17,7 @@ struct SubvolumeCopy: BrickCopy {
         copy = Subvolume(brick.copyPath(of: snapshot, on: nil))
     }
 
-    func carryOut(_ work: CopyWork) async throws(GD2Error) {
+    func execute(_ work: CopyWork) async throws(GD2Error) {
         try await onDisk { () throws(GD2Error) in
             switch work {
             case .take: try take()

@@ -23,7 +23,7 @@ struct ThinCopy: BrickCopy {
         name = disk.copy ?? brick.copyLabel(of: snapshot)
     }
 
-    func carryOut(_ work: CopyWork) async throws(GD2Error) {
+    func execute(_ work: CopyWork) async throws(GD2Error) {
         do {
             switch work {
             case .take: try await take()

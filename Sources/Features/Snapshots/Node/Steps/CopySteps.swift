@@ -10,13 +10,13 @@ struct TakeCopies: StepAction {
     let name = StepName.takeCopies
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
-        try await step.carryOut(.take, on: node)
+        try await step.execute(.take, on: node)
     }
 
     /// Disables the barrier first, because clients are blocked on it.
     func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         await Barrier.lift(step, node)
-        try await step.carryOut(.remove, on: node)
+        try await step.execute(.remove, on: node)
     }
 }
 
@@ -24,7 +24,7 @@ struct RemoveCopies: StepAction {
     let name = StepName.removeCopies
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
-        try await step.carryOut(.remove, on: node)
+        try await step.execute(.remove, on: node)
     }
 
     /// Nothing to undo, because this step runs only after the commit.
@@ -40,7 +40,7 @@ struct ExchangeBricks: StepAction {
         for brick in step.arguments.bricks where online.contains(brick.index) {
             throw GD2Error(.unavailable, "brick \(brick.path) is still running; try again")
         }
-        try await step.carryOut(.exchange(restore: step.restoreID()), on: node)
+        try await step.execute(.exchange(restore: step.restoreID()), on: node)
         // Copies that glusterd created have their own volume ID, which must be replaced.
         let marks = CloneXattrs(volume: step.arguments.volume, former: "", own: "")
         let input = try step.input(as: SnapshotStep.self)
@@ -68,7 +68,7 @@ struct ExchangeBricks: StepAction {
     }
 
     func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
-        try await step.carryOut(.exchangeBack(restore: step.restoreID()), on: node)
+        try await step.execute(.exchangeBack(restore: step.restoreID()), on: node)
     }
 }
 
@@ -77,7 +77,7 @@ struct DropBricks: StepAction {
     let name = StepName.dropBricks
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
-        try await step.carryOut(.drop(restore: step.restoreID()), on: node)
+        try await step.execute(.drop(restore: step.restoreID()), on: node)
     }
 
     /// Nothing to undo, because this step runs only after the commit.

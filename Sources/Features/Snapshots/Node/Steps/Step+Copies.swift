@@ -7,7 +7,7 @@ import Transaction
 
 extension Step {
     /// Runs `work` on the copy of each of the step's bricks.
-    func carryOut(_ work: CopyWork, on node: any NodeTools) async throws(GD2Error) {
+    func execute(_ work: CopyWork, on node: any NodeTools) async throws(GD2Error) {
         let input = try input(as: SnapshotStep.self)
         for brick in arguments.bricks {
             var copy = brick.copy(of: input.snapshot, on: input.disks?[brick.index], node)
@@ -15,7 +15,7 @@ extension Step {
                 copy = EmptiedBrick(
                     path: "\(brick.path)", volume: arguments.volume, refill: refill, node: node)
             }
-            try await copy.carryOut(work)
+            try await copy.execute(work)
         }
     }
 
