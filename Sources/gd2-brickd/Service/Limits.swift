@@ -4,7 +4,7 @@ enum Limits {
     static let directorySeconds: Int64 = 2
     static let tickMs = 100
     /// The polling interval for processes while no state change is expected.
-    static let lookEvery = Duration.seconds(5)
+    static let checkEvery = Duration.seconds(5)
     /// The delay before a brick that has not signed in is probed, and the timeout of the probe.
     static let signInMissedAfter = Duration.seconds(1)
     static let probeSeconds = 1

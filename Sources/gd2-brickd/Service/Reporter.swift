@@ -97,10 +97,10 @@ struct Reporter: Service {
         _ progress: inout Progress
     ) async throws -> [Change] {
         let prefix = identity.keys.reported(by: identity.peer) + "volumes/"
-        let looked = view.keysChanged(since: progress.view).map { keys in
+        let affected = view.keysChanged(since: progress.view).map { keys in
             keys.compactMap { Self.volume(of: $0, prefix) }
         }
-        let also = progress.open.flatMap { open in looked.map(open.union) }
+        let also = progress.open.flatMap { open in affected.map(open.union) }
         let latest = await supervisor.newReports(also: also)
         // Reports that are not written now are compared again next time.
         progress = Progress(

@@ -44,7 +44,7 @@ enum Limits {
     /// How long after a boot clients wait for services to start. systemd's mount timeout is 90 s.
     static let bootWait: Duration = .seconds(80)
     /// The polling interval of a waiting GETSPEC.
-    static let topologyLookEvery: Duration = .milliseconds(100)
+    static let topologyCheckEvery: Duration = .milliseconds(100)
     /// The maximum number of waiting GETSPEC calls. Further calls are rejected immediately.
     static let topologyWaitersMax = 2_000
     /// The maximum number of CLI queries in progress. Further queries fail immediately.

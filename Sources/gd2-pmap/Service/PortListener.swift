@@ -179,7 +179,7 @@ struct PeekLoop {
             for entry in polled.dropFirst(listeners.count) where entry.revents != 0 {
                 // If the peer has stopped writing, no more bytes will arrive for detection.
                 let isLast = entry.revents & ~Int16(POLLIN) != 0
-                look(entry.fd, isLast: isLast, give)
+                inspect(entry.fd, isLast: isLast, give)
             }
             closeOverdue()
             // Accept last, because a new connection may reuse a descriptor that was closed above.
@@ -212,7 +212,7 @@ struct PeekLoop {
             setsockopt(descriptor, SOL_SOCKET, SO_KEEPALIVE, &on, 4)
             setsockopt(descriptor, Int32(IPPROTO_TCP), TCP_NODELAY, &on, 4)
             waiting[descriptor] = clock.now
-            look(descriptor, isLast: false, give)
+            inspect(descriptor, isLast: false, give)
         }
         makeRoom()
     }
@@ -234,7 +234,7 @@ struct PeekLoop {
         pausedUntil = clock.now + Limits.acceptPause
     }
 
-    private mutating func look(
+    private mutating func inspect(
         _ descriptor: Int32, isLast: Bool, _ give: (Int32, FirstBytes) -> Void
     ) {
         var bytes = [UInt8](repeating: 0, count: FirstBytes.needed)

@@ -111,7 +111,7 @@ enum Limits {
     /// How long a client waits for a transaction that another node has taken over.
     static let takenWait: Duration = .seconds(20)
     /// The number of checks for a lock whose acquisition had an unknown outcome.
-    static let abandonedLooks = 60
+    static let abandonedChecks = 60
     /// The number of finished jobs that are retained, and for how long.
     static let jobsKept = 500
     static let jobsKeptMs: Int64 = 7 * 86_400_000
@@ -140,8 +140,8 @@ enum Limits {
     static let unwrittenOutcomes = 256
     /// The history of jobs and requests is trimmed at this interval, or after this many new
     /// records.
-    static let historyLookEvery: Duration = .seconds(600)
-    static let begunBetweenLooks = 200
+    static let historyCheckEvery: Duration = .seconds(600)
+    static let jobsBetweenChecks = 200
     /// How long a repeated request polls for the original request to start.
     static let reservationPolls = 15
     static let reservationPollMs = 100

@@ -44,7 +44,7 @@ enum Limits {
     static let reachedFor: Duration = .seconds(5)
     /// Interval between certificate checks. Certificates are renewed 30 days before they expire,
     /// but a clock correction after boot can expire them immediately.
-    static let certificateLookEvery = Duration.seconds(60)
+    static let certificateCheckEvery = Duration.seconds(60)
     /// If a member's data is missing for this long while the other members serve the store, the
     /// member is replaced. The delay gives an operator time to mount a disk.
     static let dataGone = Duration.seconds(30)
@@ -94,7 +94,7 @@ enum Limits {
     /// Nodes that get a new certificate spread their restarts over this window.
     static let renewalSpreadMs: Int64 = 2_000
     /// Timeout for a status check of the local etcd.
-    static let upstreamLook = Duration.seconds(1)
+    static let upstreamProbeTime = Duration.seconds(1)
     /// Time for running calls to finish before the local etcd is restarted.
     static let lastAnswers = Duration.milliseconds(300)
     /// How often a member that routes through other nodes checks whether its local etcd is back.
@@ -111,12 +111,12 @@ enum Limits {
     static let watchDoublings = 8
     /// Maximum number of external etcd endpoints, and how often each is checked.
     static let endpointsMax = 16
-    static let endpointLookEvery = Duration.seconds(1)
+    static let endpointCheckEvery = Duration.seconds(1)
     /// Timeout for an interactive request to another node, including the connection.
     static let nodeCall = Duration.seconds(10)
     /// How long a joining node waits for its local etcd, and how often it polls.
     static let ownStoreStart = Duration.seconds(5)
-    static let ownStoreLookEvery = Duration.milliseconds(100)
+    static let ownStoreCheckEvery = Duration.milliseconds(100)
     /// Timeout for another node's status report. The read that needs it must finish in a second.
     static let nodeReport = Duration.milliseconds(600)
     /// The same on a busy host.
@@ -165,8 +165,8 @@ enum Limits {
     static let gracefulExit = Duration.milliseconds(300)
     /// During that delay, the interval between checks for an earlier exit.
     static let exitPoll = Duration.milliseconds(2)
-    static let snapshotLookEvery = Duration.seconds(60)
-    static let snapshotFirstLook = Duration.seconds(5)
+    static let snapshotCheckEvery = Duration.seconds(60)
+    static let snapshotFirstCheck = Duration.seconds(5)
     /// Timeout and output limit for restoring a snapshot with etcdctl.
     static let restore = Duration.seconds(30)
     static let restoreOutputBytes = 64 << 10

@@ -16,7 +16,9 @@ import Testing
         let core = try BitrotVolumes(
             options: options, reports: Array(repeating: .success(ScrubReport()), count: 3))
         for time in times {
-            for peer in core.peers { try await ScrubSchedule.look(on: peer, core, nowMs: time) }
+            for peer in core.peers {
+                try await ScrubSchedule.reconcile(on: peer, core, nowMs: time)
+            }
         }
         return core.scrubbed.withLock { $0.map(\.low) }
     }

@@ -39,7 +39,7 @@ import Testing
             try await step(nodes).start()
             #expect(
                 nodes.orders.withLock { $0.filter { $0 != .hold } } == [
-                    .stay, .keepBricks, .look, .end, .replace,
+                    .stay, .keepBricks, .query, .end, .replace,
                 ])
         }
     }

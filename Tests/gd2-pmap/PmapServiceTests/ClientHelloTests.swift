@@ -29,31 +29,31 @@ import Testing
     }
 
     @Test func onlyAHelloWithoutSNIOrALPNMayBeGlusterFS() throws {
-        let look = try #require(ClientHello())
+        let reconcile = try #require(ClientHello())
         let http = [UInt8(8)] + Array("http/1.1".utf8)
-        #expect(look.isNamed(try Self.hello()) == false)
-        #expect(look.isNamed(try Self.hello(server: "h1.example.net")) == true)
-        #expect(look.isNamed(try Self.hello(protocols: http)) == true)
-        #expect(look.isNamed(try Self.hello(server: "h1", protocols: http)) == true)
+        #expect(reconcile.isNamed(try Self.hello()) == false)
+        #expect(reconcile.isNamed(try Self.hello(server: "h1.example.net")) == true)
+        #expect(reconcile.isNamed(try Self.hello(protocols: http)) == true)
+        #expect(reconcile.isNamed(try Self.hello(server: "h1", protocols: http)) == true)
     }
 
     @Test func aPartialHelloIsNotClassified() throws {
-        let look = try #require(ClientHello())
+        let reconcile = try #require(ClientHello())
         let whole = try Self.hello()
-        for count in 0..<whole.count { #expect(look.isNamed(whole.prefix(count)) == nil) }
-        #expect(look.isNamed(whole + [0x17, 3, 3]) == false)
+        for count in 0..<whole.count { #expect(reconcile.isNamed(whole.prefix(count)) == nil) }
+        #expect(reconcile.isNamed(whole + [0x17, 3, 3]) == false)
     }
 
     /// Any input is classified once it exceeds the maximum length.
     @Test func aCorruptHelloIsEventuallyClassified() throws {
-        let look = try #require(ClientHello())
+        let reconcile = try #require(ClientHello())
         let whole = try Self.hello(server: "h1")
         var random = SplitMix(seed: 1)
         for _ in 0..<2_000 {
             let bytes = random.bend(whole)
-            _ = look.isNamed(bytes)
+            _ = reconcile.isNamed(bytes)
             let long = bytes + [UInt8](repeating: 0, count: ClientHello.longest)
-            #expect(look.isNamed(long) != nil)
+            #expect(reconcile.isNamed(long) != nil)
         }
     }
 }

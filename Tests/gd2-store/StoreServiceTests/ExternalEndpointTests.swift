@@ -61,7 +61,7 @@ import Testing
             var reply: Etcdserverpb_RangeResponse?
             while reply == nil {
                 try Task.checkCancellation()
-                reply = await endpoint.look(reading: "/gluster/1")
+                reply = await endpoint.probe(reading: "/gluster/1")
             }
             #expect(reply?.header.clusterID == 7)
             #expect(endpoint.problem == nil)
@@ -73,7 +73,7 @@ import Testing
         try await Self.with { endpoint in
             while endpoint.problem?.contains("permission denied") != true {
                 try Task.checkCancellation()
-                #expect(await endpoint.look(reading: "/other") == nil)
+                #expect(await endpoint.probe(reading: "/other") == nil)
             }
         }
     }

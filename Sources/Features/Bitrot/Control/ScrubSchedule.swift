@@ -16,7 +16,7 @@ enum ScrubSchedule {
         "overdue-scrubs", summary: "Starts bitrot scrubs that are overdue.",
         every: .seconds(300), deadline: .seconds(600)
     ) { node, core in
-        try await look(on: node, core, nowMs: Int64(Date().timeIntervalSince1970 * 1_000))
+        try await reconcile(on: node, core, nowMs: Int64(Date().timeIntervalSince1970 * 1_000))
     }
 
     static func roles(of volume: Volume) -> [RoleDemand] {
@@ -28,7 +28,9 @@ enum ScrubSchedule {
         ]
     }
 
-    static func look(on node: PeerID, _ core: any VolumeCore, nowMs: Int64) async throws(GD2Error) {
+    static func reconcile(on node: PeerID, _ core: any VolumeCore, nowMs: Int64)
+        async throws(GD2Error)
+    {
         let near = try await core.volumes().filter {
             BitrotOption.isScrubbed($0) && !$0.bricks(of: node).isEmpty
         }

@@ -6,7 +6,8 @@ package enum GlusterdCommand: String, Sendable, Codable {
     case keepBricks
     /// Suspend glusterd until it is terminated or ``heldFor`` has elapsed.
     case hold
-    case look
+    /// Only report the state. Older nodes expect this raw value.
+    case query = "look"
     case end
     /// Replace glusterd with gd2-pmap.
     case replace

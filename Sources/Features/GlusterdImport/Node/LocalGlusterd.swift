@@ -33,7 +33,7 @@ struct LocalGlusterd: Sendable {
         case .stay: try stay(node)
         case .keepBricks: for brick in bricks() { try await node.takeOver(brick) }
         case .hold: await hold()
-        case .look: break
+        case .query: break
         case .end:
             try await end()
             _ = try await node.runOutside("/bin/sh", ["-c", Self.unmounting])

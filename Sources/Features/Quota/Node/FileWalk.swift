@@ -18,7 +18,7 @@ struct FileWalk {
         var samples: [[UInt8]] = []
         var waiting = [Array(directory.utf8)]
         var count = 1
-        _ = try look(at: waiting[0])
+        _ = try fileStatus(at: waiting[0])
         while let path = waiting.popLast() {
             guard let reader = DirectoryReader(bytes: path) else {
                 try check(path)
@@ -26,7 +26,7 @@ struct FileWalk {
             }
             for entry in reader {
                 let child = path + [47] + entry.name
-                let status = try look(at: child)
+                let status = try fileStatus(at: child)
                 if status.st_mode & S_IFMT == S_IFDIR { waiting.append(child) }
                 // The sticky bit marks DHT's link files, which are not counted.
                 if status.st_mode & (S_IFMT | S_ISVTX) == S_IFREG, status.st_size > 0 {
@@ -43,7 +43,7 @@ struct FileWalk {
     }
 
     /// Returns the file's status, or all zeros if the file is gone.
-    private func look(at path: [UInt8]) throws(GD2Error) -> stat {
+    private func fileStatus(at path: [UInt8]) throws(GD2Error) -> stat {
         var status = stat()
         guard lstat(path + [0], &status) == 0 else {
             try check(path)

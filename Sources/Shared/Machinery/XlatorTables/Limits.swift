@@ -18,7 +18,7 @@ public enum Limits {
     /// The helper is killed after this time.
     public static let helperTime: Duration = .seconds(30)
     /// How often the xlator files are checked for a GlusterFS update.
-    public static let lookEvery: Duration = .seconds(60)
+    public static let checkEvery: Duration = .seconds(60)
     /// The number of attempts to read the same files. After that, they are skipped until they
     /// change.
     public static let tries = 3

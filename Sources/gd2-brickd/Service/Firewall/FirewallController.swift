@@ -23,7 +23,7 @@ actor FirewallController {
     private var opened: Set<FirewallChange.Opening>
     private var wanted: Set<FirewallChange.Opening>?
     private var reported: [FirewallPort]?
-    private var isLooking = false
+    private var isReconciling = false
     private var isRequested = false
     /// The error of the last attempt.
     private var failure: String?
@@ -56,7 +56,7 @@ actor FirewallController {
         try await withThrowingDiscardingTaskGroup { group in
             group.addTask {
                 for await _ in await self.supervisor.changes() {
-                    await self.look()
+                    await self.reconcile()
                     // Pause to batch the updates, because many bricks start in quick succession.
                     try await self.supervisor.host.sleep(for: Limits.firewallPause)
                 }
@@ -65,7 +65,7 @@ actor FirewallController {
                 // `firewall-cmd --reload` closes all ports that are not permanent.
                 for await _ in self.signals.stream {
                     await self.forget()
-                    await self.look()
+                    await self.reconcile()
                 }
             }
         }
@@ -90,16 +90,16 @@ actor FirewallController {
 
     /// Throws if the last firewall update failed.
     func check() async throws(GD2Error) {
-        await look()
+        await reconcile()
         if let failure { throw GD2Error(.unavailable, failure) }
     }
 
     /// A call during an update schedules one more update.
-    private func look() async {
+    private func reconcile() async {
         isRequested = true
-        guard !isLooking else { return }
-        isLooking = true
-        defer { isLooking = false }
+        guard !isReconciling else { return }
+        isReconciling = true
+        defer { isReconciling = false }
         while isRequested {
             isRequested = false
             await adapt()

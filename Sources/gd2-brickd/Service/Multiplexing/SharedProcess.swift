@@ -116,7 +116,7 @@ final class SharedProcess: Sendable {
                     if let how = await process.waitForExit() { self.ended(how) }
                 }
             }
-            group.addTask { await self.lookForDroppedBricks() }
+            group.addTask { await self.detectDroppedBricks() }
             for await order in orders.stream where !Task.isCancelled { await execute(order) }
             group.cancelAll()
         }
@@ -150,7 +150,7 @@ final class SharedProcess: Sendable {
     }
 
     /// A brick's sign-out is lost if gd2-pmap is down at the time.
-    private func lookForDroppedBricks() async {
+    private func detectDroppedBricks() async {
         while (try? await host.sleep(for: Limits.maintenanceEvery)) != nil {
             guard let pid = process?.pid, await multiplexer.openBricks(of: pid) != paths.count
             else { continue }

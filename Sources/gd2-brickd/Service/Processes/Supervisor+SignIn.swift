@@ -15,7 +15,7 @@ extension Supervisor {
     }
 
     /// A brick may have signed in while gd2-pmap was down, or before gd2-brickd started.
-    func lookForMissedSignIn(_ role: ProcessRole) {
+    func detectMissedSignIn(_ role: ProcessRole) {
         guard let slot = slots[role], slot.port > 0, !slot.isProbed, let process = slot.process
         else { return }
         if case .starting = slot.machine.phase {

@@ -85,7 +85,9 @@ actor Supervisor {
         await withDiscardingTaskGroup { group in
             group.addTask { await self.tickWhileNeeded() }
             group.addTask {
-                while (try? await host.sleep(for: Limits.lookEvery)) != nil { continuation.yield() }
+                while (try? await host.sleep(for: Limits.checkEvery)) != nil {
+                    continuation.yield()
+                }
             }
             for await item in work {
                 group.addTask {
@@ -113,7 +115,7 @@ actor Supervisor {
     private func tick() {
         for (role, _) in slots.live {
             deliver(.tick, to: role)
-            lookForMissedSignIn(role)
+            detectMissedSignIn(role)
         }
         let hasRetired = slots.ticking.contains {
             slots[$0]?.isRetiring == true && slots[$0]?.machine.isConverged == true
@@ -289,7 +291,7 @@ actor Supervisor {
             || age > Limits.settledAfter && isAlone && host.isListening(on: known.port)
         log.info("process adopted", metadata: fields(of: role, ["pid": "\(known.pid)"]))
         deliver(.adopted(pid: known.pid, isListening: listens), to: role)
-        lookForMissedSignIn(role)
+        detectMissedSignIn(role)
         workContinuation.yield(.follow(role, process))
         return true
     }

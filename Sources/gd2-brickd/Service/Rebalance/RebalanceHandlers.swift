@@ -67,7 +67,7 @@ enum RebalanceHandlers {
             let leaving = volume.head.tasks?[RebalanceDaemon.kind]?.leaving
         else { return false }
         let bricks = volume.bricks(of: peer).filter { leaving.contains($0.index) }
-        let left = try? await leftFiles(on: bricks, within: RebalanceLimits.lastLook)
+        let left = try? await leftFiles(on: bricks, within: RebalanceLimits.finalScanTime)
         return left?.contains { $0.first != nil } == true
     }
 

@@ -6,7 +6,7 @@ enum RebalanceLimits {
     static let search = Duration.seconds(6)
     static let searchWait = TimeAmount.seconds(8)
     /// Short, because gd2-pmap is waiting for the response and the run has already finished.
-    static let lastLook = Duration.seconds(2)
+    static let finalScanTime = Duration.seconds(2)
     static let stopPolls = 30
     static let stopPoll = Duration.milliseconds(100)
 }

@@ -83,7 +83,7 @@ final class TopologyConfirmation: Sendable {
             case .wait:
                 if now >= end { refused(topology) }
                 guard now < last else { return false }
-                do { try await Task.sleep(for: Limits.topologyLookEvery) } catch { return false }
+                do { try await Task.sleep(for: Limits.topologyCheckEvery) } catch { return false }
             }
         }
         return true
@@ -92,7 +92,7 @@ final class TopologyConfirmation: Sendable {
     /// A volume that was created just before a restart may be missing from the cached view.
     private func waitUntilKnown(_ volfile: String, until end: Duration) async {
         while !isCurrent, !volfiles.knows(volfile), now < end {
-            do { try await Task.sleep(for: Limits.topologyLookEvery) } catch { return }
+            do { try await Task.sleep(for: Limits.topologyCheckEvery) } catch { return }
         }
     }
 

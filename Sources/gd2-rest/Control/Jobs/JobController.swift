@@ -299,17 +299,17 @@ final class JobController: Service {
     // MARK: History
 
     private func trimForEver() async {
-        var pause = Limits.historyLookEvery
+        var pause = Limits.historyCheckEvery
         while !Task.isCancelled {
             _ = try? await mirror.first(timeout: pause) { _ in
-                self.begun.load(ordering: .relaxed) >= Limits.begunBetweenLooks
+                self.begun.load(ordering: .relaxed) >= Limits.jobsBetweenChecks
             }
             do {
                 try await Tick.next(every: .milliseconds(Limits.takeOverEveryMs))
                 let count = begun.load(ordering: .relaxed)
                 try await trim()
                 begun.subtract(count, ordering: .relaxed)
-                pause = Limits.historyLookEvery
+                pause = Limits.historyCheckEvery
             } catch {
                 pause = .zero
                 log.debug("failed to trim job history", metadata: ["error": "\(error)"])

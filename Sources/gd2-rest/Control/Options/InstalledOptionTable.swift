@@ -47,7 +47,7 @@ final class InstalledOptionTable: Service {
                     let isDone = await self.read(directory, stamp)
                     tried.times = isDone ? XlatorTables.Limits.tries : tried.times + 1
                 }
-                try? await Task.sleep(for: XlatorTables.Limits.lookEvery)
+                try? await Task.sleep(for: XlatorTables.Limits.checkEvery)
             }
         }
     }

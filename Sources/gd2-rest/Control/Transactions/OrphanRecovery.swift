@@ -156,7 +156,7 @@ extension TransactionRunner {
         }
         for var lock in all where await !drop(lock) {
             lock.checks += 1
-            if lock.checks < Limits.abandonedLooks { abandon(lock) }
+            if lock.checks < Limits.abandonedChecks { abandon(lock) }
         }
     }
 

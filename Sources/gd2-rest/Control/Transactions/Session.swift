@@ -139,14 +139,14 @@ final class Session: Service {
             if Self.sessions(view).count < wanted, Int.random(in: 0..<peers) < wanted { return }
             let isCurrent = view.freshness == .current
             if isCurrent { state.withLock { $0.hasReachedStore = true } }
-            let pause = isCurrent && wanted == 0 ? lookEvery : .seconds(1)
+            let pause = isCurrent && wanted == 0 ? checkEvery : .seconds(1)
             let cancel = clock.after(pause) { self.wakes.continuation.yield() }
             defer { cancel() }
             for await _ in wakes.stream { break }
         }
     }
 
-    private var lookEvery: Duration { keptFor / 10 }
+    private var checkEvery: Duration { keptFor / 10 }
 
     /// Releases the session at `key` if it is unused and enough older sessions exist.
     private func giveUpIfSpare(_ key: String, _ view: MirrorView) -> Bool {
@@ -199,7 +199,7 @@ final class Session: Service {
             group.addTask { await self.leaving(identity.cluster, key) }
             group.addTask {
                 repeat {
-                    try await self.clock.sleep(self.lookEvery)
+                    try await self.clock.sleep(self.checkEvery)
                 } while !self.giveUpIfSpare(key, self.mirror.view)
             }
             defer { group.cancelAll() }

@@ -26,7 +26,7 @@ final class TLSController: Service {
 
     func run() async throws {
         await cancelWhenGracefulShutdown {
-            while (try? await Task.sleep(for: Limits.certificateLookEvery)) != nil {
+            while (try? await Task.sleep(for: Limits.certificateCheckEvery)) != nil {
                 self.refresh()
             }
         }

@@ -19,7 +19,7 @@ final class AuthorityReport: Sendable {
     var inventory: KeyInventory { state.withLock { $0 } }
 
     /// Rereads the files.
-    func look(_ role: MemberRole) async {
+    func refresh(_ role: MemberRole) async {
         let trusted = certificates.fingerprints(certificates.roots("node-ca"))
         let keys = certificates.heldKeys
         var next = KeyInventory(

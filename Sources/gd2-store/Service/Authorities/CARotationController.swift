@@ -39,7 +39,7 @@ final class CARotationController: Service {
             while !Task.isCancelled {
                 let seen = self.node.state.changes.number
                 do {
-                    if try await self.look() { try await self.restart() }
+                    if try await self.reconcile() { try await self.restart() }
                     self.logged.withLock { $0 = "" }
                 } catch { self.failed(error) }
                 let changes = self.node.state.changes
@@ -78,16 +78,16 @@ final class CARotationController: Service {
 
     /// Runs this node's next step and, on the leader, the cluster's next step. Returns true if
     /// gd2-store must restart to present its new certificate.
-    func look() async throws -> Bool {
+    func reconcile() async throws -> Bool {
         // A stale view may show a phase that has already finished.
         guard node.peers.isCurrent else {
-            await node.authorities.look(node.role)
+            await node.authorities.refresh(node.role)
             return false
         }
         let known = try node.peers.rotation.map(KnownRotation.init)
         let isPast = known.map(isSuperseded) ?? false
         if let known, !isPast, try await follower.follow(known) { return true }
-        await node.authorities.look(node.role)
+        await node.authorities.refresh(node.role)
         guard leadership.leads else {
             revocation.rest()
             return false
@@ -101,7 +101,7 @@ final class CARotationController: Service {
             try await begin(after: nil)
         }
         try await revocation.noteHolders()
-        if try await revocation.look() { try await begin(after: nil) }
+        if try await revocation.reconcile() { try await begin(after: nil) }
         return false
     }
 

@@ -41,7 +41,7 @@ final class RevocationController: Sendable {
     func rest() { memory.withLock { $0 = Memory() } }
 
     /// Returns true if a CA rotation must start.
-    func look() async throws -> Bool {
+    func reconcile() async throws -> Bool {
         let step = try step()
         memory.withLock { memory in
             if case .wait(let wait) = step { memory.wait = wait } else { memory.wait = nil }

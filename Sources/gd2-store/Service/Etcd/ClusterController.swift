@@ -179,7 +179,7 @@ struct ClusterController: Service {
         log.notice(
             "store was recovered, restored or moved; epoch updated", metadata: ["epoch": "\(epoch)"]
         )
-        await etcd.look()
+        await etcd.refresh()
     }
 
     /// Updates the fields of this node's record that the node itself determines, and keeps the

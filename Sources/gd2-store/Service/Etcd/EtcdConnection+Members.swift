@@ -14,7 +14,8 @@ extension EtcdConnection: RaftEngine {
     }
 
     func members() async throws -> [Etcdserverpb_Member] {
-        try await cluster.memberList(.init(), options: Self.options(Limits.upstreamLook)).members
+        try await cluster.memberList(.init(), options: Self.options(Limits.upstreamProbeTime))
+            .members
     }
 
     func addLearner(at url: String) async throws -> UInt64 {

@@ -49,7 +49,7 @@ struct SpaceController: Service {
                 guard status.leader != 0 else {
                     throw RPCError(code: .unavailable, message: "no leader")
                 }
-                let isFull = look(at: status)
+                let isFull = recordSize(at: status)
                 up.record(1)
                 if let revision = Self.compaction(at: status, after: compacted) {
                     compacted = revision
@@ -88,7 +88,7 @@ struct SpaceController: Service {
     }
 
     /// Records etcd's size, and returns whether it is full.
-    private func look(at etcdStatus: Etcdserverpb_StatusResponse) -> Bool {
+    private func recordSize(at etcdStatus: Etcdserverpb_StatusResponse) -> Bool {
         let bytes = UInt64(max(0, etcdStatus.dbSize))
         used.record(Int64(bytes))
         let isFull = Self.isFull(etcdStatus)

@@ -4,7 +4,7 @@ import Synchronization
 /// Blocks calls to an endpoint unless its etcd is known to hold this cluster.
 final class EndpointGate: ClientInterceptor {
     /// Set during the calls that check the endpoint, which bypass the gate.
-    @TaskLocal static var isLooking = false
+    @TaskLocal static var isProbing = false
 
     private let closed = Mutex<String?>("gd2-store has not checked this etcd endpoint yet")
 
@@ -20,7 +20,7 @@ final class EndpointGate: ClientInterceptor {
             @concurrent (StreamingClientRequest<Input>, ClientContext) async throws ->
             StreamingClientResponse<Output>
     ) async throws -> StreamingClientResponse<Output> {
-        if !Self.isLooking, let reason { throw RPCError(code: .unavailable, message: reason) }
+        if !Self.isProbing, let reason { throw RPCError(code: .unavailable, message: reason) }
         return try await next(request, context)
     }
 }

@@ -37,10 +37,10 @@ final class ExternalEndpoint: Sendable {
 
     /// Requests the endpoint's status, which needs no quorum, and reads `key`, which does. Returns
     /// nil if either request fails.
-    func look(reading key: String) async -> Etcdserverpb_RangeResponse? {
-        await EndpointGate.$isLooking.withValue(true) {
+    func probe(reading key: String) async -> Etcdserverpb_RangeResponse? {
+        await EndpointGate.$isProbing.withValue(true) {
             var options = EtcdConnection.options
-            options.timeout = Limits.upstreamLook
+            options.timeout = Limits.upstreamProbeTime
             var status: Etcdserverpb_StatusResponse?
             do {
                 status = try await connection.maintenance.status(.init(), options: options)

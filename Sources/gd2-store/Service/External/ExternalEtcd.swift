@@ -28,12 +28,12 @@ struct ExternalEtcd: Sendable {
         self.log = log
     }
 
-    func look() async {
+    func refresh() async {
         let key = state.identity.store.keys.epoch
         await withDiscardingTaskGroup { group in
             for endpoint in endpoints {
                 group.addTask {
-                    guard let reply = await endpoint.look(reading: key) else { return }
+                    guard let reply = await endpoint.probe(reading: key) else { return }
                     await admit(endpoint, reply)
                 }
             }

@@ -38,10 +38,10 @@ struct ExternalEtcdController: Service {
         await cancelWhenGracefulShutdown {
             var failed = ""
             while !Task.isCancelled {
-                await self.etcd.look()
+                await self.etcd.refresh()
                 self.tell()
                 do {
-                    try await self.lookAfterNodes()
+                    try await self.reconcileNodes()
                     failed = ""
                 } catch {
                     let text = (error as? RPCError)?.message ?? "\(error)"
@@ -51,7 +51,7 @@ struct ExternalEtcdController: Service {
                     }
                     failed = text
                 }
-                do { try await Task.sleep(for: Limits.endpointLookEvery) } catch { return }
+                do { try await Task.sleep(for: Limits.endpointCheckEvery) } catch { return }
             }
         }
     }
@@ -68,7 +68,7 @@ struct ExternalEtcdController: Service {
         node.state.status = next
     }
 
-    private func lookAfterNodes() async throws {
+    private func reconcileNodes() async throws {
         guard upstream.answersDirectly, node.peers.isCurrent,
             let id = node.state.identity.externalEtcd
         else { return }

@@ -23,7 +23,7 @@ struct CertificateController: Service {
             var isBehind = false
             while true {
                 isBehind = self.checkClock(wasBehind: isBehind)
-                do { try await Task.sleep(for: Limits.certificateLookEvery) } catch { return }
+                do { try await Task.sleep(for: Limits.certificateCheckEvery) } catch { return }
                 do {
                     let isLocal = try self.local.prepare(now: Date())
                     let isOwn = try await self.renewOwn()

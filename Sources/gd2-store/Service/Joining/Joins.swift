@@ -186,7 +186,7 @@ struct Joins: Sendable {
                 }
                 node.log.debug("waiting for the local store", metadata: ["error": "\(why)"])
             }
-            try await Task.sleep(for: Limits.ownStoreLookEvery)
+            try await Task.sleep(for: Limits.ownStoreCheckEvery)
         }
     }
 

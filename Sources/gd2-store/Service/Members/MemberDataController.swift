@@ -41,7 +41,7 @@ final class MemberDataController: Service {
                 let changes = self.state.changes
                 let seen = changes.number
                 do {
-                    try await self.look()
+                    try await self.reconcile()
                     failed = ""
                 } catch {
                     if failed != "\(error)", !Task.isCancelled {
@@ -60,7 +60,7 @@ final class MemberDataController: Service {
         }
     }
 
-    func look() async throws {
+    func reconcile() async throws {
         try await role.mendRoleFile()
         guard let text = await role.dataLoss else {
             loss.withLock { $0 = nil }
@@ -85,7 +85,7 @@ final class MemberDataController: Service {
 
     private func noteRun() async throws {
         guard let record = await role.record, record.member != nil, record.hasRun != true,
-            let status = try? await etcd.status(within: Limits.upstreamLook),
+            let status = try? await etcd.status(within: Limits.upstreamProbeTime),
             status.header.memberID != 0
         else { return }
         try await role.noteRun(of: status.header.memberID)

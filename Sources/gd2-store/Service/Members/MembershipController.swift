@@ -45,7 +45,7 @@ final class MembershipController: Service {
                 let changes = self.node.state.changes
                 let seen = changes.number
                 let led = self.leadership.leads
-                await self.look()
+                await self.reconcile()
                 if self.leadership.leads != led { changes.happened() }
                 do { try await changes.pause(since: seen) { self.isCalm } } catch { return }
             }
@@ -57,7 +57,7 @@ final class MembershipController: Service {
     }
 
     /// Takes at most one step, and logs why it failed.
-    func look() async {
+    func reconcile() async {
         do { try await takeStep() } catch {
             let text = (error as? RPCError)?.message ?? "\(error)"
             leadership.plan(text)
@@ -87,7 +87,7 @@ final class MembershipController: Service {
 
     private func takeStep() async throws {
         guard await node.role.record?.member != nil,
-            let status = try? await engine.status(within: Limits.upstreamLook),
+            let status = try? await engine.status(within: Limits.upstreamProbeTime),
             status.leader == status.header.memberID, status.leader != 0
         else { return leadership.lose() }
         leadership.take()

@@ -36,7 +36,7 @@ struct OwnReport: Sendable {
 
     private var member: NodeReport.Member? {
         get async {
-            guard let status = try? await etcd.status(within: Limits.upstreamLook / 2) else {
+            guard let status = try? await etcd.status(within: Limits.upstreamProbeTime / 2) else {
                 return nil
             }
             return NodeReport.Member(

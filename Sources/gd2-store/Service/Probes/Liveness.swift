@@ -106,7 +106,7 @@ final class Liveness: Service {
             async let _ = self.heartbeats.run()
             async let _ = self.probePatiently()
             while !Task.isCancelled {
-                await self.look()
+                await self.refresh()
                 do {
                     try await Tick.next(
                         every: Limits.probeEvery, offset: Limits.probeOffset,
@@ -130,7 +130,7 @@ final class Liveness: Service {
     }
 
     /// Probes this round's peers concurrently, except those confirmed by a heartbeat.
-    func look() async {
+    func refresh() async {
         let changeNumber = state.changes.number
         let isCalm = lastChange.exchange(changeNumber, ordering: .relaxed) == changeNumber
         // Heartbeats would make a voter write to every node each second.

@@ -26,7 +26,7 @@ struct SchemaController: Service {
             while !Task.isCancelled {
                 let seen = state.changes.number
                 var isDone = peers.isCurrent
-                do { try await look() } catch {
+                do { try await reconcile() } catch {
                     isDone = false
                     log.debug("failed to check the store schema", metadata: ["error": "\(error)"])
                 }
@@ -55,7 +55,7 @@ struct SchemaController: Service {
         take(version)
     }
 
-    func look() async throws {
+    func reconcile() async throws {
         guard schema.present != nil, peers.isCurrent,
             let present = peers.schemaVersion
         else { return }

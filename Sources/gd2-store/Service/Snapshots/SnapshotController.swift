@@ -23,10 +23,10 @@ struct SnapshotController: Service {
         Gauge(label: "gd2_snapshot_seconds").record(directory.newest ?? 0)
         await cancelWhenGracefulShutdown {
             // A new cluster gets its first one soon.
-            var pause = Limits.snapshotFirstLook
+            var pause = Limits.snapshotFirstCheck
             while !Task.isCancelled {
                 do { try await Task.sleep(for: pause) } catch { return }
-                pause = await look() ? Limits.snapshotLookEvery : Limits.snapshotFirstLook
+                pause = await reconcile() ? Limits.snapshotCheckEvery : Limits.snapshotFirstCheck
             }
         }
     }
@@ -37,7 +37,7 @@ struct SnapshotController: Service {
     }
 
     /// Takes a snapshot when one is due. Returns false if the store is not available yet.
-    func look() async -> Bool {
+    func reconcile() async -> Bool {
         guard await role.record?.member != nil, !isLearner else { return true }
         let age = Date().timeIntervalSince1970 - Double(directory.newest ?? 0)
         // A snapshot from the future means that the clock was set back since.

@@ -8,7 +8,7 @@ struct RouteState {
     /// The epoch of the store on this route, as of the last check.
     var epoch = Epoch(0)
     /// Whether the route has been checked since the daemon started.
-    var hasLooked = false
+    var hasCheckedRoute = false
     /// Successful checks since startup. A failed search is outdated if this has changed meanwhile.
     var successes = 0
     /// Routes that lead to a store that has lost the cluster's data.

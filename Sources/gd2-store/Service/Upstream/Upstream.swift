@@ -51,7 +51,7 @@ final class Upstream: Service, StoreRoute {
     var retryPause: Duration { peers.pace.search(after: 2) / 5 }
     private var calls: Int { state.withLock { $0.calls } }
     private var isWaitedFor: Bool { state.withLock { $0.users.hasCalls } }
-    private var hasLooked: Bool { state.withLock { $0.hasLooked } }
+    private var hasCheckedRoute: Bool { state.withLock { $0.hasCheckedRoute } }
 
     func run() async throws {
         await cancelWhenGracefulShutdown {
@@ -59,7 +59,7 @@ final class Upstream: Service, StoreRoute {
             var failures = 0
             while !Task.isCancelled {
                 let seen = (changes: self.store.changes.number, calls: self.calls)
-                await self.look()
+                await self.refresh()
                 let pace = self.peers.pace
                 failures = self.answers ? 0 : failures + 1
                 let isMember = await self.runsMember()
@@ -90,7 +90,7 @@ final class Upstream: Service, StoreRoute {
     /// Throws UNAVAILABLE, with the reason, if the last check did not reach the store.
     func check() throws {
         try checkEpoch()
-        guard answers || !hasLooked else {
+        guard answers || !hasCheckedRoute else {
             let status = store.status
             // The status may be older than the last check.
             let message =
@@ -104,14 +104,14 @@ final class Upstream: Service, StoreRoute {
     /// Throws UNAVAILABLE while the route leads to a store with an older epoch than this node's.
     /// After a recovery on another node, the old voters may still serve discarded data.
     func checkEpoch() throws {
-        let (hasLooked, found, isEmptied) = state.withLock {
-            ($0.hasLooked, $0.epoch, $0.emptied.contains($0.route))
+        let (hasCheckedRoute, found, isEmptied) = state.withLock {
+            ($0.hasCheckedRoute, $0.epoch, $0.emptied.contains($0.route))
         }
         guard !isEmptied else {
             throw RPCError(code: .unavailable, message: store.identity.emptied)
         }
         let wanted = store.identity.epoch
-        guard !hasLooked || found >= wanted else {
+        guard !hasCheckedRoute || found >= wanted else {
             throw RPCError(
                 code: .unavailable,
                 message:
@@ -123,15 +123,15 @@ final class Upstream: Service, StoreRoute {
     }
 
     /// Like ``checkEpoch()``, but first waits for the initial route check.
-    func checkLooked() async throws {
-        await lookFirst()
+    func checkRouteAndEpoch() async throws {
+        await ensureRouteChecked()
         try checkEpoch()
         try spareVoters()
     }
 
     /// In a large cluster, a node that has lost the store sends the voters only its route checks.
     func spareVoters() throws {
-        guard peers.isOneOfMany, hasLooked, !answers else { return }
+        guard peers.isOneOfMany, hasCheckedRoute, !answers else { return }
         throw RPCError(
             code: .unavailable,
             message:
@@ -141,8 +141,8 @@ final class Upstream: Service, StoreRoute {
     }
 
     /// Keeps the first caller after startup from reading a store that has lost its data.
-    private func lookFirst() async {
-        if !hasLooked, store.identity.expectsStore { await look() }
+    private func ensureRouteChecked() async {
+        if !hasCheckedRoute, store.identity.expectsStore { await refresh() }
     }
 
     /// Throws if a missing epoch record shows that the store has lost the cluster.
@@ -171,7 +171,7 @@ final class Upstream: Service, StoreRoute {
     private func using<Value: Sendable>(
         isStream: Bool, _ body: @escaping @Sendable () async throws -> Value
     ) async throws -> Value {
-        await lookFirst()
+        await ensureRouteChecked()
         try check()
         let (stream, continuation) = AsyncStream.makeStream(of: Void.self)
         let (number, route) = state.withLock { state in
@@ -229,7 +229,7 @@ final class Upstream: Service, StoreRoute {
     }
 
     /// Checks the current route, and switches to another if it no longer leads to the store.
-    func look() async {
+    func refresh() async {
         let now = now()
         let (route, client, triedAt) = state.withLock { ($0.route, $0.client, $0.ownTriedAt) }
         let hasOwn = await runsMember()
@@ -264,7 +264,7 @@ final class Upstream: Service, StoreRoute {
             // The reads fail if they are running when a new leader is elected.
             await findAnother(than: route, hasOwn: runsMember())
         case .connected:
-            guard !answers, hasLooked, peers.otherVoters.contains(peer) else { return }
+            guard !answers, hasCheckedRoute, peers.otherVoters.contains(peer) else { return }
             let voter = throughOthers.filter { $0.route == .through(peer) }
             if let found = await first(of: voter) { take(found, after: route) }
         }
@@ -282,7 +282,7 @@ final class Upstream: Service, StoreRoute {
                 return (false, [RouteUsers.End]())
             }
             let was = state.answers
-            (state.answers, state.hasLooked) = (false, true)
+            (state.answers, state.hasCheckedRoute) = (false, true)
             // A single etcd may only be waiting for its disk, and can still respond. One of several
             // may have forwarded a call to a dead leader, and would be slow to report that.
             return (was, state.users.end(onlyStreams: peers.otherVoters.isEmpty))
@@ -332,7 +332,7 @@ final class Upstream: Service, StoreRoute {
         let (isNew, ended) = state.withLock { state in
             guard state.route == last else { return (false, [RouteUsers.End]()) }
             let isNew = state.route != route || !state.answers
-            (state.answers, state.hasLooked) = (true, true)
+            (state.answers, state.hasCheckedRoute) = (true, true)
             (state.client, state.epoch) = (found.client, found.epoch)
             state.successes += 1
             guard state.route != route else { return (isNew, [RouteUsers.End]()) }

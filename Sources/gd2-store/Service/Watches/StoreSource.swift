@@ -23,7 +23,7 @@ struct StoreSource: WatchSource {
     /// Returns the store's current revision. Throws if `epoch` is not the current epoch, or if
     /// `after` is ahead of the store.
     func current(after: Int64, epoch: UInt64) async throws -> Int64 {
-        try await upstream.checkLooked()
+        try await upstream.checkRouteAndEpoch()
         let keys = state.identity.store.keys
         let reply = try await upstream.kv.range(
             .with { $0.key = Data(keys.epoch.utf8) }, options: EtcdConnection.options)

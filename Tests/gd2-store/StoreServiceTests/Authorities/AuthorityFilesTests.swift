@@ -40,14 +40,14 @@ import X509
     /// gd2-store checks every minute, and restarts whenever it issues a certificate.
     @Test func expiringCADoesNotCauseRepeatedRenewals() throws {
         let founded = Date(timeIntervalSince1970: 2_000_000_000)
-        let look = { (certificates: ClusterCertificates, days: TimeInterval) in
+        let refresh = { (certificates: ClusterCertificates, days: TimeInterval) in
             try certificates.prepare(
                 peer: PeerID(high: 2, low: 2), hosts: ["h1"], isFounding: true,
                 now: founded.addingTimeInterval(days * 86_400))
         }
         try Self.with(now: founded) { certificates in
             let days: [TimeInterval] = [0, 330, 340, 3_640, 3_640, 3_645, 3_651, 3_660]
-            let made = try days.map { try look(certificates, $0) }
+            let made = try days.map { try refresh(certificates, $0) }
             #expect(made == [false, false, true, true, false, false, false, false])
         }
     }

@@ -27,11 +27,11 @@ import Testing
         }
 
         /// Returns true if gd2-store must restart.
-        func look() async throws -> Bool {
-            await node.liveness.look()
-            await node.membership.look()
+        func reconcile() async throws -> Bool {
+            await node.liveness.refresh()
+            await node.membership.reconcile()
             try await node.synced()
-            let restarts = try await authorities.look()
+            let restarts = try await authorities.refresh()
             try await node.synced()
             return restarts
         }
@@ -42,7 +42,7 @@ import Testing
         func reach(_ phase: RotationPhase) async throws -> Bool {
             for _ in 0..<20 {
                 if self.phase == phase { return true }
-                if try await look() { return false }
+                if try await reconcile() { return false }
             }
             Issue.record("the rotation stays in \(String(describing: self.phase))")
             return true
@@ -75,7 +75,7 @@ import Testing
             try await node.restarted { node in
                 let keepers = Keepers(node)
                 #expect(try await keepers.reach(.done))
-                _ = try await keepers.look()
+                _ = try await keepers.reconcile()
                 #expect(keepers.trusted.count == 1 && keepers.trusted.isDisjoint(with: old))
                 #expect(keepers.trusted == [node.node.authorities.shown])
                 #expect(node.node.certificates.heldKeys.now.isDisjoint(with: keys))
@@ -97,7 +97,7 @@ import Testing
             node.others.answer(peer) { $0.inventory = .init(KeyInventory(node: old)) }
             try await Self.request(node)
             #expect(try await keepers.reach(.trusting))
-            for _ in 0..<5 { _ = try await keepers.look() }
+            for _ in 0..<5 { _ = try await keepers.reconcile() }
             #expect(keepers.phase == .trusting)
 
             let both = Holding(trusted: keepers.trusted, shown: old.shown)
@@ -110,20 +110,20 @@ import Testing
     @Test func removingAKeyHolderStartsARotationAfterADelay() async throws {
         try await TestNode.with { node in
             let keepers = Keepers(node)
-            for _ in 0..<5 { _ = try await keepers.look() }
+            for _ in 0..<5 { _ = try await keepers.reconcile() }
             #expect(node.leadership.isSettled)
             let keys = node.node.certificates.heldKeys.now
             try await node.write(
                 node.keys.removedHolder(PeerID(high: 9, low: 9)),
                 StoredRemovedHolder(name: "h9", removed: 1, authorities: keys))
             try await node.synced()
-            _ = try await keepers.look()
+            _ = try await keepers.reconcile()
             node.time.advance(by: .seconds(59))
-            _ = try await keepers.look()
+            _ = try await keepers.reconcile()
             #expect(keepers.phase == nil)
             #expect(keepers.authorities.revocation.wait == .moment(.seconds(1)))
             node.time.advance(by: .seconds(1))
-            _ = try await keepers.look()
+            _ = try await keepers.reconcile()
             #expect(keepers.phase == .trusting)
         }
     }
@@ -133,7 +133,7 @@ import Testing
             let keepers = Keepers(node)
             node.etcd.update { $0.leader = 2 }
             try await Self.request(node)
-            for _ in 0..<5 { _ = try await keepers.look() }
+            for _ in 0..<5 { _ = try await keepers.reconcile() }
             #expect(keepers.phase == nil)
             #expect(try await node.store.get(node.keys.rotationRequest) != nil)
         }

@@ -165,8 +165,8 @@ struct TestNode: Sendable {
     func settle() async throws {
         try await synced()
         for _ in 0..<50 {
-            await liveness.look()
-            await membership.look()
+            await liveness.refresh()
+            await membership.reconcile()
             try await synced()
             if leadership.isSettled { return }
         }

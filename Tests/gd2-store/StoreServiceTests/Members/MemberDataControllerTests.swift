@@ -15,7 +15,7 @@ import Testing
         let log = node.directory + "/etcd/member/wal"
         try FileManager.default.createDirectory(atPath: log, withIntermediateDirectories: true)
         try Data().write(to: URL(filePath: log + "/0.wal"))
-        try await controller.look()
+        try await controller.reconcile()
         try #require(await node.node.role.record?.hasRun == true)
         node.process.crash()
         try FileManager.default.removeItem(atPath: node.directory + "/etcd")
@@ -30,12 +30,12 @@ import Testing
                 role: node.node.role, state: node.node.state, etcd: node.etcd, log: TestNode.log,
                 now: { time.now }, isServedByOthers: { true })
             try await Self.lose(node, controller)
-            try await controller.look()
+            try await controller.reconcile()
             time.advance(by: .seconds(30))
-            try await controller.look()
+            try await controller.reconcile()
             #expect(await node.node.role.record?.member != nil, "a disk may still be mounted")
             time.advance(by: .seconds(1))
-            try await controller.look()
+            try await controller.reconcile()
             #expect(await node.node.role.record?.member == nil)
         }
     }
@@ -50,7 +50,7 @@ import Testing
             node.node.state.status.available = false
             for _ in 0..<3 {
                 time.advance(by: .seconds(100_000))
-                try await controller.look()
+                try await controller.reconcile()
             }
             #expect(await node.node.role.record?.member != nil)
             #expect(

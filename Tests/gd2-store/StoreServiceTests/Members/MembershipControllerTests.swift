@@ -28,10 +28,10 @@ import Testing
         }
     }
 
-    private static func look(_ node: TestNode) async throws {
+    private static func reconcile(_ node: TestNode) async throws {
         try await node.synced()
-        await node.liveness.look()
-        await node.membership.look()
+        await node.liveness.refresh()
+        await node.membership.reconcile()
         try await node.synced()
     }
 
@@ -110,7 +110,7 @@ import Testing
     @Test func leavingNodeLosesItsMemberThenItsRecords() async throws {
         try await Self.withFour { node, voters, client in
             try await node.write(node.keys.leavingPeer(voters[0]), StoredLeaving(force: false))
-            for _ in 0..<10 { try await Self.look(node) }
+            for _ in 0..<10 { try await Self.reconcile(node) }
             #expect(node.etcd.voters == [node.own, voters[1], client])
             #expect(node.others.calls.contains(.leave(voters[0])))
             #expect(try await node.store.get(node.keys.peer(voters[0])) == nil)
@@ -128,7 +128,7 @@ import Testing
             let other = try await node.join("h2")
             let failure = RPCError(code: .internalError, message: "disk full")
             node.etcd.update { $0.failure = failure }
-            for _ in 0..<5 { try await Self.look(node) }
+            for _ in 0..<5 { try await Self.reconcile(node) }
             #expect(node.leadership.plan == "disk full")
             #expect(!node.leadership.isSettled)
             node.etcd.update { $0.failure = nil }
@@ -143,9 +143,9 @@ import Testing
             node.others.answer(voters[1]) { $0.schema = UInt32(next) }
             node.node.schema.take(present: next)
             let heir = node.liveness.of(voters[1]).member
-            try await Self.look(node)
+            try await Self.reconcile(node)
             #expect(node.etcd.state.withLock { $0.leader } == heir)
-            try await Self.look(node)
+            try await Self.reconcile(node)
             #expect(!node.leadership.leads)
         }
     }
@@ -153,7 +153,7 @@ import Testing
     @Test func keepsAVoterWithAnUnreadableRecord() async throws {
         try await Self.withFour { node, voters, _ in
             try await node.write(node.keys.peer(voters[0]), ["damaged": true])
-            for _ in 0..<5 { try await Self.look(node) }
+            for _ in 0..<5 { try await Self.reconcile(node) }
             #expect(node.etcd.voters == Set(voters + [node.own]))
             #expect(node.leadership.plan.contains("cannot read the stored configuration"))
         }

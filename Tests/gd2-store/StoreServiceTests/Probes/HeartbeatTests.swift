@@ -11,10 +11,10 @@ import Testing
             let peer = try await node.join("h2")
             try await node.synced()
             async let _ = node.liveness.heartbeats.run()
-            for _ in 0..<3 { await node.liveness.look() }
+            for _ in 0..<3 { await node.liveness.refresh() }
             try await until {
                 if node.liveness.heartbeats.confirmed(peer) != nil { return true }
-                await node.liveness.look()
+                await node.liveness.refresh()
                 node.others.heartbeat.continuation.yield()
                 return false
             }
@@ -25,10 +25,10 @@ import Testing
     @Test func heartbeatsReplaceProbesUntilSomethingChanges() async throws {
         try await withPulse { node, peer in
             let probes = node.others.probes
-            await node.liveness.look()
+            await node.liveness.refresh()
             #expect(node.others.probes == probes)
             node.liveness.memberEnds(peer)
-            await node.liveness.look()
+            await node.liveness.refresh()
             #expect(node.others.probes == probes + 1)
         }
     }
@@ -38,7 +38,7 @@ import Testing
             node.others.crash(peer)
             for _ in 0..<2 {
                 node.time.advance(by: Limits.heartbeatLate)
-                await node.liveness.look()
+                await node.liveness.refresh()
             }
             #expect(!node.liveness.of(peer).isReachable)
         }
@@ -50,7 +50,7 @@ import Testing
             node.others.answer(peer) { if isClock { $0.clockNs = 1 } else { $0.memberID = 7 } }
             node.others.heartbeat.continuation.yield()
             try await until { node.liveness.heartbeats.confirmed(peer) == nil }
-            await node.liveness.look()
+            await node.liveness.refresh()
             let seen = node.liveness.of(peer)
             #expect(isClock ? seen.clockSkew < .seconds(-60) : seen.member == 7)
         }

@@ -36,7 +36,7 @@ import Testing
         }
 
         /// Returns the leases of the live nodes, and updates the voter's view with them.
-        @discardableResult func look() async throws -> [PeerID: Int64] {
+        @discardableResult func refresh() async throws -> [PeerID: Int64] {
             let keys = Self.identity.keys
             let found = try await store.list(prefix: keys.alive)
             outside.view.withLock {
@@ -54,7 +54,7 @@ import Testing
             for _ in 0..<seconds {
                 for peer in peers { try await checkIns.take(from: peer) }
                 try await checkIns.round()
-                try await look()
+                try await refresh()
             }
         }
     }
@@ -69,7 +69,7 @@ import Testing
         #expect(await store.revision == 3)
         try await voter.pass(seconds: 30, hearing: [one, two])
         #expect(await store.revision == 3)
-        let leases = try await voter.look()
+        let leases = try await voter.refresh()
         #expect(leases.count == 2 && Set(leases.values).count == 1)
         #expect(voter.outside.renewed.withLock { $0 } == Array(repeating: leases[one], count: 30))
     }
@@ -78,30 +78,30 @@ import Testing
         let voter = try await Voter(store)
         try await voter.pass(seconds: 1, hearing: [one, two])
         try await voter.pass(seconds: 8, hearing: [two])
-        #expect(try await voter.look().count == 2)
+        #expect(try await voter.refresh().count == 2)
         try await voter.pass(seconds: 1, hearing: [two])
-        #expect(try await Array(voter.look().keys) == [two])
+        #expect(try await Array(voter.refresh().keys) == [two])
         try await voter.checkIns.take(from: one)
-        #expect(try await voter.look().count == 2)
+        #expect(try await voter.refresh().count == 2)
     }
 
     @Test func previousVoterDoesNotExpireANodeThatMoved() async throws {
         let (old, new) = (try await Voter(store), try await Voter(store))
         try await old.pass(seconds: 1, hearing: [one])
-        let before = try await old.look()[one]
+        let before = try await old.refresh()[one]
         try await new.pass(seconds: 1, hearing: [one])
         try await old.pass(seconds: 20, hearing: [])
-        let after = try await new.look()[one]
+        let after = try await new.refresh()[one]
         #expect(after != nil && after != before)
     }
 
     @Test func nodesAreRewrittenAfterTheLeaseExpires() async throws {
         let voter = try await Voter(store)
         try await voter.pass(seconds: 1, hearing: [one])
-        await store.expireLease(try #require(await voter.look()[one]))
+        await store.expireLease(try #require(await voter.refresh()[one]))
         voter.outside.secondsLeft.withLock { $0 = 0 }
         try await voter.pass(seconds: 1, hearing: [])
         try await voter.checkIns.take(from: one)
-        #expect(try await voter.look()[one] != nil)
+        #expect(try await voter.refresh()[one] != nil)
     }
 }

@@ -14,20 +14,20 @@ import Testing
         try await TestNode.with { node in
             let peer = try await node.join("h2")
             try await node.synced()
-            await node.liveness.look()
+            await node.liveness.refresh()
             #expect(node.liveness.of(peer).isReachable)
             let received = node.time.now
             node.others.crash(peer)
             for _ in 0..<3 {
                 node.time.advance(by: .seconds(10))
-                await node.liveness.look()
+                await node.liveness.refresh()
             }
             let seen = node.liveness.of(peer)
             #expect(!seen.isReachable && seen.message == "connection refused")
             #expect(seen.unreachable(for: node.time.now) == .seconds(20))
             #expect(seen.lastSeen == received)
             node.others.answer(peer)
-            await node.liveness.look()
+            await node.liveness.refresh()
             #expect(node.liveness.of(peer).unreachable(for: node.time.now) == .zero)
         }
     }
@@ -48,7 +48,7 @@ import Testing
             try await node.synced()
             let other = PeerID(high: 3, low: 3)
             node.others.answer(peer) { $0.peerID = other.description }
-            await node.liveness.look()
+            await node.liveness.refresh()
             #expect(!node.liveness.of(peer).isReachable)
             #expect(node.liveness.of(peer).message.contains("\(other)"))
         }
@@ -60,7 +60,7 @@ import Testing
             try await node.synced()
             let clock = Int64((Date().timeIntervalSince1970 + 600) * 1e9)
             node.others.answer(peer) { $0.clockNs = clock }
-            await node.liveness.look()
+            await node.liveness.refresh()
             #expect(node.liveness.of(peer).clockSkew > .seconds(500))
         }
     }
@@ -74,7 +74,7 @@ import Testing
             try await node.synced()
             let before = node.node.state.identity
             node.others.refuse(peer)
-            await node.liveness.look()
+            await node.liveness.refresh()
             await node.node.restart.requested()
             let after = try NodeIdentity.prepare(directory: node.directory)
             #expect(after.peer == before.peer && after.cluster != before.cluster)
@@ -92,7 +92,7 @@ import Testing
                 StoredMembers(members: [.init(id: 1, peer: node.own, isLearner: false)]))
             try await node.synced()
             node.others.refuse(peer)
-            await node.liveness.look()
+            await node.liveness.refresh()
             let after = try NodeIdentity.prepare(directory: node.directory)
             #expect(after.cluster == node.node.state.identity.cluster)
             #expect(await node.node.role.record?.member != nil)
@@ -109,7 +109,7 @@ import Testing
                 reply.epoch = 2
                 reply.memberID = 5
             }
-            await node.liveness.look()
+            await node.liveness.refresh()
             #expect(node.node.state.identity.epoch == Epoch(2))
             #expect(await node.node.role.record?.member == nil, "its data is of the past")
             #expect(node.node.peers.otherVoters == [peer])
@@ -123,18 +123,18 @@ import Testing
             let peer = try await node.join("h2")
             try await node.synced()
             async let _ = node.liveness.probePatiently()
-            func look(until isDone: (Seen) -> Bool) async throws {
+            func refresh(until isDone: (Seen) -> Bool) async throws {
                 try await until {
-                    await node.liveness.look()
+                    await node.liveness.refresh()
                     return isDone(node.liveness.of(peer))
                 }
             }
             node.others.delay(peer) { node.time.advance(by: .seconds(2)) }
-            try await look(until: \.isSlow)
-            await node.liveness.look()
+            try await refresh(until: \.isSlow)
+            await node.liveness.refresh()
             #expect(node.liveness.of(peer).isSlow)
             node.others.delay(peer, by: nil)
-            try await look(until: \.isQuick)
+            try await refresh(until: \.isQuick)
         }
     }
 
@@ -147,7 +147,7 @@ import Testing
                 StoredMembers(members: [.init(id: 1, peer: peers[0], isLearner: false)]))
             try await node.write(node.keys.alive(peers[1]), 1)
             try await node.synced()
-            await node.liveness.look()
+            await node.liveness.refresh()
             #expect(node.others.probes == 1)
             #expect(peers[..<3].map { node.liveness.of($0).isReachable } == [true, true, false])
             _ = try await node.store.txn(if: [], then: [.delete(key: node.keys.alive(peers[1]))])
@@ -158,7 +158,7 @@ import Testing
             // A voter that responds late keeps its connection for a while.
             node.others.delay(peers[0], by: {})
             for redials in [0, 1] {
-                await node.liveness.look()
+                await node.liveness.refresh()
                 #expect(node.others.redials.load(ordering: .relaxed) == redials)
                 node.time.advance(by: Limits.patientProbe)
             }

@@ -52,7 +52,7 @@ import Testing
             }
             try await node.write(node.keys.members, StoredMembers(members: members))
             try await node.synced()
-            await node.liveness.look()
+            await node.liveness.refresh()
             let recovery = Recovery(
                 node: node.node,
                 quorum: Quorum(
@@ -130,7 +130,7 @@ import Testing
         try await Self.with { node, recovery in
             let peer = try #require(node.node.peers.otherVoters.first)
             node.others.answer(peer) { $0.memberRuns = true }
-            await node.liveness.look()
+            await node.liveness.refresh()
             let error = await #expect(throws: GD2Error.self) {
                 try await recovery.recover(snapshot: nil, isDryRun: false)
             }

@@ -31,13 +31,13 @@ import Testing
             damaged[0][9] ^= 1
             for parts in [damaged, [], [damaged[0]]] {
                 node.etcd.update { $0.snapshot = parts }
-                _ = await controller.look()
+                _ = await controller.reconcile()
                 let files = try FileManager.default.contentsOfDirectory(
                     atPath: controller.directory.path)
                 #expect(files == [old])
             }
             node.etcd.update { $0.snapshot = FakeEtcd.soundSnapshot }
-            _ = await controller.look()
+            _ = await controller.reconcile()
             let all = try await controller.directory.all()
             #expect(all.count == 2 && all.last?.name == old)
             #expect(all.allSatisfy { !$0.isDamaged })
@@ -48,7 +48,7 @@ import Testing
         try await TestNode.with { node in
             let old = try Self.putOld(node, hours: 5)
             node.etcd.update { $0.snapshot = FakeEtcd.soundSnapshot }
-            #expect(await Self.controller(node).look())
+            #expect(await Self.controller(node).reconcile())
             #expect(try await Self.controller(node).directory.all().map(\.name) == [old])
         }
     }
@@ -56,10 +56,10 @@ import Testing
     @Test func retriesSoonIfTheStoreIsUnavailable() async throws {
         try await TestNode.with { node in
             node.node.state.status.available = false
-            #expect(await !Self.controller(node).look())
+            #expect(await !Self.controller(node).reconcile())
             node.node.state.status.available = true
             node.etcd.update { $0.snapshot = FakeEtcd.soundSnapshot }
-            #expect(await Self.controller(node).look())
+            #expect(await Self.controller(node).reconcile())
             let all = try await Self.controller(node).directory.all()
             #expect(all.count == 1)
         }

@@ -102,19 +102,19 @@ import Testing
     @Test func failsOverUntilTheLocalEtcdIsBack() async throws {
         try await Node.with { node in
             node.ends.set(node.ends.own, 2)
-            await node.upstream.look()
+            await node.upstream.refresh()
             #expect(node.upstream.answersDirectly)
 
             node.ends.set(node.ends.own, nil)
             let second = node.ends.others[node.voters[1]]
             node.ends.set(second, 2)
-            await node.upstream.look()
+            await node.upstream.refresh()
             #expect(node.upstream.answers && !node.upstream.answersDirectly)
             #expect(node.upstream.client === second)
 
             node.ends.set(node.ends.own, 2)
             node.time.advance(by: .seconds(3))
-            await node.upstream.look()
+            await node.upstream.refresh()
             #expect(node.upstream.answersDirectly)
         }
     }
@@ -122,7 +122,7 @@ import Testing
     @Test func callOnALostRouteFails() async throws {
         try await Node.with { node in
             node.ends.set(node.ends.own, 2)
-            await node.upstream.look()
+            await node.upstream.refresh()
             let (begun, beginning) = AsyncStream.makeStream(of: Void.self)
             let upstream = node.upstream
             async let call = upstream.calling {
@@ -132,7 +132,7 @@ import Testing
             for await _ in begun {}
             node.ends.set(node.ends.own, nil)
             node.ends.set(node.ends.others[node.voters[0]], 2)
-            await node.upstream.look()
+            await node.upstream.refresh()
             do {
                 try await call
                 Issue.record("the call goes on")
@@ -144,7 +144,7 @@ import Testing
 
     @Test func callsFailImmediatelyWhileNoStoreIsReachable() async throws {
         try await Node.with { node in
-            await node.upstream.look()
+            await node.upstream.refresh()
             #expect(!node.upstream.answers)
             let error = await #expect(throws: RPCError.self) {
                 try await node.upstream.calling { Issue.record("it was called") }
@@ -157,7 +157,7 @@ import Testing
         try await Node.with(others: 10) { node in
             let (first, second) = (node.voters[0], node.voters[1])
             node.ends.set(node.ends.others[first], 2)
-            await node.upstream.look()
+            await node.upstream.refresh()
             #expect(node.ends.probed.withLock { $0 } == first)
 
             node.ends.set(node.ends.others[second], 2)
@@ -174,7 +174,7 @@ import Testing
     @Test func keepsTheOnlyWorkingRouteAfterAFalseAlarm() async throws {
         try await Node.with(others: 10) { node in
             node.ends.set(node.ends.others[node.voters[0]], 2)
-            await node.upstream.look()
+            await node.upstream.refresh()
             await node.upstream.handle(.unreachable, of: node.voters[0])
             #expect(node.upstream.answers)
 
@@ -188,15 +188,15 @@ import Testing
         try await Node.with(others: 10) { node in
             let (voter, upstream) = (node.voters[0], node.upstream)
             node.ends.set(node.ends.others[voter], 2)
-            await upstream.look()
+            await upstream.refresh()
             node.ends.set(node.ends.others[voter], nil)
-            await upstream.look()
+            await upstream.refresh()
             #expect(!upstream.answers)
 
             // The search reads from the voter before the partition ends, and fails after it.
             node.ends.isOwnHeld.store(true, ordering: .relaxed)
             let failures = node.ends.failures(of: voter)
-            async let search: Void = upstream.look()
+            async let search: Void = upstream.refresh()
             try await until { node.ends.failures(of: voter) == failures + 2 }
             node.ends.set(node.ends.others[voter], 2)
             await upstream.handle(.connected, of: voter)
@@ -229,7 +229,7 @@ import Testing
         try await Node.with(others: 10) { node in
             let upstream = node.upstream
             node.ends.set(node.ends.own, 2)
-            await upstream.look()
+            await upstream.refresh()
             let (begun, beginning) = AsyncStream.makeStream(of: Void.self)
             async let call = upstream.calling {
                 beginning.finish()
@@ -237,9 +237,9 @@ import Testing
             }
             for await _ in begun {}
             node.ends.term.withLock { $0 += 1 }
-            await upstream.look()
+            await upstream.refresh()
             node.time.advance(by: Limits.electionGrace)
-            await upstream.look()
+            await upstream.refresh()
             do {
                 try await call
                 Issue.record("the call succeeded")
@@ -254,10 +254,10 @@ import Testing
         try await Node.with { node in
             node.ends.set(node.ends.own, 1)
             node.ends.set(node.ends.others[node.voters[0]], 1)
-            await node.upstream.look()
+            await node.upstream.refresh()
             #expect(!node.upstream.answers)
             node.ends.set(node.ends.others[node.voters[1]], 3)
-            await node.upstream.look()
+            await node.upstream.refresh()
             #expect(node.upstream.client === node.ends.others[node.voters[1]])
         }
     }
@@ -266,7 +266,7 @@ import Testing
     @Test func storeThatLostTheClusterIsNotUsed() async throws {
         try await Node.with { node in
             node.ends.set(node.ends.own, 0)
-            await node.upstream.look()
+            await node.upstream.refresh()
             #expect(!node.upstream.answers)
             let error = #expect(throws: RPCError.self) { try node.upstream.check() }
             #expect(error?.message == node.state.identity.emptied)
@@ -276,7 +276,7 @@ import Testing
     @Test func switchesAwayFromTheLocalEtcdBeforeItRestarts() async throws {
         try await Node.with { node in
             node.ends.set(node.ends.own, 2)
-            await node.upstream.look()
+            await node.upstream.refresh()
             await node.upstream.leaveOwn()
             #expect(node.upstream.answersDirectly, "there is no other route")
             node.ends.set(node.ends.others[node.voters[0]], 2)

@@ -100,7 +100,7 @@ struct GlusterdPool: Sendable {
     private func waitUntilHeld(_ nodes: [Peer]) async throws(GD2Error) {
         var moving: [String] = []
         for _ in 0..<Self.holdPolls {
-            moving = try await order(.look, nodes).filter { $0.value == .running }.keys.sorted()
+            moving = try await order(.query, nodes).filter { $0.value == .running }.keys.sorted()
             guard !moving.isEmpty else { return }
             do { try await Task.sleep(for: Self.holdPoll) } catch { break }
         }
