@@ -214,11 +214,11 @@ struct PeekLoop {
             waiting[descriptor] = clock.now
             inspect(descriptor, isLast: false, give)
         }
-        makeRoom()
+        evictIfFull()
     }
 
     /// Closes the oldest idle connections, so that they cannot lock out other clients.
-    private mutating func makeRoom() {
+    private mutating func evictIfFull() {
         guard waiting.count > waitingMax else { return }
         let oldest = waiting.sorted { $0.value < $1.value }
         for (descriptor, _) in oldest.prefix(waiting.count - waitingMax * 7 / 8) {

@@ -56,7 +56,7 @@ struct BackupRestoration {
                 throw GD2Error(.invalid, "--to, --path and --bricks apply only to volumes")
             }
         } catch { throw GD2Error(error.code, "cannot \(run.action): \(error.message)") }
-        if creation == nil { try records.requireRoom(for: run) }
+        if creation == nil { try records.requireCapacity(for: run) }
     }
 
     var plan: DryRunInfo {

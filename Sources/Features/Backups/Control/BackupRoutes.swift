@@ -119,7 +119,7 @@ enum BackupRoutes {
         var run = BackupRun(operation, plan, of: volume)
         run.limit = try BackupRun.valid(limit: request.limit) ?? run.limit
         run.isThorough = true
-        try records.requireRoom(for: run)
+        try records.requireCapacity(for: run)
         do throws(GD2Error) {
             guard operation == .backup || plan.good != nil else {
                 throw GD2Error(

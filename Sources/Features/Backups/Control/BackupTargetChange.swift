@@ -24,7 +24,7 @@ struct BackupTargetChange {
         location = try BackupLocation(request.url)
         (target, isNew, self.core) = (BackupTarget(name: name, url: location.url), true, core)
         allowsRootDir = request.allowRootDir == true
-        try requireRoom(in: await BackupRecords(core))
+        try requireCapacity(in: await BackupRecords(core))
         var options = request.options
         if location.kind == .directory, options.nodes == nil { options.nodes = ["localhost"] }
         try await take(options)
@@ -71,7 +71,7 @@ struct BackupTargetChange {
 
     func store() async throws(GD2Error) -> BackupTargetInfo {
         try await BackupRecords.update(core) { records in
-            if isNew { try requireRoom(in: records) }
+            if isNew { try requireCapacity(in: records) }
             var stored = isNew ? target : try records.target(target.name)
             (stored.secrets, stored.region) = (target.secrets, target.region)
             (stored.caCertificates, stored.hostKeys) = (target.caCertificates, target.hostKeys)
@@ -126,7 +126,7 @@ struct BackupTargetChange {
                 + "and you cannot restore any backup without it if the cluster is lost")
     }
 
-    private func requireRoom(in records: BackupRecords) throws(GD2Error) {
+    private func requireCapacity(in records: BackupRecords) throws(GD2Error) {
         guard records.targets[target.name] == nil else {
             throw GD2Error(.conflict, "backup target \(target.name) already exists")
         }

@@ -88,7 +88,7 @@ enum BackupTargetRoutes {
         let records = try await BackupRecords(core)
         var run = BackupRun(pruning: try records.target(call.target))
         run.isThorough = true
-        try records.requireRoom(for: run)
+        try records.requireCapacity(for: run)
         let isHeld = records.plans.values.contains {
             $0.target == run.target && $0.drillFailure != nil
         }

@@ -32,10 +32,10 @@ enum BlockHosting {
     ) async throws(GD2Error) -> Choice {
         if let name = request.hostingVolume, !name.isEmpty {
             let volume = try await core.startedVolume(name)
-            if let room = try await room(in: volume, core), room < image.bytes {
+            if let freeBytes = try await freeBytes(in: volume, core), freeBytes < image.bytes {
                 throw GD2Error(
                     .conflict,
-                    "not enough space in volume \(volume.name) (\(ByteSize.text(room)) "
+                    "not enough space in volume \(volume.name) (\(ByteSize.text(freeBytes)) "
                         + "available); see glustercli volume grow --help"
                 )
             }
@@ -45,13 +45,15 @@ enum BlockHosting {
         // A volume that was never started is left over from an interrupted request.
         for volume in try await core.volumes()
         where isAutomatic(volume) && volume.head.state != .stopped && suits(volume, wanted) {
-            if try await room(in: volume, core) ?? 0 >= image.bytes { return .existing(volume) }
+            if try await freeBytes(in: volume, core) ?? 0 >= image.bytes {
+                return .existing(volume)
+            }
         }
         return .new(wanted)
     }
 
     /// Returns the available space, or nil if it is unknown because gd2 did not create the bricks.
-    private static func room(in volume: Volume, _ core: any VolumeCore) async throws(GD2Error)
+    private static func freeBytes(in volume: Volume, _ core: any VolumeCore) async throws(GD2Error)
         -> UInt64?
     {
         guard let capacity = volume.topology.capacity else { return nil }

@@ -123,12 +123,12 @@ struct DeviceHealth {
             )
         }
         // A move helps only if the target stays below the threshold even when its bricks fill up.
-        let hasRoom = evacuation(as: .disabled).allSatisfy { move in
+        let hasCapacity = evacuation(as: .disabled).allSatisfy { move in
             guard let to = move.to else { return false }
             let allocated = Int(min(100 * to.share() * to.device.overcommit, 100))
             return max(allocated, to.usage?.percent ?? 0) < Self.highPercent
         }
-        guard hasRoom else {
+        guard hasCapacity else {
             return (
                 "check the device's usage, then delete snapshots or files, or add a larger device",
                 showCommand

@@ -232,7 +232,9 @@ enum DeviceRoutes {
         var info = DeviceInfo(
             device: device.path, provisioner: device.kind.rawValue, state: device.state.rawValue,
             peerID: "\(device.peer)", peerName: entry.node)
-        (info.totalSize, info.usedSize, info.freeSize) = (device.bytes, entry.promised, entry.room)
+        (info.totalSize, info.usedSize, info.freeSize) = (
+            device.bytes, entry.promised, entry.availableBytes
+        )
         (info.tags, info.overcommit, info.isUsed) = (
             device.tags, device.overcommit, !entry.bricks.isEmpty
         )

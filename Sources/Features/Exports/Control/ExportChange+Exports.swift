@@ -22,7 +22,7 @@ extension ExportChange {
                     + "characters")
         }
         let refusal = "cannot export \(export.source)"
-        try requireRoom(for: export, of: volume, or: refusal)
+        try requireCapacity(for: export, of: volume, or: refusal)
         try set(request.options ?? ExportOptions(), of: &export, or: refusal)
         let sites = try await sites(
             on: gateway.peers, of: gateway, nfs: export.nfs, smb: export.smb, or: refusal)
@@ -92,7 +92,7 @@ extension ExportChange {
         }
     }
 
-    private func requireRoom(for export: Export, of volume: Volume, or refusal: String)
+    private func requireCapacity(for export: Export, of volume: Volume, or refusal: String)
         throws(GD2Error)
     {
         guard export.nfs || export.smb else {

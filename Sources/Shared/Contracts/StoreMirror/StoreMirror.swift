@@ -25,7 +25,7 @@ public final class StoreMirror: Service {
         /// The keys that changed since the file was written; nil if any key may have.
         var unsaved: Set<String>?
         /// Bytes that may be appended to the file before it is rewritten.
-        var fileRoom = 0
+        var fileAppendBudget = 0
     }
 
     private struct Subscriber {
@@ -365,15 +365,16 @@ public final class StoreMirror: Service {
 
     /// A failed retry is only logged at debug level.
     @discardableResult private func save(isRetry: Bool = false) -> Bool {
-        let (view, changed, room) = state.withLock { state in
-            defer { (state.unsaved, state.fileRoom) = ([], 0) }
-            return (state.view, state.unsaved, state.fileRoom)
+        let (view, changed, appendBudget) = state.withLock { state in
+            defer { (state.unsaved, state.fileAppendBudget) = ([], 0) }
+            return (state.view, state.unsaved, state.fileAppendBudget)
         }
         guard let keys = view.identity?.keys else { return true }
         guard maySave(view) else { return false }
         do {
-            let left = try file.save(view, of: followed(keys), changed: changed, room: room)
-            state.withLock { $0.fileRoom = left }
+            let left = try file.save(
+                view, of: followed(keys), changed: changed, appendBudget: appendBudget)
+            state.withLock { $0.fileAppendBudget = left }
         } catch {
             log.log(
                 level: isRetry ? .debug : .error, "failed to write the store cache",

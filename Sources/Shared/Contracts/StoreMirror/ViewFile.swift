@@ -70,18 +70,18 @@ struct ViewFile: Sendable {
     }
 
     /// Saves `view`, which covers `prefixes`. `changed` lists the keys that differ from the file;
-    /// nil rewrites the whole file. Returns what remains of `room`, the bytes that may be appended.
+    /// nil rewrites the whole file. Returns what remains of `appendBudget`, the bytes that may be appended.
     func save(
-        _ view: MirrorView, of prefixes: [String], changed: Set<String>?, room: Int
+        _ view: MirrorView, of prefixes: [String], changed: Set<String>?, appendBudget: Int
     ) throws -> Int {
         guard view.values.count >= Limits.keysLogged else {
             try saveSmall(view, of: prefixes)
             return 0
         }
-        if let changed, room > 0 {
+        if let changed, appendBudget > 0 {
             let block = try ViewLog.block(view, prefixes, keys: changed)
             try DurableFile.append(path, block)
-            return room - block.count
+            return appendBudget - block.count
         }
         let block = try ViewLog.block(view, prefixes, keys: nil)
         try DurableFile.replace(path, with: ViewLog.format + block)

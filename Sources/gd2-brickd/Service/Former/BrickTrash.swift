@@ -18,7 +18,7 @@ struct BrickTrash: Sendable {
     }
 
     /// Deletes bricks from the device's trash, oldest first, until the new brick fits.
-    func makeRoom(for brick: Brick, on node: any NodeTools) async {
+    func reclaimSpace(for brick: Brick, on node: any NodeTools) async {
         let candidates = await former.summaries.flatMap(\.trash)
             .filter { $0.brick.space?.device == brick.space?.device }.sorted { $0.since < $1.since }
         guard !candidates.isEmpty else { return }

@@ -73,7 +73,7 @@ final class SharedProcess: Sendable {
 
     // MARK: For the supervisor
 
-    func hasRoom(limit: Int) -> Bool {
+    func hasCapacity(limit: Int) -> Bool {
         state.withLock { $0.takesBricks && $0.bricks.count + $0.coming < limit }
     }
 

@@ -44,7 +44,7 @@ extension Supervisor {
         }
         slots[role]?.attempts += 1
         try preparePlace(of: brick, volume, role)
-        let process = try processWithRoom(
+        let process = try processWithCapacity(
             in: group, for: volume, portKey: portKey(role, "\(group)"))
         // Set the port now, so that the firewall opens it while the brick starts.
         slots[role]?.port = process.place.port
@@ -65,12 +65,12 @@ extension Supervisor {
 
     /// Differently tuned volumes get separate processes, so that a crash under one workload spares
     /// the others. Unlike glusterd, gd2 caps the number of such processes to save memory.
-    private func processWithRoom(in group: ProcessGroup, for volume: Volume, portKey: String?)
+    private func processWithCapacity(in group: ProcessGroup, for volume: Volume, portKey: String?)
         throws -> SharedProcess
     {
         let limit = min(options.bricksPerProcess, max(1, openFiles / Limits.filesOfABrick))
         let fitting = sharedProcesses.values.filter {
-            $0.place.group == group && $0.hasRoom(limit: limit)
+            $0.place.group == group && $0.hasCapacity(limit: limit)
         }.sorted { $0.place.port < $1.place.port }
         if let process = fitting.first(where: { serves($0, volumeLike: volume) }) { return process }
         if sharedProcesses.count >= Limits.tunedProcesses, let process = fitting.first {

@@ -13,7 +13,7 @@ struct WithSpaces: StepAction {
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         for brick in step.arguments.bricks where brick.space != nil {
-            await trash.makeRoom(for: brick, on: node)
+            await trash.reclaimSpace(for: brick, on: node)
             try await trash.storage.make(brick, step.input, on: node)
         }
         try await action.run(step, on: node)

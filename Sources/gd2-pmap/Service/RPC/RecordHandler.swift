@@ -112,16 +112,16 @@ final class RecordHandler: ChannelDuplexHandler {
     }
 
     private func readOn(_ channel: any Channel) {
-        guard isReadWanted, hasRoom else { return }
+        guard isReadWanted, hasCapacity else { return }
         isReadWanted = false
         channel.read()
     }
 
-    private var hasRoom: Bool { waitingBytes < Limits.waitingBytes }
+    private var hasCapacity: Bool { waitingBytes < Limits.waitingBytes }
 
     /// Called when all data that was read has been consumed.
     func read(context: ChannelHandlerContext) {
-        if hasRoom { context.read() } else { isReadWanted = true }
+        if hasCapacity { context.read() } else { isReadWanted = true }
     }
 
     // MARK: Closing

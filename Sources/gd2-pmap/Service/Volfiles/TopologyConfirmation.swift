@@ -60,15 +60,15 @@ final class TopologyConfirmation: Sendable {
     /// Queries other nodes, waits briefly, and returns whether the volfile may be served. At boot,
     /// this node's own mounts have no other server, so they wait until other nodes are up too.
     func confirm(_ volfile: String, isLocal: Bool) async -> Bool {
-        let hasRoom = state.withLock { state in
+        let hasCapacity = state.withLock { state in
             guard state.waitersCount < Limits.topologyWaitersMax else { return false }
             state.waitersCount += 1
             return true
         }
-        defer { if hasRoom { state.withLock { $0.waitersCount -= 1 } } }
-        await waitUntilKnown(volfile, until: now + (hasRoom ? Limits.unknownWait : .zero))
-        let end = now + (hasRoom ? Limits.topologyWait : .zero)
-        let last = isLocal && hasRoom ? max(end, now + boot.left) : end
+        defer { if hasCapacity { state.withLock { $0.waitersCount -= 1 } } }
+        await waitUntilKnown(volfile, until: now + (hasCapacity ? Limits.unknownWait : .zero))
+        let end = now + (hasCapacity ? Limits.topologyWait : .zero)
+        let last = isLocal && hasCapacity ? max(end, now + boot.left) : end
         while let topology = volfiles.clientTopology(volfile) {
             let (freshness, now) = (freshness, now)
             let verdict = state.withLock { state in

@@ -42,15 +42,15 @@ final class BodyMemory: Sendable {
 
 /// The memory that is reserved for one body.
 struct BodyMemoryLease {
-    private let room: BodyMemory
+    private let budget: BodyMemory
     private var bytes = 0
 
-    init(of room: BodyMemory) { self.room = room }
+    init(of budget: BodyMemory) { self.budget = budget }
 
     /// Reserves memory. Call this before reading that many bytes of the body.
     mutating func grow(to bytes: Int) throws(GD2Error) {
         guard bytes > self.bytes else { return }
-        guard room.take(bytes, insteadOf: self.bytes) else {
+        guard budget.take(bytes, insteadOf: self.bytes) else {
             throw GD2Error(
                 .unavailable,
                 "gd2-rest has reached its memory limit for request bodies; try again in a moment")
@@ -59,7 +59,7 @@ struct BodyMemoryLease {
     }
 
     mutating func giveBack() {
-        _ = room.take(0, insteadOf: bytes)
+        _ = budget.take(0, insteadOf: bytes)
         bytes = 0
     }
 }

@@ -13,12 +13,12 @@ import Testing
     @Test func slowRunsAreLimitedButStuckRunsDoNotCount() {
         var state = ReconcilerState(deadline: .seconds(60), concurrency: 1)
         for number in 0..<ReconcilerState.runsMax {
-            #expect(state.hasRoom(at: .seconds(number)))
+            #expect(state.hasCapacity(at: .seconds(number)))
             _ = state.start("\(number)", at: .seconds(number), isRequested: false)
-            #expect(!state.hasRoom(at: .seconds(number)))
+            #expect(!state.hasCapacity(at: .seconds(number)))
         }
-        #expect(!state.hasRoom(at: .seconds(60)))
-        #expect(state.hasRoom(at: .seconds(61)))
+        #expect(!state.hasCapacity(at: .seconds(60)))
+        #expect(state.hasCapacity(at: .seconds(61)))
         #expect(info(state, at: 100).message?.hasSuffix("; and 13 more") == true)
     }
 

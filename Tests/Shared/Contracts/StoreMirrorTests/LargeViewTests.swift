@@ -33,14 +33,15 @@ import Testing
             let read = { try DurableFile.read(file.path, atMost: .max) ?? [] }
             var view = MirrorView(identity: identity)
             for number in 0..<1_100 { _ = change(&view, number) }
-            var room = try file.save(view, of: ["p"], changed: nil, room: 0)
+            var appendBudget = try file.save(view, of: ["p"], changed: nil, appendBudget: 0)
             var saved = [(bytes: try read().count, view: view)]
             for _ in 0..<10 {
                 let keys = (0..<3).map { _ in
                     let number = Int.random(in: 0..<1_200, using: &random)
                     return change(&view, number, isDeleted: .random(using: &random))
                 }
-                room = try file.save(view, of: ["p"], changed: Set(keys), room: room)
+                appendBudget = try file.save(
+                    view, of: ["p"], changed: Set(keys), appendBudget: appendBudget)
                 saved.append((try read().count, view))
             }
             let bytes = try read()

@@ -45,11 +45,11 @@ import Testing
     }
 
     @Test func whenMemoryIsFullRejectsLargeBodiesUnreadButAcceptsSmallOnes() async throws {
-        let room = BodyMemory(atMost: 2 * Self.large)
-        var shares = [BodyMemoryLease(of: room), BodyMemoryLease(of: room)]
+        let budget = BodyMemory(atMost: 2 * Self.large)
+        var shares = [BodyMemoryLease(of: budget), BodyMemoryLease(of: budget)]
         for index in shares.indices { try shares[index].grow(to: Self.large) }
         let parts = Parts(1, of: Self.large)
-        var share = BodyMemoryLease(of: room)
+        var share = BodyMemoryLease(of: budget)
         let error = await #expect(throws: GD2Error.self) {
             try await request(parts, length: Self.large).collect(&share)
         }
@@ -65,9 +65,9 @@ import Testing
     }
 
     @Test func stopsReadingABodyOfUnknownLengthAtTheMemoryLimit() async throws {
-        let room = BodyMemory(atMost: 4 * Self.large)
+        let budget = BodyMemory(atMost: 4 * Self.large)
         let parts = Parts(100, of: 16 << 10)
-        var share = BodyMemoryLease(of: room)
+        var share = BodyMemoryLease(of: budget)
         let error = await #expect(throws: GD2Error.self) {
             try await request(parts).collect(&share)
         }
@@ -75,13 +75,13 @@ import Testing
         #expect(parts.count == 100 - 17)
         // Releasing the lease frees all the memory.
         share.giveBack()
-        var whole = BodyMemoryLease(of: room)
+        var whole = BodyMemoryLease(of: budget)
         try whole.grow(to: 4 * Self.large)
     }
 
     @Test func aGrowingBodyLeavesMemoryForSmallBodies() throws {
-        let room = BodyMemory(atMost: 2 * Self.large)
-        var (growing, small) = (BodyMemoryLease(of: room), BodyMemoryLease(of: room))
+        let budget = BodyMemory(atMost: 2 * Self.large)
+        var (growing, small) = (BodyMemoryLease(of: budget), BodyMemoryLease(of: budget))
         try growing.grow(to: 1_000)
         try growing.grow(to: 2 * Self.large)
         for _ in 0..<3 {

@@ -26,7 +26,7 @@ extension BackupRecords {
     private static let resultsRemovedAtOnce = 50
 
     /// Throws if the same work is already running.
-    func requireRoom(for run: BackupRun) throws(GD2Error) {
+    func requireCapacity(for run: BackupRun) throws(GD2Error) {
         _ = try target(run.target)
         let same = runs.values.first { other in
             other.operation == run.operation && other.volume == run.volume
@@ -51,7 +51,7 @@ extension BackupRecords {
         _ run: BackupRun, of volume: Volume?, _ core: any VolumeCore, for call: RouteCall,
         now: Int64
     ) async throws(GD2Error) -> String {
-        try requireRoom(for: run)
+        try requireCapacity(for: run)
         var run = run
         run.job = try await core.follow(
             BackupRunner.shared.workflow(run.operation), run.key,

@@ -52,7 +52,7 @@ extension CapacityLimit {
     }
 
     /// The bytes that a new volume may have, once the usage is filled in.
-    var room: UInt64 {
+    var availableBytes: UInt64 {
         if let count, usedCount ?? 0 >= count { return 0 }
         return size.map { $0 - min($0, usedSize ?? 0) } ?? .max
     }

@@ -23,7 +23,7 @@ struct DeviceInventory: Sendable {
         init(_ device: Device, node: String) { (self.device, self.node) = (device, node) }
 
         var name: String { "\(node):\(device.path)" }
-        var room: UInt64 { device.limit - min(device.limit, promised) }
+        var availableBytes: UInt64 { device.limit - min(device.limit, promised) }
 
         /// The fraction of the device that would be allocated after adding `more` bytes.
         func share(with more: UInt64 = 0) -> Double {
@@ -45,9 +45,9 @@ struct DeviceInventory: Sendable {
             if device.state != .enabled { return "device is marked as \(device.state.rawValue)" }
             if isInMaintenance { return "node is in maintenance" }
             if let problem = usage?.problem { return problem }
-            guard bytes <= room else {
+            guard bytes <= availableBytes else {
                 return
-                    "not enough space (\(ByteSize.text(room)) free, \(ByteSize.text(bytes)) needed)"
+                    "not enough space (\(ByteSize.text(availableBytes)) free, \(ByteSize.text(bytes)) needed)"
             }
             // Snapshots and files from other programs use space that is not allocated to any brick.
             guard let usage,
@@ -118,20 +118,21 @@ struct DeviceInventory: Sendable {
 
     /// Returns the space for sets of `bricks` equal bricks on different nodes, ignoring zones.
     func capacity(_ filter: DeviceFilter, bricks: Int, dataBricks: Int) -> CapacityInfo {
-        var rooms: [PeerID: Double] = [:]
+        var bytesByNode: [PeerID: Double] = [:]
         for entry in entries.values
         where filter.objection(to: entry.device, in: zone(of: entry.device.peer)) == nil {
             let isUsable = entry.lack(of: SizeRequest.brickMin) == nil
-            rooms[entry.device.peer, default: 0] += isUsable ? Double(entry.room) : 0
+            bytesByNode[entry.device.peer, default: 0] +=
+                isUsable ? Double(entry.availableBytes) : 0
         }
         // A node holds at most one brick of each set. Without the N largest nodes, the others must
         // therefore hold all but N bricks of each set.
-        let largestFirst = rooms.values.sorted(by: >)
+        let largestFirst = bytesByNode.values.sorted(by: >)
         let brickBytes = (0..<bricks).map {
             largestFirst.dropFirst($0).reduce(0, +) / Double(bricks - $0)
         }
         let bytes = min((brickBytes.min() ?? 0) * Double(dataBricks), Double(SizeRequest.sizeMax))
-        return CapacityInfo(available: UInt64(bytes), nodes: rooms.count)
+        return CapacityInfo(available: UInt64(bytes), nodes: bytesByNode.count)
     }
 
     /// The device `path` of `peer`. Throws `notFound`.

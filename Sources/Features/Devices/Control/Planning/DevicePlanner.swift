@@ -24,7 +24,8 @@ package enum DevicePlanner {
         var info = inventory.capacity(filter, bricks: bricks, dataBricks: dataBricks)
         guard let name = try? VolumeName(validating: request.name) else { return info }
         for limit in try await CapacityLimits(core).all where limit.covers(name) {
-            info.available = min(info.available, limit.counting(inventory.volumes.values).room)
+            info.available = min(
+                info.available, limit.counting(inventory.volumes.values).availableBytes)
         }
         return info
     }

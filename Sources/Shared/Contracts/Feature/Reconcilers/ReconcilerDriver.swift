@@ -98,7 +98,7 @@ public final class ReconcilerDriver<Context: Sendable>: Sendable {
                 let isRequested = task.state.withLock { $0.beginPass() }
                 guard let runs = await dueRuns(of: task) else { continue }
                 for run in runs {
-                    guard await waitForRoom(in: task) else { return }
+                    guard await waitForCapacity(in: task) else { return }
                     let now = clock.now()
                     let isStarted = task.state.withLock {
                         $0.start(run.subject, at: now, isRequested: isRequested)
@@ -126,10 +126,10 @@ public final class ReconcilerDriver<Context: Sendable>: Sendable {
     }
 
     /// Returns false if the driver is cancelled.
-    private func waitForRoom(in task: DrivenTask<Context>) async -> Bool {
+    private func waitForCapacity(in task: DrivenTask<Context>) async -> Bool {
         while true {
             let now = clock.now()
-            if task.state.withLock({ $0.hasRoom(at: now) }) { return !Task.isCancelled }
+            if task.state.withLock({ $0.hasCapacity(at: now) }) { return !Task.isCancelled }
             let cancel = clock.after(ReconcilerState.turn) { task.progress.continuation.yield() }
             defer { cancel() }
             var isWoken = false

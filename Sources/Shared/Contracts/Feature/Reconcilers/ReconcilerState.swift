@@ -51,7 +51,7 @@ struct ReconcilerState {
         if subjects.isEmpty { lastRunMs = atMs }
     }
 
-    func hasRoom(at now: Duration) -> Bool {
+    func hasCapacity(at now: Duration) -> Bool {
         let ages = active.values.map { now - $0.start }
         let (young, current) = (ages.count { $0 < Self.turn }, ages.count { $0 <= deadline })
         return young < concurrency && current < Self.runsMax
