@@ -13,7 +13,7 @@ struct CertificateChanges: Sendable {
     let bricks: NodeBricks
 
     private struct Read {
-        var book: CertificateRegistry
+        var registry: CertificateRegistry
         var keys: StoreKeys
         /// Holds while the book is unchanged, because every change writes the state.
         var isSame: Compare
@@ -22,8 +22,8 @@ struct CertificateChanges: Sendable {
     }
 
     /// Pass `name` if only that client's certificates are needed.
-    func book(of name: String? = nil) async throws -> CertificateRegistry {
-        try await read(name).book
+    func registry(of name: String? = nil) async throws -> CertificateRegistry {
+        try await read(name).registry
     }
 
     private func read(_ name: String?) async throws -> Read {
@@ -36,20 +36,20 @@ struct CertificateChanges: Sendable {
             stored[String(record.key.dropFirst(keys.clientCertificates.count))] =
                 try RecordCoding.decode(StoredClientCertificates.self, from: record.value)
         }
-        let book = CertificateRegistry(
+        let registry = CertificateRegistry(
             state ?? CertificateState(), stored, nowSeconds: Int64(Date().timeIntervalSince1970))
         return Read(
-            book: book, keys: keys,
+            registry: registry, keys: keys,
             isSame: .modRevision(key: keys.certificateState, equals: known?.modRevision ?? 0),
-            expired: stored.keys.filter { book.clients[$0] == nil && $0 != name })
+            expired: stored.keys.filter { registry.clients[$0] == nil && $0 != name })
     }
 
     /// Returns a certificate only after it has been recorded, so that it can always be revoked.
     func issue(to name: String) async throws -> CertificateInfo {
         let own = try await bricks.local.mirror.identity(of: cluster.store).peer
-        return try await change(of: name) { book, keys in
-            try book.checkLimit(for: name)
-            let order = CertificateCalls.Order(name: name, trusted: book.state.trusted)
+        return try await change(of: name) { registry, keys in
+            try registry.checkLimit(for: name)
+            let order = CertificateCalls.Order(name: name, trusted: registry.state.trusted)
             let answers = await bricks.perform(CertificateCalls.issue, order, on: [own])
             guard let made = try answers[own]?.get() else {
                 throw GD2Error(
@@ -57,24 +57,24 @@ struct CertificateChanges: Sendable {
             }
             let end = try Date(made.expires, strategy: .iso8601).timeIntervalSince1970
             let issued = IssuedCertificate(
-                serial: made.serial, generation: book.state.generation, endSeconds: Int64(end))
+                serial: made.serial, generation: registry.state.generation, endSeconds: Int64(end))
             let record = StoredClientCertificates(
-                certificates: book.clients[name, default: []] + [issued])
+                certificates: registry.clients[name, default: []] + [issued])
             let value = try RecordCoding.encode(record)
             return (made, [.put(key: keys.clientCertificates + name, value: value)])
         }
     }
 
     func revoke(_ name: String) async throws {
-        try await change(of: name) { book, keys in
-            try book.revoke(name)
+        try await change(of: name) { registry, keys in
+            try registry.revoke(name)
             return ((), [.delete(key: keys.clientCertificates + name)])
         }
     }
 
     func rotate(_ spec: CertificateRotationReq) async throws {
-        try await change(of: nil) { book, _ in
-            try book.rotate(spec)
+        try await change(of: nil) { registry, _ in
+            try registry.rotate(spec)
             return ((), [])
         }
     }
@@ -88,10 +88,12 @@ struct CertificateChanges: Sendable {
             _ = try await cluster.fresh()
             var read = try await read(name)
             let keys = read.keys
-            let (value, own) = try await body(&read.book, keys)
+            let (value, own) = try await body(&read.registry, keys)
             var writes = own
             writes.append(
-                .put(key: keys.certificateState, value: try RecordCoding.encode(read.book.state)))
+                .put(
+                    key: keys.certificateState, value: try RecordCoding.encode(read.registry.state))
+            )
             for name in read.expired.prefix(Limits.preparedWithCommit) {
                 writes.append(.delete(key: keys.clientCertificates + name))
             }

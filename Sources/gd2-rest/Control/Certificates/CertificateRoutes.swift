@@ -11,11 +11,12 @@ struct CertificateRoutes: Sendable {
 
     private var list: RouteHandler {
         .read(API.certificateList) { _ in
-            let book = try await changes.book()
-            return book.clients.sorted { $0.key < $1.key }.map { name, certificates in
+            let registry = try await changes.registry()
+            return registry.clients.sorted { $0.key < $1.key }.map { name, certificates in
                 let end = Date(timeIntervalSince1970: Double(certificates.last?.endSeconds ?? 0))
                 return CertifiedClient(
-                    name: name, expires: end.formatted(.iso8601), outdated: book.isOutdated(name))
+                    name: name, expires: end.formatted(.iso8601),
+                    outdated: registry.isOutdated(name))
             }
         }
     }
@@ -23,7 +24,7 @@ struct CertificateRoutes: Sendable {
     private var create: RouteHandler {
         .change(API.certificateCreate, .inItsTxn) { body, _ in
             let name = try Self.name(body)
-            try await changes.book(of: name).checkLimit(for: name)
+            try await changes.registry(of: name).checkLimit(for: name)
             let text = "a certificate would be issued to client \(name)"
             return DryRunInfo(changes: [PendingChange(.create, "certificate/\(name)", text)])
         } answer: { body, _ in
@@ -34,8 +35,8 @@ struct CertificateRoutes: Sendable {
     private var revoke: RouteHandler {
         .change(API.certificateRevoke, .around) { body, _ in
             let name = try Self.name(body)
-            var book = try await changes.book(of: name)
-            try book.revoke(name)
+            var registry = try await changes.registry(of: name)
+            try registry.revoke(name)
             let text = "the certificates of client \(name) would be revoked"
             return DryRunInfo(changes: [PendingChange(.delete, "certificate/\(name)", text)])
         } answer: { body, _ in
@@ -45,10 +46,10 @@ struct CertificateRoutes: Sendable {
 
     private var rotate: RouteHandler {
         .change(API.certificateRotateCA, .around) { body, _ in
-            var book = try await changes.book()
-            try book.rotate(body)
+            var registry = try await changes.registry()
+            try registry.rotate(body)
             let text =
-                book.state.isRotating
+                registry.state.isRotating
                 ? "a new CA for clients would be added, and the old CA would remain trusted"
                 : "the old CA for clients would be retired"
             return DryRunInfo(changes: [PendingChange(.set, "cluster", text)])

@@ -5,7 +5,7 @@ import Testing
 @testable import RESTControl
 
 @Suite struct CertificateRegistryTests {
-    private func book(
+    private func registry(
         _ clients: [String: [Int]], _ state: CertificateState = CertificateState(), now: Int64 = 0
     ) -> CertificateRegistry {
         let stored = clients.mapValues { generations in
@@ -18,28 +18,28 @@ import Testing
     }
 
     @Test func revocationCoversAllOfAClientsCertificatesUntilExpiry() throws {
-        var book = book(["a": [0, 0], "b": [0]])
-        try book.revoke("a")
-        #expect(book.state.revoked.map(\.serial) == ["00", "01"])
-        #expect(Array(book.clients.keys) == ["b"])
-        #expect(#expect(throws: GD2Error.self) { try book.revoke("a") }?.code == .notFound)
-        let later = self.book(["b": [0]], book.state, now: 100)
+        var registry = registry(["a": [0, 0], "b": [0]])
+        try registry.revoke("a")
+        #expect(registry.state.revoked.map(\.serial) == ["00", "01"])
+        #expect(Array(registry.clients.keys) == ["b"])
+        #expect(#expect(throws: GD2Error.self) { try registry.revoke("a") }?.code == .notFound)
+        let later = self.registry(["b": [0]], registry.state, now: 100)
         #expect(later.state.revoked.isEmpty && later.clients.isEmpty)
     }
 
     @Test func rotationWaitsForAllClients() throws {
-        var first = book(["a": [0], "gone": [0]])
+        var first = registry(["a": [0], "gone": [0]])
         #expect(throws: GD2Error.self) { try first.finishRotation(force: true) }
         try first.revoke("gone")
         try first.beginRotation()
         #expect(throws: GD2Error.self) { try first.beginRotation() }
         #expect(first.state.trusted == [0, 1])
 
-        var waiting = book(["a": [0, 1], "b": [0]], first.state)
+        var waiting = registry(["a": [0, 1], "b": [0]], first.state)
         let refusal = #expect(throws: GD2Error.self) { try waiting.finishRotation(force: false) }
         #expect(refusal?.message.contains("locked out: b;") == true)
         try waiting.finishRotation(force: true)
         #expect(waiting.state.trusted == [1] && waiting.state.revoked.isEmpty)
-        #expect(Array(book(["a": [0, 1], "b": [0]], waiting.state).clients.keys) == ["a"])
+        #expect(Array(registry(["a": [0, 1], "b": [0]], waiting.state).clients.keys) == ["a"])
     }
 }
