@@ -6,8 +6,8 @@ import Testing
 @Suite struct CATextTests {
     @Test func rotationShowsItsPhaseAndWhatItWaitsFor() {
         let authority = AuthorityInfo(use: "nodes", fingerprint: "ab12", expires: 0, signs: true)
-        let lack = AuthorityLackInfo(peerID: "p3", name: "h3", message: "it does not answer")
-        let rotation = CARotationInfo(phase: "issuing", began: 60, ended: nil, lacking: [lack])
+        let pending = AuthorityLackInfo(peerID: "p3", name: "h3", message: "it does not answer")
+        let rotation = CARotationInfo(phase: "issuing", began: 60, ended: nil, lacking: [pending])
         #expect(
             CAText.show(AuthoritiesInfo(authorities: [authority], exchange: rotation)) == """
                 USE    SHA-256  VALID UNTIL           SIGNS

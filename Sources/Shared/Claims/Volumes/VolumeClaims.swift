@@ -155,7 +155,7 @@ struct VolumeClaims: Sendable {
         } catch  where ClaimError(error).isFinal {
             if let volume = try await api.volume(key) { return volume }
             try await dropCloneSnapshot(for: key, origin: request.origin)
-            throw request.origin == nil ? Self.asLackOfSpace(error) : error
+            throw request.origin == nil ? Self.asOutOfSpace(error) : error
         }
         return try await current(key)
     }
@@ -202,12 +202,12 @@ struct VolumeClaims: Sendable {
 
     private func grow(_ id: String, to bytes: UInt64) async throws {
         do { try await api.apply(.grow(id: id, toBytes: bytes)) } catch {
-            throw Self.asLackOfSpace(error)
+            throw Self.asOutOfSpace(error)
         }
     }
 
     /// gd2 reports full devices and capacity limits as conflicts.
-    private static func asLackOfSpace(_ error: any Error) -> ClaimError {
+    private static func asOutOfSpace(_ error: any Error) -> ClaimError {
         let error = ClaimError(error)
         return error.kind == .refused ? ClaimError(.noSpace, error.description) : error
     }

@@ -54,9 +54,9 @@ extension CARotationInfo {
     init(_ exchange: StoreAuthorities.Exchange) {
         self.init(
             phase: exchange.phase, began: exchange.began, ended: exchange.ended,
-            lacking: exchange.lacking.map { lack in
+            lacking: exchange.lacking.map { pending in
                 AuthorityLackInfo(
-                    peerID: lack.peer.description, name: lack.name, message: lack.message)
+                    peerID: pending.peer.description, name: pending.name, message: pending.message)
             })
     }
 }

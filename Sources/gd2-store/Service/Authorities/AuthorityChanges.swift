@@ -43,9 +43,9 @@ struct AuthorityChanges: Sendable {
     private func exchange() throws -> StoreAuthorities.Exchange? {
         let known = try node.peers.rotation.map(KnownRotation.init)
         if let known, known.phase != .done {
-            let lacking = known.rotation.lacks(controller.queriedPeers).map { lack in
+            let lacking = known.rotation.pendingNodes(controller.queriedPeers).map { pending in
                 StoreAuthorities.PendingNode(
-                    peer: lack.peer, name: lack.name, message: Self.text(lack))
+                    peer: pending.peer, name: pending.name, message: Self.text(pending))
             }
             return .init(
                 phase: known.phase.rawValue, began: known.record.began, ended: nil,
@@ -61,11 +61,11 @@ struct AuthorityChanges: Sendable {
         }
     }
 
-    private static func text(_ lack: PendingNode) -> String {
-        switch lack.what {
+    private static func text(_ pending: PendingNode) -> String {
+        switch pending.what {
         case .unreachable:
             "node is unreachable; start it or, if it is permanently gone, run glustercli peer "
-                + "remove \(lack.name) --force"
+                + "remove \(pending.name) --force"
         case .unreported:
             "node has not reported its CA status; check that it runs the same gd2 version"
         case .trust: "node does not trust the new CA yet"

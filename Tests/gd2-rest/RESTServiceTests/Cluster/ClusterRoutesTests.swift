@@ -159,11 +159,11 @@ import Testing
 
     @Test func showsACARotationAndItsPendingNodes() async throws {
         try await RESTFixture.with { rest in
-            let lack = StoreAuthorities.PendingNode(
+            let pending = StoreAuthorities.PendingNode(
                 peer: PeerID(high: 7, low: 7), name: "n2", message: "it does not answer")
             var known = StoreAuthorities(
                 authorities: [.init(use: .nodes, fingerprint: "ab", expires: 86_400, signs: true)],
-                exchange: .init(phase: "trusting", began: 5, ended: nil, lacking: [lack]))
+                exchange: .init(phase: "trusting", began: 5, ended: nil, lacking: [pending]))
             await rest.cluster.set(authorities: known)
             let found = try await rest.send(.get, "/v1/cluster/authorities")
                 .value(AuthoritiesInfo.self)

@@ -41,7 +41,7 @@ struct DeviceInventory: Sendable {
         }
 
         /// Returns the reason that `bytes` cannot be allocated, or nil if they can.
-        func lack(of bytes: UInt64) -> String? {
+        func allocationBlocker(for bytes: UInt64) -> String? {
             if device.state != .enabled { return "device is marked as \(device.state.rawValue)" }
             if isInMaintenance { return "node is in maintenance" }
             if let problem = usage?.problem { return problem }
@@ -121,7 +121,7 @@ struct DeviceInventory: Sendable {
         var bytesByNode: [PeerID: Double] = [:]
         for entry in entries.values
         where filter.objection(to: entry.device, in: zone(of: entry.device.peer)) == nil {
-            let isUsable = entry.lack(of: SizeRequest.brickMin) == nil
+            let isUsable = entry.allocationBlocker(for: SizeRequest.brickMin) == nil
             bytesByNode[entry.device.peer, default: 0] +=
                 isUsable ? Double(entry.availableBytes) : 0
         }

@@ -72,7 +72,9 @@ struct DevicePlacer: Sendable {
         for (key, entry) in inventory.entries where key != leaving {
             let peer = entry.device.peer
             let zone = inventory.zone(of: peer)
-            var why = filter.objection(to: entry.device, in: zone) ?? entry.lack(of: space.promised)
+            var why =
+                filter.objection(to: entry.device, in: zone)
+                ?? entry.allocationBlocker(for: space.promised)
             if why == nil, set.contains(where: { $0.peer == peer }) {
                 why = "the node already has a brick of the same replica or disperse set"
             } else if why == nil, !allowsOneZone, inZone[zone, default: 0] >= perZone {

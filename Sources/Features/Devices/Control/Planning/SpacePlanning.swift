@@ -219,7 +219,9 @@ extension DevicePlacer {
             new.space?.bytes += UInt64(Double(more) * share).roundedUpToMiB
             let entry = old.deviceKey.flatMap { inventory.entries[$0] }
             let needed = (new.space?.promised ?? 0) - space.promised
-            if let why = entry.map({ $0.lack(of: needed) }) ?? "the device was removed" {
+            if let why = entry.map({ $0.allocationBlocker(for: needed) })
+                ?? "the device was removed"
+            {
                 throw GD2Error(
                     .conflict,
                     "cannot grow volume \(volume.name) on \(entry?.name ?? space.device): \(why); "

@@ -28,8 +28,10 @@ extension StoreAuthorities.Exchange {
         self.init(
             phase: wire.phase, began: wire.beganUnix,
             ended: wire.endedUnix == 0 ? nil : wire.endedUnix,
-            lacking: wire.lacking.compactMap { lack in
-                PeerID(lack.peerID).map { .init(peer: $0, name: lack.name, message: lack.message) }
+            lacking: wire.lacking.compactMap { pending in
+                PeerID(pending.peerID).map {
+                    .init(peer: $0, name: pending.name, message: pending.message)
+                }
             })
     }
 }
@@ -58,11 +60,11 @@ extension Gd2_Store_V1_AuthoritiesReply {
             $0.phase = running.phase
             $0.beganUnix = running.began
             $0.endedUnix = running.ended ?? 0
-            $0.lacking = running.lacking.map { lack in
+            $0.lacking = running.lacking.map { pending in
                 .with {
-                    $0.peerID = lack.peer.description
-                    $0.name = lack.name
-                    $0.message = lack.message
+                    $0.peerID = pending.peer.description
+                    $0.name = pending.name
+                    $0.message = pending.message
                 }
             }
         }

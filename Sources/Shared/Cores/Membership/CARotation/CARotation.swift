@@ -59,7 +59,7 @@ public struct CARotation: Hashable, Sendable {
     ) -> RotationStep {
         guard phase != .done else { return .wait }
         guard hasNewKeys(own) else { return withoutKeys(peers) }
-        let lacking = lacks(peers)
+        let lacking = pendingNodes(peers)
         if lacking.isEmpty { return .advance(to: phase.next) }
         return restart(peers, lacking, restartSlot)
     }
@@ -127,13 +127,13 @@ public struct CARotation: Hashable, Sendable {
     // MARK: What is missing
 
     /// Returns at most one item per node, sorted by node name.
-    public func lacks(_ peers: [RotationPeer]) -> [PendingNode] {
+    public func pendingNodes(_ peers: [RotationPeer]) -> [PendingNode] {
         peers.compactMap { peer in
-            lack(peer).map { PendingNode(peer: peer.peer, name: peer.name, what: $0) }
+            pendingReason(peer).map { PendingNode(peer: peer.peer, name: peer.name, what: $0) }
         }.sorted { ($0.name, $0.peer) < ($1.name, $1.peer) }
     }
 
-    private func lack(_ peer: RotationPeer) -> PendingNode.What? {
+    private func pendingReason(_ peer: RotationPeer) -> PendingNode.What? {
         if phase == .done { return nil }
         guard peer.isReachable else { return .unreachable }
         guard let has = peer.inventory else { return .unreported }

@@ -51,11 +51,11 @@ private func peer(
             exchange(phase).next(peers, own: ready(phase), restartSlot: nil) == .advance(to: next))
         peers[2].isReachable = false
         #expect(exchange(phase).next(peers, own: ready(phase), restartSlot: nil) == .wait)
-        #expect(exchange(phase).lacks(peers).map(\.what) == [.unreachable])
-        #expect(exchange(phase).lacks(peers).map(\.name) == ["h3"])
+        #expect(exchange(phase).pendingNodes(peers).map(\.what) == [.unreachable])
+        #expect(exchange(phase).pendingNodes(peers).map(\.name) == ["h3"])
         peers[2].isReachable = true
         peers[2].inventory = nil
-        #expect(exchange(phase).lacks(peers).map(\.what) == [.unreported])
+        #expect(exchange(phase).pendingNodes(peers).map(\.what) == [.unreported])
     }
 
     @Test func aRecordIsSupersededIfANodeHasAnUnknownCA() {
@@ -75,26 +75,28 @@ private func peer(
     }
 
     @Test func reportsEachMissingPrerequisite() {
-        func lack(
+        func pendingReason(
             _ phase: RotationPhase, _ change: (inout KeyInventory) -> Void
         ) -> [PendingNode.What] {
             var inventory = ready(phase)
             change(&inventory)
-            return exchange(phase).lacks([peer(1, voter, inventory)]).map(\.what)
+            return exchange(phase).pendingNodes([peer(1, voter, inventory)]).map(\.what)
         }
-        #expect(lack(.trusting) { $0.node.trusted = ["n1"] } == [.trust])
-        #expect(lack(.trusting) { $0.nextKeys = [] } == [.keys])
-        #expect(lack(.trusting) { $0.member = nil } == [.member])
-        #expect(lack(.trusting) { $0.member?.trusted = ["m1"] } == [.restart])
-        #expect(lack(.issuing) { $0.node.shown = "n1" } == [.certificate])
-        #expect(lack(.issuing) { $0.keys = ["n1", "m2"] } == [.keys])
-        #expect(lack(.issuing) { $0.member?.shown = "m1" } == [.memberCertificate])
-        #expect(lack(.retiring) { $0.node.trusted.insert("n1") } == [.retirement])
-        #expect(lack(.retiring) { $0.keys = ["n1", "m1"] } == [.retirement])
-        #expect(lack(.retiring) { $0.member?.trusted = ["m1", "m2"] } == [.restart])
+        #expect(pendingReason(.trusting) { $0.node.trusted = ["n1"] } == [.trust])
+        #expect(pendingReason(.trusting) { $0.nextKeys = [] } == [.keys])
+        #expect(pendingReason(.trusting) { $0.member = nil } == [.member])
+        #expect(pendingReason(.trusting) { $0.member?.trusted = ["m1"] } == [.restart])
+        #expect(pendingReason(.issuing) { $0.node.shown = "n1" } == [.certificate])
+        #expect(pendingReason(.issuing) { $0.keys = ["n1", "m2"] } == [.keys])
+        #expect(pendingReason(.issuing) { $0.member?.shown = "m1" } == [.memberCertificate])
+        #expect(pendingReason(.retiring) { $0.node.trusted.insert("n1") } == [.retirement])
+        #expect(pendingReason(.retiring) { $0.keys = ["n1", "m1"] } == [.retirement])
+        #expect(pendingReason(.retiring) { $0.member?.trusted = ["m1", "m2"] } == [.restart])
         let dead = RotationPeer.Role.voter(isHealthy: false, isLeader: false)
         #expect(
-            exchange(.retiring).lacks([peer(1, dead, ready(.retiring))]).map(\.what) == [.member])
+            exchange(.retiring).pendingNodes([peer(1, dead, ready(.retiring))]).map(\.what) == [
+                .member
+            ])
     }
 
     @Test func membersRestartOneAtATimeWithTheLeaderLast() {
