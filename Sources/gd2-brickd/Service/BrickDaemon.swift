@@ -209,7 +209,7 @@ private struct Supervising: Service {
                             let lost = await former.see(
                                 state, changed: isFirstView ? nil : decoder.changed)
                             isFirstView = false
-                            tell(state.unreadable, unlike: &unreadable)
+                            logUnreadable(state.unreadable, unlike: &unreadable)
                             await observers.show(state, changed: decoder.changed)
                             await supervisor.update(
                                 state, changed: decoder.changed, outdated: lost,
@@ -229,7 +229,7 @@ private struct Supervising: Service {
         }
     }
 
-    private func tell(_ keys: [String], unlike known: inout [String]) {
+    private func logUnreadable(_ keys: [String], unlike known: inout [String]) {
         defer { known = keys }
         let new = keys.filter { !known.contains($0) }
         guard !new.isEmpty else { return }

@@ -170,14 +170,14 @@ private struct VolfileNotifier: Service {
             for await view in mirror.changes() {
                 volfiles.update(view)
                 if view.freshness == .current { topologies.viewIsCurrent() }
-                tell(clients.outdated(volfiles))
+                notifyClients(clients.outdated(volfiles))
                 snapshots.notify()
                 applied.record(view)
             }
         }
     }
 
-    private func tell(_ connections: [RPCConnection]) {
+    private func notifyClients(_ connections: [RPCConnection]) {
         for connection in connections {
             log.info("volfile changed", metadata: ["client": "\(connection.peer)"])
             connection.callBack(

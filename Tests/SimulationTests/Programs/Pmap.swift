@@ -36,7 +36,7 @@ final class Pmap {
                 path.description, .init(port: process.port, pid: pid), connection: connection.id)
         }
         world.history.signedIn(History.BrickPlace(node: node.index, path: path), pid: pid)
-        tell(path.description, pid)
+        notify(path.description, pid)
         world.trace("\(pid) signs in for \(path) at node \(node.index), \(connection.id)")
         // Simulate clients that are waiting for this brick.
         for _ in 0..<3 {
@@ -49,7 +49,7 @@ final class Pmap {
         _ = table.close(connection: connection.id)
     }
 
-    private func tell(_ name: String, _ pid: Int32) {
+    private func notify(_ name: String, _ pid: Int32) {
         world.call(
             from: run, to: node.index, timeout: .seconds(5),
             find: { [node] in node.brickd.map { ($0, $0.run) } },
@@ -75,7 +75,7 @@ final class Pmap {
                 table.replace(with: ports)
                 guard isNew else { return }
                 for (name, entry) in table.signIns.sorted(by: { $0.key < $1.key }) {
-                    tell(name, entry.pid)
+                    notify(name, entry.pid)
                 }
             }
         }

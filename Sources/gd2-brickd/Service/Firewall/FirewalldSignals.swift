@@ -11,18 +11,18 @@ enum FirewalldSignals {
     ]
 
     private final class Listener: Sendable {
-        let tell: @Sendable () -> Void
+        let notify: @Sendable () -> Void
 
-        init(_ tell: @escaping @Sendable () -> Void) { self.tell = tell }
+        init(_ notify: @escaping @Sendable () -> Void) { self.notify = notify }
     }
 
-    /// Calls `tell` whenever firewalld starts, exits or reloads. Blocks until the bus disconnects
+    /// Calls `notify` whenever firewalld starts, exits or reloads. Blocks until the bus disconnects
     /// or `stop` is set. Returns immediately if there is no bus.
-    static func follow(until stop: StopFlag, _ tell: @escaping @Sendable () -> Void) {
+    static func follow(until stop: StopFlag, _ notify: @escaping @Sendable () -> Void) {
         var opened: OpaquePointer?
         guard sd_bus_open_system(&opened) >= 0, let bus = opened else { return }
         defer { sd_bus_flush_close_unref(bus) }
-        let listener = Listener(tell)
+        let listener = Listener(notify)
         withExtendedLifetime(listener) {
             let context = Unmanaged.passUnretained(listener).toOpaque()
             for rule in rules {
@@ -30,7 +30,7 @@ enum FirewalldSignals {
                     bus, nil, rule,
                     { _, context, _ in
                         if let context {
-                            Unmanaged<Listener>.fromOpaque(context).takeUnretainedValue().tell()
+                            Unmanaged<Listener>.fromOpaque(context).takeUnretainedValue().notify()
                         }
                         return 0
                     }, context)

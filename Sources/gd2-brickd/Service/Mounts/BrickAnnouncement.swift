@@ -118,7 +118,7 @@ public enum BrickAnnouncement {
         let sharded: [String] = try mount.use {
             try checkTopology(spec)
             let sources = try waitForSources(spec)
-            if let set = spec.arbitratedSet { try tellThinArbiter(of: set, spec) }
+            if let set = spec.arbitratedSet { try notifyThinArbiter(of: set, spec) }
             guard Xattrs(spec.directory).set(replaceBrick, to: Array(spec.client.utf8) + [0]) else {
                 throw Failure.call("setxattr \(replaceBrick)", errno: errno)
             }
@@ -150,7 +150,7 @@ public enum BrickAnnouncement {
     /// Without this, clients would trust the empty brick while the other replica is offline. AFR
     /// updates the arbiter only when a brick misses a change (afr-transaction.c,
     /// `afr_ta_post_op_do`), so this makes a no-op change.
-    private static func tellThinArbiter(of set: String, _ spec: Spec) throws(Failure) {
+    private static func notifyThinArbiter(of set: String, _ spec: Spec) throws(Failure) {
         for _ in 0..<Limits.sourcePolls {
             var status = stat()
             if stat(spec.directory, &status) == 0 {

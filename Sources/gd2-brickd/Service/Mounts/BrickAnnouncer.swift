@@ -30,7 +30,7 @@ struct BrickAnnouncer: Sendable {
         if isReplicated {
             try await waitForOldBrick(of: volume.id)
             let spec = try self.spec(brick, volume, host)
-            try await tell(spec, volume, number)
+            try await markPending(spec, volume, number)
         }
         FailPoint.pass("brickd-announced")
         try directory.settleReplacement()
@@ -82,7 +82,7 @@ struct BrickAnnouncer: Sendable {
         return spec
     }
 
-    private func tell(
+    private func markPending(
         _ requestSpec: BrickAnnouncement.Spec, _ volume: Volume, _ number: Int
     ) async throws(GD2Error) {
         logged("unlink", requestSpec.resultFile, unlink(requestSpec.resultFile))

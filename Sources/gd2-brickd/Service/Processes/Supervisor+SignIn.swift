@@ -59,6 +59,6 @@ extension Supervisor {
         guard isIn, slots[role]?.process?.pid == process.pid else { return }
         slots[role]?.tls?.reservation = nil
         slots[role]?.tls?.isOpen = true
-        tell([volume.id])
+        notifyWatchers([volume.id])
     }
 }

@@ -17,7 +17,7 @@ extension Supervisor {
     }
 
     /// Notifies watchers that `volumes` have changed. Nil means all volumes.
-    func tell(_ volumes: Set<VolumeID>?) {
+    func notifyWatchers(_ volumes: Set<VolumeID>?) {
         // A report lets a waiting command return, and scripts then read the PID files at once.
         linkPIDFiles(of: volumes)
         if let volumes { unreportedVolumes?.formUnion(volumes) } else { unreportedVolumes = nil }

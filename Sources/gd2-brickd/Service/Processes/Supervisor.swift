@@ -166,7 +166,7 @@ actor Supervisor {
         for process in desired { want(process) }
         endUnwanted(but: Set(desired.map(\.role)), touched)
         stopOrphans(state)
-        tell(touched)
+        notifyWatchers(touched)
     }
 
     /// Forgets the bricks that glusterd started, so that they keep running.
@@ -329,7 +329,7 @@ actor Supervisor {
         if !slot.machine.isBeginning { starts.ended(role) }
         for next in starts.admit() { workContinuation.yield(.start(next)) }
         if slot.needsTicks { tickContinuation.yield() }
-        if before != slot.machine { tell(Set(slot.desired.volumes)) }
+        if before != slot.machine { notifyWatchers(Set(slot.desired.volumes)) }
     }
 
     /// Waits until the processes of `bricks` have exited. Throws on timeout.

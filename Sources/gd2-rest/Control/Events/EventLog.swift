@@ -73,7 +73,7 @@ final class EventLog: Service {
             group.addTask {
                 await cancelWhenGracefulShutdown {
                     while (try? await Task.sleep(for: Limits.streamHeartbeat)) != nil {
-                        self.tell()
+                        self.notify()
                     }
                 }
             }
@@ -116,10 +116,10 @@ final class EventLog: Service {
             state.isKnown = true
             state.isCurrent = view.freshness == .current
         }
-        tell()
+        notify()
     }
 
-    private func tell() {
+    private func notify() {
         let readers = state.withLock { Array($0.readers.values) }
         for reader in readers { reader.yield() }
     }

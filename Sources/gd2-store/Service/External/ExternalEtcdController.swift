@@ -39,7 +39,7 @@ struct ExternalEtcdController: Service {
             var failed = ""
             while !Task.isCancelled {
                 await self.etcd.refresh()
-                self.tell()
+                self.publishStatus()
                 do {
                     try await self.reconcileNodes()
                     failed = ""
@@ -56,7 +56,7 @@ struct ExternalEtcdController: Service {
         }
     }
 
-    private func tell() {
+    private func publishStatus() {
         let serving = etcd.endpoints.filter { $0.problem == nil }
         let status = serving.first?.last.status
         up.record(serving.isEmpty ? 0 : 1)

@@ -200,7 +200,7 @@ struct JoinAcceptance: Sendable {
                 .put(key: keys.builds(of: peer), value: RecordCoding.encode(builds)),
                 .put(key: keys.peer(peer), value: RecordCoding.encode(record)),
                 .delete(key: keys.removedPeer(peer)), .delete(key: keys.leavingPeer(peer)),
-            ] + node.telling(.peerAdded, peer, name: request.name))
+            ] + node.eventOperations(.peerAdded, peer, name: request.name))
         guard result.succeeded else { return false }
         node.log.notice(
             "node joined", metadata: ["peer": "\(request.name)", "peer.id": "\(peer)"])

@@ -27,7 +27,7 @@ struct PeerRemoval: Sendable {
                     .deletePrefix(keys.reported(by: peer)), .delete(key: keys.leavingPeer(peer)),
                     .delete(key: keys.builds(of: peer)),
                     .put(key: keys.removedPeer(peer), value: Array("{\"schema\":1}".utf8)),
-                ] + node.telling(.peerRemoved, peer, name: known?.name ?? "\(peer)"))
+                ] + node.eventOperations(.peerRemoved, peer, name: known?.name ?? "\(peer)"))
             guard result.succeeded else { continue }
             node.log.notice("node removed", metadata: ["peer": "\(known?.name ?? "\(peer)")"])
         }

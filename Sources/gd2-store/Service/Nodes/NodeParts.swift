@@ -45,13 +45,13 @@ final class NodeParts: Sendable {
 
     /// Returns the operations that record an event about `peer`, to include in a transaction. Empty
     /// while the cluster has older programs that would reject events.
-    func telling(
+    func eventOperations(
         _ name: EventName, _ peer: PeerID, name peerName: String
     ) throws -> [StoreAPI.Operation] {
-        try telling(StoredEvent(name, ["peer.id": "\(peer)", "peer.name": peerName]))
+        try eventOperations(StoredEvent(name, ["peer.id": "\(peer)", "peer.name": peerName]))
     }
 
-    func telling(_ event: StoredEvent) throws -> [StoreAPI.Operation] {
+    func eventOperations(_ event: StoredEvent) throws -> [StoreAPI.Operation] {
         guard let present = schema.present, present >= FeatureGate.events.schema else { return [] }
         return [
             try state.keys.putting(

@@ -88,7 +88,9 @@ struct DaemonEventListener: Service {
         data["volume.name"] = data["volume"] ?? data["primary_volume"]
         data["peer.name"] = node.peers.peer(node.own)?.name
         let stored = StoredEvent(event.name.lowercased(), gluster: event.name, data)
-        guard let operations = try? node.telling(stored), !operations.isEmpty else { return }
+        guard let operations = try? node.eventOperations(stored), !operations.isEmpty else {
+            return
+        }
         while (try? await store.txn(if: [], then: operations)) == nil {
             guard (try? await Task.sleep(for: Limits.daemonEventRetry)) != nil else { return }
         }

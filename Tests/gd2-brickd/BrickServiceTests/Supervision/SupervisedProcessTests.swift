@@ -205,12 +205,12 @@ private struct World {
     mutating func step() {
         now += .milliseconds(Int64.random(in: 1...3_000, using: &generator))
         switch Int.random(in: 0...7, using: &generator) {
-        case 0: tell(.tick)
+        case 0: notify(.tick)
         case 1:
             if Bool.random(using: &generator) { request += 1 }
-            tell(.want(up: Bool.random(using: &generator), request: request))
+            notify(.want(up: Bool.random(using: &generator), request: request))
         case 2 where spawns > 0: spawned(ok: Bool.random(using: &generator))
-        case 3 where !running.isEmpty: tell(.signedIn)
+        case 3 where !running.isEmpty: notify(.signedIn)
         case 4: if let pid = running.first, terminating.contains(pid) { end(pid) }
         case 5: if let pid = running.first { end(pid) }
         default: break
@@ -221,27 +221,27 @@ private struct World {
     mutating func rest(_ isWanted: Bool) {
         for _ in 0..<40 {
             now += .seconds(5)
-            tell(.want(up: isWanted, request: request))
+            notify(.want(up: isWanted, request: request))
             while spawns > 0 { spawned(ok: true) }
             if let pid = running.first, terminating.contains(pid) { end(pid) }
-            if !running.isEmpty { tell(.signedIn) }
+            if !running.isEmpty { notify(.signedIn) }
         }
     }
 
     private mutating func spawned(ok: Bool) {
         spawns -= 1
-        guard ok else { return tell(.spawnFailed("no")) }
+        guard ok else { return notify(.spawnFailed("no")) }
         running.insert(pidNext)
         pidNext += 1
-        tell(.spawned(pid: pidNext - 1))
+        notify(.spawned(pid: pidNext - 1))
     }
 
     private mutating func end(_ pid: Int32) {
         running.remove(pid)
-        tell(.exited("died"))
+        notify(.exited("died"))
     }
 
-    private mutating func tell(_ event: SupervisedProcess.Event) {
+    private mutating func notify(_ event: SupervisedProcess.Event) {
         defer { expectThatOnlyTheRestlessNeedTime() }
         for effect in process.next(on: event, now: now) {
             switch effect {
