@@ -62,15 +62,15 @@ import Testing
 
     @Test func rejectsAStoreThatHasLostTheCluster() {
         var identity = Self.identity(1)
-        #expect(identity.epoch(ofStoreSaying: nil, isDirect: true) == Epoch(1))
+        #expect(identity.epoch(fromStored: nil, isDirect: true) == Epoch(1))
         identity.hasStore = true
         for isDirect in [true, false] {
-            #expect(identity.epoch(ofStoreSaying: nil, isDirect: isDirect) == nil)
-            #expect(identity.epoch(ofStoreSaying: Epoch(1), isDirect: isDirect) == Epoch(1))
+            #expect(identity.epoch(fromStored: nil, isDirect: isDirect) == nil)
+            #expect(identity.epoch(fromStored: Epoch(1), isDirect: isDirect) == Epoch(1))
         }
         identity.hasStore = nil
         identity.joined = true
-        #expect(identity.epoch(ofStoreSaying: nil, isDirect: false) == nil)
+        #expect(identity.epoch(fromStored: nil, isDirect: false) == nil)
     }
 
     @Test func savesHasStoreUnlessTheClusterHasChanged() throws {
@@ -93,7 +93,7 @@ import Testing
         own: UInt64, recovering: UInt64?, stored: UInt64?, found: UInt64?
     ) {
         let epoch = Self.identity(own, recovering: recovering)
-            .epoch(ofStoreSaying: stored.map { Epoch($0) }, isDirect: true)
+            .epoch(fromStored: stored.map { Epoch($0) }, isDirect: true)
         #expect(epoch?.number == found)
     }
 
@@ -105,7 +105,7 @@ import Testing
         own: UInt64, recovering: UInt64?, stored: UInt64?, found: UInt64?
     ) {
         let epoch = Self.identity(own, recovering: recovering)
-            .epoch(ofStoreSaying: stored.map { Epoch($0) }, isDirect: false)
+            .epoch(fromStored: stored.map { Epoch($0) }, isDirect: false)
         #expect(epoch?.number == found)
     }
 }

@@ -64,7 +64,7 @@ struct Moving {
             try await wait()
         }
         try await common.change(API.deviceDelete(named.node, named.device))
-        try common.say(
+        try common.printOutcome(
             "device \(named.node):\(named.device) removed; run glustercli doctor to check for "
                 + "pending heals"
         )
@@ -111,7 +111,7 @@ struct DeviceEvacuate: AsyncParsableCommand {
             }
             try await moving.start()
             try await moving.wait()
-            try common.say(
+            try common.printOutcome(
                 "all bricks moved off \(name); run glustercli doctor to check for pending heals")
         }
     }
@@ -212,7 +212,8 @@ struct DeviceBalance: AsyncParsableCommand {
             try moving.confirm("Move bricks to balance usage across devices?")
             try await moving.start()
             try await moving.wait()
-            try common.say("rebalance complete; no further moves would improve the balance")
+            try common.printOutcome(
+                "rebalance complete; no further moves would improve the balance")
         }
     }
 }

@@ -43,7 +43,8 @@ struct GeoFailbackCommand: AsyncParsableCommand {
                     "volume \(session.volume) is now read-only; copying the remaining changes")
             }
             try await common.change(API.georepDemote(session.volume))
-            try common.say("\(session.remote) is up to date; switch the clients back to it")
+            try common.printOutcome(
+                "\(session.remote) is up to date; switch the clients back to it")
         }
     }
 

@@ -27,7 +27,7 @@ struct VolumeAttach: AsyncParsableCommand {
             if change.dryRun { return try await common.plan(request) }
             try await common.confirmLoss(of: request, if: discard.discardData)
             try await common.change(request)
-            try common.say("volume \(name) attached")
+            try common.printOutcome("volume \(name) attached")
         }
     }
 }
@@ -60,7 +60,7 @@ struct VolumeAbandon: AsyncParsableCommand {
             }
             try await common.confirmLoss(of: request, if: discard.discardData)
             try await common.change(request)
-            try common.say(
+            try common.printOutcome(
                 "volume \(name): abandoned the changes made since the store (etcd) was backed up")
         }
     }

@@ -41,7 +41,7 @@ struct ScheduleSetCommand: AsyncParsableCommand {
             let spec = SnapSchedule(volume: volume, name: name, every: every, at: at, keep: keep)
             let request = API.snapshotScheduleSet(body: spec)
             guard let made = try await common.apply(request, change)?.value else { return }
-            try common.say(
+            try common.printOutcome(
                 "schedule \(name) set for volume \(volume); next snapshot at \(made.next ?? "")")
         }
     }

@@ -129,7 +129,7 @@ public func runDaemon<Configuration: DaemonConfiguration>(
         environment: environment, assignments: options.assignments)
     let (configuration, common): (Configuration, CommonSettings)
     do { (configuration, common) = try reader.read(Configuration.self) } catch {
-        say("\(error)\n", to: STDERR_FILENO)
+        writeText("\(error)\n", to: STDERR_FILENO)
         exit(EX_CONFIG)
     }
     // With --config, the administrator chooses the file names.
@@ -137,10 +137,10 @@ public func runDaemon<Configuration: DaemonConfiguration>(
         files: options.config == nil ? directory.unreadFiles() : [],
         variables: reader.ignoredVariables(for: configuration),
         unknownVariables: reader.unknownVariables(for: configuration))
-    if options.checkConfig || options.showConfig { say(ignored.text, to: STDERR_FILENO) }
+    if options.checkConfig || options.showConfig { writeText(ignored.text, to: STDERR_FILENO) }
     if options.checkConfig { return }
     if options.showConfig {
-        say(ConfigurationText(configuration, common).text, to: STDOUT_FILENO)
+        writeText(ConfigurationText(configuration, common).text, to: STDOUT_FILENO)
         return
     }
 
@@ -202,7 +202,7 @@ private func metricsServer<Configuration>(
 }
 
 /// Writes directly to a descriptor, for output before logging is set up.
-private func say(_ text: String, to descriptor: Int32) {
+private func writeText(_ text: String, to descriptor: Int32) {
     let bytes = Array(text.utf8)
     bytes.withUnsafeBytes { _ = write(descriptor, $0.baseAddress, $0.count) }
 }

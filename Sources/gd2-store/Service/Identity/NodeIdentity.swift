@@ -87,7 +87,7 @@ struct NodeIdentity: Codable, Hashable {
     /// or has lost the cluster. A new store has no record yet. A store that was restored on this
     /// node keeps the old epoch until this node writes the new one. A route through other nodes,
     /// however, may lead to the old store itself.
-    func epoch(ofStoreSaying stored: Epoch?, isDirect: Bool) -> Epoch? {
+    func epoch(fromStored stored: Epoch?, isDirect: Bool) -> Epoch? {
         guard let stored else { return expectsStore ? nil : epoch }
         guard !isDirect || recovering == nil else { return epoch }
         return stored >= epoch ? stored : nil

@@ -248,7 +248,7 @@ final class Liveness: Service {
             seen[peer.id] = final
             return was
         }
-        if was?.says(sameAs: final) != true { state.changes.happened() }
+        if was?.hasState(sameAs: final) != true { state.changes.happened() }
         if was?.isReachable != true, isFollowed(peer.id) {
             log.info("node is reachable", metadata: ["peer": "\(peer.name)"])
         }

@@ -24,12 +24,12 @@ struct PortTrials {
             return false
         } catch let error as NIOConnectionError {
             return !error.connectionErrors.isEmpty
-                && error.connectionErrors.allSatisfy { says($0.error) }
-        } catch { return says(error) }
+                && error.connectionErrors.allSatisfy { isFirewallError($0.error) }
+        } catch { return isFirewallError(error) }
     }
 
     /// Whether `error` is what a "drop" or "reject" rule causes (firewalld.zones(5)).
-    private static func says(_ error: any Error) -> Bool {
+    private static func isFirewallError(_ error: any Error) -> Bool {
         if case ChannelError.connectTimeout = error { return true }
         let code = (error as? IOError)?.errnoCode
         return code == EHOSTUNREACH || code == ENETUNREACH || code == ETIMEDOUT

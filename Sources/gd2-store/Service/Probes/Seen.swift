@@ -57,7 +57,7 @@ struct Seen: Sendable {
     }
 
     /// Compares everything except timings.
-    func says(sameAs other: Seen) -> Bool {
+    func hasState(sameAs other: Seen) -> Bool {
         isReachable == other.isReachable && version == other.version && schema == other.schema
             && epoch == other.epoch && member == other.member && memberRuns == other.memberRuns
             && discarded == other.discarded && roleDigest == other.roleDigest

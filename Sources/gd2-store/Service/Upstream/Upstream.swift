@@ -370,6 +370,6 @@ final class Upstream: Service, StoreRoute {
         let stored = reply.kvs.first.flatMap { value in
             try? RecordCoding.decode(StoredEpoch.self, from: Array(value.value)).epoch
         }
-        return store.identity.epoch(ofStoreSaying: stored, isDirect: route.isDirect)
+        return store.identity.epoch(fromStored: stored, isDirect: route.isDirect)
     }
 }

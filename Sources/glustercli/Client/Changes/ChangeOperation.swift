@@ -37,7 +37,7 @@ extension CommonOptions {
             return nil
         }
         let response = try await change(operation)
-        if let outcome { try say(outcome) }
+        if let outcome { try printOutcome(outcome) }
         return response
     }
 

@@ -26,5 +26,5 @@ package struct Report {
 
 extension CommonOptions {
     /// Prints a human-readable line. Machine-readable formats omit it.
-    package func say(_ line: String) throws { try Report(outcome: line).write(as: output) }
+    package func printOutcome(_ line: String) throws { try Report(outcome: line).write(as: output) }
 }

@@ -17,7 +17,7 @@ struct WebhookTest: AsyncParsableCommand {
         try await running {
             let request = API.webhookTest(body: try proof.request(url))
             try await common.client.send(request)
-            try common.say("\(url) accepted the test event from all nodes")
+            try common.printOutcome("\(url) accepted the test event from all nodes")
         }
     }
 }

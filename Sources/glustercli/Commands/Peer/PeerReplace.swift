@@ -61,7 +61,7 @@ struct PeerReplace: AsyncParsableCommand {
                 for brick in bricks {
                     try await replace(brick, nodes.old, new)
                     done.append("replaced \(brick.path) of volume \(brick.volumeName)")
-                    try common.say(
+                    try common.printOutcome(
                         "\(brick.volumeName): brick \(new.name):\(brick.path) is healing")
                 }
                 let removal = try PeerOperations.remove(nodes.old.id, force: !nodes.old.online)

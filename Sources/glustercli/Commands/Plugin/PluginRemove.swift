@@ -20,7 +20,7 @@ struct PluginRemove: AsyncParsableCommand {
             let request = API.pluginRemove().query("name", name)
             if change.dryRun { return try await common.plan(request) }
             try await common.client.send(request)
-            try common.say("plugin \(name) removed")
+            try common.printOutcome("plugin \(name) removed")
         }
     }
 }

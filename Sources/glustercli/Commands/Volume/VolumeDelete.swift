@@ -20,7 +20,7 @@ struct VolumeDelete: AsyncParsableCommand {
         try await running {
             let operation = try VolumeOperations.delete(name)
             guard try await common.perform(operation, change) != nil else { return }
-            try common.say("volume \(name) deleted")
+            try common.printOutcome("volume \(name) deleted")
         }
     }
 }

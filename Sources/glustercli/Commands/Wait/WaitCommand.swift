@@ -51,7 +51,7 @@ struct WaitCommand: AsyncParsableCommand {
                 client.timeout = end - .now
                 try await Task.sleep(for: Self.pause)
             }
-            try common.say("\(subject) is \(condition.name)")
+            try common.printOutcome("\(subject) is \(condition.name)")
         }
     }
 

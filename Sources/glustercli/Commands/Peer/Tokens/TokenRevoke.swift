@@ -22,7 +22,7 @@ struct TokenRevoke: AsyncParsableCommand {
             let request = try API.joinTokenRevoke(id)
             if change.dryRun { return try await common.plan(request) }
             try await common.changeCluster(request)
-            try common.say("token \(id) revoked")
+            try common.printOutcome("token \(id) revoked")
         }
     }
 }

@@ -55,6 +55,6 @@ struct VolumeRestartBricks: AsyncParsableCommand {
         async throws
     {
         try await common.change(API.restartBricks(name), step: step)
-        try common.say("volume \(name): all pending brick restarts are complete")
+        try common.printOutcome("volume \(name): all pending brick restarts are complete")
     }
 }

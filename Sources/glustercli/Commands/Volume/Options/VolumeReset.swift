@@ -32,7 +32,7 @@ struct VolumeReset: AsyncParsableCommand {
                 force: isLast || forced.force)
             if change.dryRun { return try await common.plan(operation.request) }
             try await operation.run(common, mayAsk: true) { body in
-                guard name != "all" else { return try common.say("options reset") }
+                guard name != "all" else { return try common.printOutcome("options reset") }
                 let volume = try APIClient.decode(VolumeInfo.self, body)
                 try render(volume, as: common.output, names: [volume.name]) { "options reset\n" }
             }
