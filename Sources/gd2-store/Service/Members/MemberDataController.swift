@@ -61,7 +61,7 @@ final class MemberDataController: Service {
     }
 
     func reconcile() async throws {
-        try await role.mendRoleFile()
+        try await role.repairRoleFile()
         guard let text = await role.dataLoss else {
             loss.withLock { $0 = nil }
             return try await noteRun()

@@ -253,7 +253,7 @@ actor MemberRole {
     }
 
     /// Rewrites the role file if it is corrupt.
-    func mendRoleFile() throws {
+    func repairRoleFile() throws {
         guard let record, record.member != nil, EtcdRunner.isDamaged(roleFile) else { return }
         try role(of: record).save(to: roleFile)
         log.warning("rewriting unreadable role file", metadata: ["file": "\(roleFile)"])

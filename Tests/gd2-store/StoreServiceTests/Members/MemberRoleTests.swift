@@ -127,7 +127,7 @@ import Testing
             for damage in ["", "{", "[]"] {
                 try Data(damage.utf8).write(to: URL(filePath: path))
                 #expect(EtcdRunner.isDamaged(path))
-                try await role.mendRoleFile()
+                try await role.repairRoleFile()
                 #expect(try Data(contentsOf: URL(filePath: path)) == sound)
             }
             try Data("{".utf8).write(to: URL(filePath: path))
