@@ -3,38 +3,38 @@ import Testing
 @testable import StoreService
 
 @Suite struct ConnectionTableTests {
-    private typealias Way = ConnectionTable.Way
+    private typealias Eviction = ConnectionTable.Eviction
 
     @Test func evictsTheOldestPendingHandshake() {
         var table = ConnectionTable(handshakesMax: 2, totalMax: 10)
         let first = table.accept()
         let second = table.accept()
-        #expect(first.way == nil && second.way == nil)
+        #expect(first.eviction == nil && second.eviction == nil)
         let third = table.accept()
-        #expect(third.way == Way(number: first.number, reason: .crowded))
+        #expect(third.eviction == Eviction(number: first.number, reason: .crowded))
         #expect(table.count == 2)
         // A connection that has completed its handshake is not evicted.
         table.prove(second.number)
         let fourth = table.accept()
         let fifth = table.accept()
-        #expect(fourth.way == nil)
-        #expect(fifth.way?.number == third.number)
+        #expect(fourth.eviction == nil)
+        #expect(fifth.eviction?.number == third.number)
     }
 
     @Test func fullTableEvictsAPendingHandshakeOrRejectsTheNewConnection() {
         var table = ConnectionTable(handshakesMax: 5, totalMax: 3)
         for _ in 0..<3 {
-            let (number, way) = table.accept()
-            #expect(way == nil)
+            let (number, eviction) = table.accept()
+            #expect(eviction == nil)
             table.prove(number)
         }
         let refused = table.accept()
-        #expect(refused.way == Way(number: refused.number, reason: .full))
+        #expect(refused.eviction == Eviction(number: refused.number, reason: .full))
         table.end(0)
         let waiting = table.accept()
         let last = table.accept()
-        #expect(waiting.way == nil)
-        #expect(last.way == Way(number: waiting.number, reason: .full))
+        #expect(waiting.eviction == nil)
+        #expect(last.eviction == Eviction(number: waiting.number, reason: .full))
         #expect(table.count == 3)
     }
 

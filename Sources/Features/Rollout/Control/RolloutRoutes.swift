@@ -89,17 +89,17 @@ enum RolloutVerb: String {
 
     private func checked(_ core: any VolumeCore) async throws(GD2Error) -> RolloutRecord {
         let record = try await RolloutRecord(core)
-        let isUnderWay = RolloutRecord.current(of: record.peers) != nil
+        let isInProgress = RolloutRecord.current(of: record.peers) != nil
         let isAllowed =
             switch self {
-            case .start: !isUnderWay
+            case .start: !isInProgress
             case .pause: record.state == .running
             case .resume: record.state == .paused || record.state == .failed
-            case .stop: isUnderWay
+            case .stop: isInProgress
             }
         guard isAllowed else {
             let state =
-                isUnderWay
+                isInProgress
                 ? "the current rollout's state is \(record.state.rawValue)"
                 : "no rollout is in progress"
             throw GD2Error(

@@ -28,7 +28,7 @@ final class ConnectionBounds: Sendable {
             let pipeline = channel.pipeline.syncOperations
             // A channel that is already closed has no TLS handler.
             guard let tls = try? pipeline.handler(type: NIOSSLServerHandler.self) else { return }
-            let (number, way) = state.withLock { $0.table.accept() }
+            let (number, eviction) = state.withLock { $0.table.accept() }
             let closer = ConnectionCloser(number: number, bounds: self)
             let bound = NIOLoopBound(closer, eventLoop: channel.eventLoop)
             state.withLock { $0.closers[number] = bound }
@@ -39,7 +39,7 @@ final class ConnectionBounds: Sendable {
             } catch {
                 end(number)
             }
-            if let way { close(way.number, way.reason) }
+            if let eviction { close(eviction.number, eviction.reason) }
             closer.deadline = channel.eventLoop.scheduleTask(in: TimeAmount(Limits.handshake)) {
                 self.expire(number)
             }

@@ -17,21 +17,21 @@ struct ConnectionTable {
     var hasClients: Bool { !proven.isEmpty }
 
     /// The connection to evict for a new one, and the reason.
-    struct Way: Hashable {
+    struct Eviction: Hashable {
         var number: Int
         var reason: RefusalCount.Reason
     }
 
     /// Returns the new connection's number and the connection to evict, if any: the oldest pending
     /// handshake, which may be the new connection itself.
-    mutating func accept() -> (number: Int, way: Way?) {
+    mutating func accept() -> (number: Int, eviction: Eviction?) {
         let number = next
         next += 1
         let isFull = count >= totalMax
         waiting.append(number)
         guard isFull || waiting.count > handshakesMax else { return (number, nil) }
         let gone = waiting.removeFirst()
-        return (number, Way(number: gone, reason: isFull ? .full : .crowded))
+        return (number, Eviction(number: gone, reason: isFull ? .full : .crowded))
     }
 
     mutating func prove(_ number: Int) {
