@@ -11,7 +11,7 @@ import Synchronization
 /// transparently. Otherwise all followers get the error, as with their own watches, and reconnect.
 final class SharedWatch: Service {
     /// A follower's subscription. `changes` signals new changes or the end of the watch.
-    struct Seat {
+    struct Subscription {
         fileprivate let number: Int
         fileprivate let run: Int
         let changes: AsyncStream<Void>
@@ -136,10 +136,10 @@ final class SharedWatch: Service {
 
     /// Subscribes a follower that has everything up to `after`, while the store is at `current`.
     /// Starts the watch if necessary. Returns nil if the follower must catch up first.
-    func seat(after: Int64, current: Int64, epoch: UInt64) -> Seat? {
+    func subscribe(after: Int64, current: Int64, epoch: UInt64) -> Subscription? {
         let (changes, continuation) = AsyncStream.makeStream(
             of: Void.self, bufferingPolicy: .bufferingNewest(1))
-        let (seat, starts) = state.withLock { state -> (Seat?, Bool) in
+        let (subscription, starts) = state.withLock { state -> (Subscription?, Bool) in
             if !state.isRunning { prepare(&state, after: after, current: current, epoch: epoch) }
             guard state.epoch == epoch, let window = state.window, after >= window.floor else {
                 return (nil, false)
@@ -150,11 +150,11 @@ final class SharedWatch: Service {
             state.seatNext += 1
             state.followers[state.seatNext] = continuation
             followers.record(state.followers.count)
-            return (Seat(number: state.seatNext, run: state.run, changes: changes), starts)
+            return (Subscription(number: state.seatNext, run: state.run, changes: changes), starts)
         }
         if starts { starter.yield() }
-        if seat != nil { waiter.yield() }
-        return seat
+        if subscription != nil { waiter.yield() }
+        return subscription
     }
 
     /// Keeps the existing window if it has the same history and covers `after`.
@@ -172,17 +172,20 @@ final class SharedWatch: Service {
     }
 
     /// Like ``WatchWindow/changes(after:below:)``, but throws the error that ended the watch.
-    func changes(after revision: Int64, below prefixes: [String]?, _ seat: Seat) throws -> [Change]?
+    func changes(after revision: Int64, below prefixes: [String]?, _ subscription: Subscription)
+        throws -> [Change]?
     {
         try state.withLock { state in
-            guard state.run == seat.run, let window = state.window else { throw state.failure }
+            guard state.run == subscription.run, let window = state.window else {
+                throw state.failure
+            }
             return window.changes(after: revision, below: prefixes)
         }
     }
 
-    func leave(_ seat: Seat) {
+    func leave(_ subscription: Subscription) {
         state.withLock { state in
-            state.followers[seat.number] = nil
+            state.followers[subscription.number] = nil
             followers.record(state.followers.count)
         }
     }

@@ -28,10 +28,10 @@ struct StoreWatch: Sendable {
         if after >= target { try await body([Change(revision: after, puts: [], deletes: [])]) }
         var reached = after
         while true {
-            if let seat = shared.seat(after: reached, current: target, epoch: epoch) {
-                defer { shared.leave(seat) }
+            if let subscription = shared.subscribe(after: reached, current: target, epoch: epoch) {
+                defer { shared.leave(subscription) }
                 reached = try await follow(
-                    seat, prefixes: prefixes, after: reached, epoch: epoch, body)
+                    subscription, prefixes: prefixes, after: reached, epoch: epoch, body)
             }
             // This follower is behind the shared window, so it uses its own watch to catch up.
             reached = try await catchUp(
@@ -41,13 +41,14 @@ struct StoreWatch: Sendable {
 
     /// Returns the last delivered revision if a slow follower falls out of the window.
     private func follow(
-        _ seat: SharedWatch.Seat, prefixes: [String]?, after: Int64, epoch: UInt64,
+        _ subscription: SharedWatch.Subscription, prefixes: [String]?, after: Int64, epoch: UInt64,
         _ body: @escaping @Sendable ([Change]) async throws -> Void
     ) async throws -> Int64 {
         var reached = after
-        var updates = seat.changes.makeAsyncIterator()
+        var updates = subscription.changes.makeAsyncIterator()
         while true {
-            guard let changes = try shared.changes(after: reached, below: prefixes, seat) else {
+            guard let changes = try shared.changes(after: reached, below: prefixes, subscription)
+            else {
                 return reached
             }
             try source.check(epoch)

@@ -11,8 +11,8 @@ import Testing
         let store = ScriptedStore([
             .init(opens: true, gives: 6...7), .init(opens: true, gives: 8...9, stays: true),
         ])
-        try await Self.follow(store) { watch, seat in
-            let seen = try await Self.reads(4, from: watch, seat)
+        try await Self.follow(store) { watch, subscription in
+            let seen = try await Self.reads(4, from: watch, subscription)
             #expect(seen == [6, 7, 8, 9])
             #expect(store.askedFrom == [5, 7])
         }
@@ -22,9 +22,9 @@ import Testing
         let store = ScriptedStore(
             [.init(opens: true, gives: 6...7), .init(opens: true, gives: 8...9, stays: true)],
             reached: 6)
-        try await Self.follow(store) { watch, seat in
+        try await Self.follow(store) { watch, subscription in
             let error = await #expect(throws: RPCError.self) {
-                try await Self.reads(4, from: watch, seat)
+                try await Self.reads(4, from: watch, subscription)
             }
             #expect(error?.code == .outOfRange)
             #expect(store.askedFrom == [5])
@@ -33,9 +33,9 @@ import Testing
 
     @Test func reportsAWatchThatFailsToOpen() async throws {
         let store = ScriptedStore([.init(opens: false), .init(opens: true, stays: true)])
-        try await Self.follow(store) { watch, seat in
+        try await Self.follow(store) { watch, subscription in
             let error = await #expect(throws: RPCError.self) {
-                try await Self.reads(1, from: watch, seat)
+                try await Self.reads(1, from: watch, subscription)
             }
             #expect(error?.code == .unavailable)
         }
@@ -45,32 +45,32 @@ import Testing
     @Test(.timeLimit(.minutes(10)))
     func triggersAnEventForAFollowerWaitingForARevision() async throws {
         let store = ScriptedStore([.init(opens: true, stays: true)])
-        try await Self.follow(store, current: 9) { watch, seat in
-            let seen = try await Self.reads(1, from: watch, seat)
+        try await Self.follow(store, current: 9) { watch, subscription in
+            let seen = try await Self.reads(1, from: watch, subscription)
             #expect(seen == [10])
         }
     }
 
     private static func follow(
         _ store: ScriptedStore, current: Int64 = 5,
-        _ body: (SharedWatch, SharedWatch.Seat) async throws -> Void
+        _ body: (SharedWatch, SharedWatch.Subscription) async throws -> Void
     ) async throws {
         let watch = SharedWatch(source: store)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await watch.run() }
-            let seat = try #require(watch.seat(after: 5, current: current, epoch: 1))
-            try await body(watch, seat)
+            let subscription = try #require(watch.subscribe(after: 5, current: current, epoch: 1))
+            try await body(watch, subscription)
             group.cancelAll()
         }
     }
 
     /// Returns the next revisions in order, or throws the error that ends the watch first.
     private static func reads(
-        _ count: Int, from watch: SharedWatch, _ seat: SharedWatch.Seat
+        _ count: Int, from watch: SharedWatch, _ subscription: SharedWatch.Subscription
     ) async throws -> [Int64] {
         var seen: [Int64] = []
-        for await _ in seat.changes {
-            let changes = try watch.changes(after: seen.last ?? 5, below: ["k/"], seat)
+        for await _ in subscription.changes {
+            let changes = try watch.changes(after: seen.last ?? 5, below: ["k/"], subscription)
             seen += changes?.map(\.revision) ?? []
             if seen.count >= count { break }
         }
