@@ -11,8 +11,8 @@ struct FirstWriteRejected: Error {
 extension TransactionRunner {
     static let changedMeanwhile = "another request changed the volume or one of its nodes"
 
-    func taking(_ work: Work) -> [StoreAPI.Operation] {
-        work.lock.taking.map { [$0.operation] } ?? []
+    func acquisition(_ work: Work) -> [StoreAPI.Operation] {
+        work.lock.acquisition.map { [$0.operation] } ?? []
     }
 
     /// Returns the conditions of the first write. They include the commit's conditions, so that a
@@ -20,19 +20,19 @@ extension TransactionRunner {
     /// Otherwise a delayed write could restart a finished transaction, and the rollback would
     /// remove what it created.
     func firstConditions(_ work: Work, _ keys: StoreKeys) -> [Compare]? {
-        guard let taking = work.lock.taking else { return nil }
+        guard let acquisition = work.lock.acquisition else { return nil }
         let id = work.engine.record.job
-        return taking.conditions + [.createRevision(key: keys.job(id), equals: 0)]
+        return acquisition.conditions + [.createRevision(key: keys.job(id), equals: 0)]
             + (work.commit?.conditions ?? [])
     }
 
     /// Returns the reason the store rejected a write that required or acquired the lock.
     func refusal(_ work: Work, _ record: TransactionRecord) async throws -> any Error {
-        guard let taking = work.lock.taking else { return Self.lockLost }
+        guard let acquisition = work.lock.acquisition else { return Self.lockLost }
         if let held = try await ObjectLock.holder(of: record.lock, store: store) {
             return FirstWriteRejected(why: held)
         }
-        do { try await taking.check() } catch let used as GD2Error {
+        do { try await acquisition.check() } catch let used as GD2Error {
             return FirstWriteRejected(why: used)
         }
         return FirstWriteRejected(

@@ -12,10 +12,10 @@ struct ObjectLock: Sendable {
     var wasHeld = false
     /// Nil once the lock is acquired. Otherwise the first write acquires it, and the token is 0
     /// until then.
-    var taking: Taking?
+    var acquisition: Acquisition?
 
     /// What a write needs to take a lock.
-    struct Taking: Sendable {
+    struct Acquisition: Sendable {
         var conditions: [Compare]
         var operation: StoreAPI.Operation
         /// Throws if one of the conditions doesn't hold.
@@ -59,9 +59,9 @@ struct ObjectLock: Sendable {
 
     /// Records that the write at `revision` acquired the lock.
     mutating func taken(at revision: Int64) {
-        guard taking != nil else { return }
+        guard acquisition != nil else { return }
         fence = FencingToken(epoch: fence.epoch, token: revision)
-        taking = nil
+        acquisition = nil
     }
 
     /// Returns a lock that the first write acquires, provided that it is still free.
@@ -70,11 +70,12 @@ struct ObjectLock: Sendable {
         check: @escaping @Sendable () async throws -> Void
     ) throws -> ObjectLock {
         let key = identity.keys.lock(spec.object)
-        let taking = Taking(
+        let acquisition = Acquisition(
             conditions: spec.conditions,
             operation: try put(key, spec, session: session, identity: identity), check: check)
         return ObjectLock(
-            key: key, fence: FencingToken(epoch: identity.epoch, token: 0), taking: taking)
+            key: key, fence: FencingToken(epoch: identity.epoch, token: 0), acquisition: acquisition
+        )
     }
 
     private static func put(

@@ -275,7 +275,7 @@ final class TransactionRunner: Service {
             failure == Self.lockLost && written.hasBegun
                 ? .taken(failure) : .ended(.failure(failure)))
         // A lock that is taken with the first write always has a journal.
-        guard written.journal == 0, work.commit != nil, work.lock.taking == nil else { return }
+        guard written.journal == 0, work.commit != nil, work.lock.acquisition == nil else { return }
         abandon(
             AbandonedLock(
                 lock: work.lock, object: record.lock, transaction: record.id,

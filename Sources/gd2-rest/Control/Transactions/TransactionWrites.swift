@@ -59,7 +59,7 @@ extension TransactionRunner {
             operations += work.commit?.begin ?? []
             if let job = work.job.record { operations.append(try work.job.put(job, keys)) }
         }
-        let final = operations + taking(work)
+        let final = operations + acquisition(work)
         // The journal must be unchanged since our last write, so that a delayed retry cannot
         // restore an old record.
         let conditions =
@@ -110,7 +110,7 @@ extension TransactionRunner {
         operations +=
             isEnd
             ? [.delete(key: journalKey), .delete(key: work.lock.key)]
-            : [.put(key: journalKey, value: try RecordCoding.encode(record))] + taking(work)
+            : [.put(key: journalKey, value: try RecordCoding.encode(record))] + acquisition(work)
         var events = commit.events
         if let job = work.job.record {
             let committed = committed(job, isEnd: isEnd)
@@ -129,7 +129,7 @@ extension TransactionRunner {
             ] + (firstConditions(work, keys) ?? commit.conditions),
             then: final)
         guard result.succeeded else {
-            if work.lock.taking != nil { throw try await refusal(work, record) }
+            if work.lock.acquisition != nil { throw try await refusal(work, record) }
             let cancel = try await store.get(cancelKey)
             return .commitRefused(
                 cause: cancel.map(Self.cancelled) ?? .failed(.conflict, Self.changedMeanwhile))
