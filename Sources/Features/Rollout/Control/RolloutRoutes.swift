@@ -40,12 +40,12 @@ enum RolloutVerb: String {
     func plan(_ core: any VolumeCore) async throws(GD2Error) -> DryRunInfo {
         let record = try await checked(core)
         let peers = record.peers.filter { self == .start || $0.rolloutPhase != nil }
-        let goesOn = self == .start || self == .resume
+        let shouldContinue = self == .start || self == .resume
         return DryRunInfo(
-            changes: peers.filter { goesOn || $0.rolloutPhase == .waiting }.map {
+            changes: peers.filter { shouldContinue || $0.rolloutPhase == .waiting }.map {
                 PendingChange(
-                    goesOn ? .start : .stop, "peer/\($0.name)",
-                    "\($0.name) would \(goesOn ? "" : "not ")be upgraded")
+                    shouldContinue ? .start : .stop, "peer/\($0.name)",
+                    "\($0.name) would \(shouldContinue ? "" : "not ")be upgraded")
             })
     }
 

@@ -55,11 +55,11 @@ struct CheckIn: Sendable {
         }
     }
 
-    /// Returns when the stream closes or `goesOn` is false. Throws if a renewal is still pending,
+    /// Returns when the stream closes or `shouldContinue` is false. Throws if a renewal is still pending,
     /// unless the route has changed.
     private func renew(
         _ lease: Int64, through client: Upstream.Client,
-        while goesOn: @escaping @Sendable () -> Bool
+        while shouldContinue: @escaping @Sendable () -> Bool
     ) async throws {
         let isAnswered = Atomic(false)
         do {
@@ -71,7 +71,7 @@ struct CheckIn: Sendable {
                     try await send(lease, writer) {
                         isAnswered.load(ordering: .relaxed) || etcd.client !== client
                     }
-                } while goesOn()
+                } while shouldContinue()
                 throw CancellationError()
             } onResponse: { answers in
                 for try await answer in answers.messages {
