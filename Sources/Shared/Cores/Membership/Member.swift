@@ -15,12 +15,12 @@ public struct Member: Hashable, Sendable {
     /// `.zero` when healthy. If it has never responded, the time since it was first seen.
     public var unhealthyFor: Duration
     /// Its node has discarded its data and will never run it again.
-    public var isGivenUp: Bool
+    public var isAbandoned: Bool
 
     public init(
         id: UInt64, peer: PeerID?, isLearner: Bool = false, isLeader: Bool = false,
         isStarted: Bool = true, isHealthy: Bool = true, unhealthyFor: Duration = .zero,
-        isGivenUp: Bool = false
+        isAbandoned: Bool = false
     ) {
         self.id = id
         self.peer = peer
@@ -29,7 +29,7 @@ public struct Member: Hashable, Sendable {
         self.isStarted = isStarted
         self.isHealthy = isHealthy
         self.unhealthyFor = unhealthyFor
-        self.isGivenUp = isGivenUp
+        self.isAbandoned = isAbandoned
     }
 
     /// Whether this member may start on a node that reports running member `reported` (0 for none).

@@ -49,7 +49,7 @@ public struct MembershipPlan {
             )
         }
         guard roster.leader != nil else { return .wait("etcd currently has no leader") }
-        if let member = members.first(where: \.isGivenUp) {
+        if let member = members.first(where: \.isAbandoned) {
             return plan.remove(member, "the node has discarded its etcd data")
         }
         if !roster.dead.isEmpty { return plan.withDeadVoters() }

@@ -149,7 +149,7 @@ final class Session: Service {
     private var checkEvery: Duration { keptFor / 10 }
 
     /// Releases the session at `key` if it is unused and enough older sessions exist.
-    private func giveUpIfSpare(_ key: String, _ view: MirrorView) -> Bool {
+    private func releaseIfSpare(_ key: String, _ view: MirrorView) -> Bool {
         guard !isUsed, let own = view.values[key] else { return false }
         let older = Self.sessions(view).count { $0.createRevision < own.createRevision }
         guard older >= Self.standing(view).wanted else { return false }
@@ -200,7 +200,7 @@ final class Session: Service {
             group.addTask {
                 repeat {
                     try await self.clock.sleep(self.checkEvery)
-                } while !self.giveUpIfSpare(key, self.mirror.view)
+                } while !self.releaseIfSpare(key, self.mirror.view)
             }
             defer { group.cancelAll() }
             try await group.next()
@@ -213,7 +213,7 @@ final class Session: Service {
         var wasSeen = false
         for await view in mirror.changes() {
             let isHere = view.identity?.cluster == cluster
-            if wasSeen && !isHere || giveUpIfSpare(key, view) { return }
+            if wasSeen && !isHere || releaseIfSpare(key, view) { return }
             wasSeen = isHere
         }
     }

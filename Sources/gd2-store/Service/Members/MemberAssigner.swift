@@ -40,7 +40,7 @@ final class MemberAssigner: Sendable {
             let seen = liveness.of(peer)
             let isOwn = peer == node.own
             guard isOwn || seen.isReachable && member.mayRun(where: seen.member),
-                !member.isGivenUp
+                !member.isAbandoned
             else { continue }
             // A new member cannot start while the URL of another member is invalid.
             guard member.isStarted || invalid.allSatisfy({ $0 == member.id }) else { continue }

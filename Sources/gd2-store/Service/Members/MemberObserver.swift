@@ -45,7 +45,7 @@ final class MemberObserver: Sendable {
                 id: member.id, peer: peer, isLearner: member.isLearner,
                 isLeader: member.id == leader, isStarted: !member.name.isEmpty,
                 isHealthy: isHealthy, unhealthyFor: since[member.id].map { now - $0 } ?? .zero,
-                isGivenUp: peer.map { hasNothing(of: member, $0) } ?? false)
+                isAbandoned: peer.map { hasNothing(of: member, $0) } ?? false)
         }
         let ids = Set(listed.map(\.id))
         let known = since.filter { ids.contains($0.key) }

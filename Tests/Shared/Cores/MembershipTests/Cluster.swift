@@ -38,7 +38,7 @@ struct Cluster: CustomStringConvertible {
 
     /// Marks member `number` as one whose node has discarded its data.
     func givenUp(_ number: Int) -> Self {
-        dead(number, 0).member(number) { $0.isGivenUp = true }
+        dead(number, 0).member(number) { $0.isAbandoned = true }
     }
 
     func leaving(_ number: Int) -> Self { peer(number) { $0.isLeaving = true } }
