@@ -5,7 +5,7 @@ import RESTAPI
 
 struct WebCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "web", abstract: "Print a sign-in link for the web interface.",
+        commandName: "web", abstract: "Print a sign-in link for the web page.",
         discussion: """
             Example:
               glustercli web

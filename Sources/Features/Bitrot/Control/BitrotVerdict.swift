@@ -52,7 +52,11 @@ enum BitrotVerdict: Equatable {
             let versions = all.map(\.1.version)
             let newest = versions.max { $0.lexicographicallyPrecedes($1) }
             let current = others.count { !differs($0.1) && $0.1.version == newest }
-            if current >= needed, !corrupted.contains(where: { differs($0.1) }) { return nil }
+            if current >= needed {
+                guard corrupted.contains(where: { differs($0.1) }) else { return nil }
+                return "the corrupted fragments have different file names; "
+                    + "wait for the heal to finish"
+            }
             return "rebuilding the file needs \(needed) up-to-date fragments, "
                 + "but the other bricks have \(current); wait for the heal to finish"
         }

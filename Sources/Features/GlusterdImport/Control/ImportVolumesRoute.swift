@@ -72,8 +72,9 @@ enum ImportVolumesRoute {
         guard running.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "cannot import volumes: glusterd is running on \(VolumeCheck.list(running)); stop "
-                    + "it first (systemctl disable --now glusterd)"
+                "cannot import volumes: glusterd is running on \(VolumeCheck.list(running)); "
+                    + "stop it first with systemctl disable --now glusterd, which also stops its "
+                    + "bricks"
             )
         }
         if let unknown = names.first(where: { !cluster.names.contains($0) }) {

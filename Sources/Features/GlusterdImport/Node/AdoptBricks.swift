@@ -19,7 +19,8 @@ struct AdoptBricks: StepAction {
         guard isKept || !GlusterdProcess.isRunning() else {
             throw GD2Error(
                 .conflict,
-                "glusterd is running on \(host); stop it with systemctl disable --now glusterd")
+                "glusterd is running on \(host); stop it with systemctl disable --now glusterd, "
+                    + "which also stops its bricks")
         }
         for brick in step.arguments.bricks {
             try Self.check(brick.path, of: step.arguments.volume, on: host)

@@ -102,9 +102,9 @@ struct SavedVolume: Sendable {
         }) {
             throw GD2Error(
                 .conflict,
-                "cannot attach volume \(volume.name): its name is in use by volume \(other.name); "
-                    + "delete that volume, then attach this one by its ID (\(volume.id)) "
-                    + "instead of its name")
+                "cannot attach volume \(volume.name): its name is in use by volume "
+                    + "\(other.name); if you no longer need the files of the existing volume, "
+                    + "delete it, then run glustercli volume attach \(volume.id)")
         }
         let peers = try await core.allPeers()
         let losses = try losses(outside: peers, isAccepted: discardsData)

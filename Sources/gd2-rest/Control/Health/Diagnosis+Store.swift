@@ -82,8 +82,9 @@ extension Diagnosis {
             ? "check gd2-etcd on the only etcd voter (journalctl -u gd2-etcd); "
                 + "to find that node, run"
             : "bring the unreachable etcd voters back online; if they are permanently lost, the "
-                + "last resort is glustercli cluster recover, which makes this node the only "
-                + "voter (see docs/operators/recovery.md); to list the voters, run"
+                + "last resort is glustercli cluster recover, which loses any configuration "
+                + "changes that this node has not received (see docs/operators/recovery.md); to "
+                + "list the voters, run"
         return Finding(
             code: .noQuorum, severity: .error, object: .cluster,
             why:

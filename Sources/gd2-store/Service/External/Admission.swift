@@ -54,8 +54,9 @@ enum Admission: Hashable {
     private static func notCopied(_ node: Node) -> String {
         "cluster \(node.cluster) is stored in this node's local etcd, not in the external etcd; "
             + "copy the data to the external etcd first (see docs/operators/external-etcd.md). "
-            + "To discard the cluster instead, stop gd2-store and gd2-etcd, "
-            + "delete everything in \(node.stateDirectory), then start both services again"
+            + "To discard the cluster instead, stop gd2-store and gd2-etcd, delete everything in "
+            + "\(node.stateDirectory) (including any store snapshots), then start both services "
+            + "again"
     }
 
     private static func unknown(_ found: Found, _ node: Node) -> String {

@@ -145,9 +145,9 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
         case .lostIdentity(let directory, let trace):
             "\(directory)/identity.json is missing, but \(trace) shows that this node was "
                 + "already set up; restore the file from a backup. The file holds this node's "
-                + "peer ID, and with a new ID the node would no longer own its bricks. "
-                + "To start over as a new node, stop gd2-store and gd2-etcd, "
-                + "delete everything in \(directory), then start both services again"
+                + "peer ID, and with a new ID the node would no longer own its bricks. To start "
+                + "over as a new node, stop gd2-store and gd2-etcd, delete everything in "
+                + "\(directory) (including any store snapshots), then start both services again"
         case .invalidMemberURL(let peer, let url):
             "\(peer) has an invalid etcd peer URL \(url.debugDescription); correct the "
                 + "address or etcd-peer-address setting in gd2-store.toml on that node"

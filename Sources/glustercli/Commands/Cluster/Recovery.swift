@@ -14,9 +14,13 @@ struct Recovery {
         // Throws if recovery isn't possible, which avoids a pointless prompt.
         for note in try await common.client.dryRun(request).notes { writeError(note) }
         let source = snapshot.map { "snapshot \($0)" } ?? "this node's copy of the store"
+        let condition =
+            snapshot == nil
+            ? "the other etcd voters are permanently lost"
+            : "the other etcd voters are stopped or permanently lost"
         try common.confirm(
-            "Recover the cluster from \(source)? Any newer configuration changes "
-                + "will be lost. Continue only if the other etcd nodes are permanently gone."
+            "Recover the cluster from \(source)? Any newer configuration changes will be lost. "
+                + "Continue only if \(condition)."
         )
         let outcome = try await common.client.send(request).value
         try render(outcome, as: common.output, names: [outcome.message]) { outcome.message + "\n" }

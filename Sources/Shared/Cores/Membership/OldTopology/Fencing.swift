@@ -63,7 +63,7 @@ public struct Fencing: Hashable, Sendable {
                 let names = holders.map(\.name).joined(separator: ", ")
                 return
                     "\(names) \(holders.count == 1 ? "is" : "are") reachable, and --fence "
-                    + "applies only to unreachable nodes; retry without --fence"
+                    + "applies only to unreachable nodes; retry without --fence for \(names)"
             case .fencedElsewhere(let names):
                 return "\(names.joined(separator: ", ")) "
                     + "\(names.count == 1 ? "has" : "have") no bricks of this volume, "

@@ -48,7 +48,8 @@ struct VolumeRestartBricks: AsyncParsableCommand {
     }
 
     private static func prompt(_ name: String) -> String {
-        "Restart the bricks of volume \(name) now? Clients will get errors for a few seconds."
+        "Restart the bricks of volume \(name) now? Clients will get errors for a few seconds and "
+            + "lose their file locks."
     }
 
     private static func restart(_ name: String, _ common: CommonOptions, step: String? = nil)
