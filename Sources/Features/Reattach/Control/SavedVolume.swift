@@ -113,7 +113,7 @@ struct SavedVolume: Sendable {
         let purged = missing.filter { present.contains($0.peer) }.map(\.index)
         if !purged.isEmpty { volume.head.resetting = (volume.head.resetting ?? []) + purged }
         try await core.attach(volume, on: present, fence: fence, for: call)
-        let bricks = volume.topology.bricks.map(core.place)
+        let bricks = volume.topology.bricks.map(core.name(of:))
         return DryRunInfo(
             changes: [
                 PendingChange(

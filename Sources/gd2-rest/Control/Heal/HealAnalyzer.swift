@@ -120,7 +120,7 @@ struct HealAnalyzer {
         let blocked = accused.values.contains { bricks in
             set.allSatisfy { bricks.contains($0.index) || away.contains($0) || $0.isArbiter }
         }
-        let names = offline.map(\.1.name).joined(separator: ", ")
+        let names = offline.map(\.1.shownName).joined(separator: ", ")
         if blocked, !away.isEmpty {
             return "the newest copy is on an offline brick (\(names))"
         }

@@ -193,10 +193,9 @@ enum ShrinkRoutes {
         let (_, bricks) = try await starting(request, call, core)
         return DryRunInfo(
             changes: bricks.map { brick in
-                let place = core.place(of: brick)
-                return PendingChange(
-                    .start, "brick/\(place)",
-                    "the files on \(place) would be migrated to other bricks")
+                PendingChange(
+                    .start, "brick/\(core.place(of: brick))",
+                    "the files on \(core.name(of: brick)) would be migrated to other bricks")
             })
     }
 

@@ -31,10 +31,12 @@ struct RestartRoutes: Sendable {
 
     private var restart: FeatureRoute {
         API.restartBricks.change { call, core in
-            let places = try await waiting(restartable(call, core)).map(core.place)
+            let bricks = try await waiting(restartable(call, core))
             return DryRunInfo(
-                changes: places.map {
-                    PendingChange(.start, "brick/\($0)", "\($0) would be restarted")
+                changes: bricks.map {
+                    PendingChange(
+                        .start, "brick/\(core.place(of: $0))",
+                        "\(core.name(of: $0)) would be restarted")
                 })
         } answer: { call, core in
             let volume = try await restartable(call, core)

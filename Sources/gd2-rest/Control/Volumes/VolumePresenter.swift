@@ -19,6 +19,9 @@ struct VolumePresenter {
         let typed = volume.typedOptions
         info.typedOptions = typed.isEmpty ? nil : typed
         info.thinArbiter = volume.topology.thinArbiter.map(thinArbiter)
+        if volume.head.showsNodeNames == true, let brick = volume.topology.thinArbiter?.brick {
+            info.thinArbiter?.nodeName = state.peers[brick.peer]?.name
+        }
         info.metadata = volume.head.metadata
         info.capacity = volume.topology.capacity
         return info

@@ -18,10 +18,12 @@ struct ClusterRestarts: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let all = try await common.client.get(API.pendingRestarts())
+            let showsBricks = common.output == .table && !all.isEmpty
+            let names = BrickNames(showsBricks ? try await common.client.volumes() : [])
             try render(all, as: common.output, names: all.map(\.volume)) {
                 guard !all.isEmpty else { return "no bricks need a restart\n" }
                 let rows = all.flatMap { info in
-                    info.bricks.map {
+                    names.apply(to: info.bricks, at: \.self).map {
                         [info.volume, $0, info.automatic ? "automatically" : "manually"]
                     }
                 }

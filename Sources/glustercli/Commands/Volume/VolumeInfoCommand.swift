@@ -35,7 +35,8 @@ struct VolumeInfoCommand: AsyncParsableCommand {
         }
         if let arbiter = volume.thinArbiter {
             let whose = arbiter.peerID == nil ? " (outside this cluster)" : ""
-            lines.append("Thin-arbiter-path: \(arbiter.host):\(arbiter.path)\(whose)")
+            let host = arbiter.nodeName ?? arbiter.host
+            lines.append("Thin-arbiter-path: \(host):\(arbiter.path)\(whose)")
         }
         if !volume.options.isEmpty {
             lines.append("Options Reconfigured:")

@@ -97,6 +97,8 @@ public struct ThinArbiterInfo: Hashable, Sendable, Codable {
     public var path: String
     /// ID of the peer. Absent if the host is outside the cluster, so gd2 does not run the arbiter.
     public var peerID: String?
+    /// Name of the peer. Present if the volume was created with names rather than addresses.
+    public var nodeName: String?
 
     public init(host: String, path: String, peerID: String?) {
         self.host = host
@@ -107,6 +109,7 @@ public struct ThinArbiterInfo: Hashable, Sendable, Codable {
     enum CodingKeys: String, CodingKey {
         case host, path
         case peerID = "peer-id"
+        case nodeName = "node-name"
     }
 }
 

@@ -60,9 +60,9 @@ package enum HealAction: Equatable {
 
 extension HealAction {
     /// `usesGlfshealStatus` hides the reason why a brick is not connected.
-    package func operation(on name: String, usesGlfshealStatus: Bool = false) throws
-        -> ReportOperation
-    {
+    package func operation(
+        on name: String, names: BrickNames = BrickNames(), usesGlfshealStatus: Bool = false
+    ) throws -> ReportOperation {
         func shown(_ bricks: [BrickHealInfo]) -> [BrickHealInfo] {
             usesGlfshealStatus ? bricks.map(\.withGlfshealStatus) : bricks
         }
@@ -104,7 +104,9 @@ extension HealAction {
         case .splitBrains: return try list(API.splitBrainInfo(name), \.splitBrainListing)
         case .statistics:
             return try ReportOperation(reading: API.healStatistics(name)) { bricks in
-                Report(bricks, names: bricks.map(\.name), table: bricks.text)
+                Report(
+                    bricks, names: bricks.map(\.name),
+                    table: names.apply(to: bricks, at: \.name).text)
             }
         case .file(let file):
             return try heal(file, API.healFile(name, body: HealFileReq(path: file)), list: "info")

@@ -44,7 +44,9 @@ struct VolumeHeal: AsyncParsableCommand {
         try await running {
             if name == "all", try HealAction(action) == .summary { return try await showAll() }
             try checkVolumeName(name)
-            try await common.apply(HealAction(action).operation(on: name), change)
+            let parsed = try HealAction(action)
+            let names = parsed == .statistics ? try await common.brickNames(of: name) : BrickNames()
+            try await common.apply(parsed.operation(on: name, names: names), change)
         }
     }
 
