@@ -11,12 +11,15 @@ import Testing
         "said": "output", "shapes": "presenter", "shelf": "table", "silent": "unreachable",
         "somebody": "the name of the process or node", "told": "notified",
         "upkeep": "reconciler", "wish": "spec", "words": "arguments",
+        "book": "registry", "lack": "missing", "lacks": "missing", "mend": "repair",
+        "room": "capacity", "say": "print", "says": "reports", "seat": "subscription",
+        "tell": "notify", "telling": "notifying", "look": "check", "carry": "execute",
     ]
 
     /// Names that are part of the API, a setting or a protocol, and therefore cannot change.
     private static let fixedNames: Set<Substring> = [
         "heardMsAgo", "heardSecondsAgo", "metricsFolder", "pluginFolder", "xlatorFolder",
-        "silentNodesHeader", "silentPrograms", "votersSilent", "EventNews",
+        "silentNodesHeader", "silentPrograms", "votersSilent", "EventNews", "AuthorityLackInfo",
     ]
 
     /// Words that are such a name on their own, and the files that use it.
@@ -57,7 +60,9 @@ import Testing
     }
 
     private static func parts(of name: Substring) -> [String] {
-        name.reduce(into: "") { $0 += $1.isUppercase ? " " + $1.lowercased() : String($1) }
-            .split(separator: " ").map(String.init)
+        name.replacing("ookUp", with: "ookup").reduce(into: "") {
+            $0 += $1.isUppercase ? " " + $1.lowercased() : String($1)
+        }
+        .split(separator: " ").map(String.init)
     }
 }

@@ -6,7 +6,7 @@ import { open } from "../widgets/change.js";
 
 const pathOf = device =>
   at`devices/${device["peer-name"]}` + device.device.split("/").map(encodeURIComponent).join("/");
-const wordsOf = device => [device["peer-name"], device.device];
+const argumentsOf = device => [device["peer-name"], device.device];
 const isDisk = path => /^\/+dev\//.test(path.trim());
 
 const pathField = label => ({
@@ -55,7 +55,7 @@ function edit(device, body) {
     body,
     danger: body.state === "failed" && device.device,
     done: "The changes were saved.",
-    command: command("device edit", wordsOf(device), { ...body, tags: body.tags && (body.tags.join(",") || ",") }),
+    command: command("device edit", argumentsOf(device), { ...body, tags: body.tags && (body.tags.join(",") || ",") }),
   };
 }
 
@@ -107,7 +107,7 @@ export async function replaceDevice(old) {
             path: "device-moves",
             body: { peer: node, device: old.device, to: path },
             danger: old.device,
-            command: command("device replace", [...wordsOf(old), path]),
+            command: command("device replace", [...argumentsOf(old), path]),
             done: `The bricks are moving. When they have all moved, remove ${old.device} on this page.`,
           },
         ],
@@ -137,7 +137,7 @@ export function evacuate(device) {
       method: "POST",
       path: "device-moves",
       body: { peer: device["peer-name"], device: device.device, fence: parseList(values.fence) },
-      command: command("device evacuate", wordsOf(device), { fence: parseList(values.fence) }),
+      command: command("device evacuate", argumentsOf(device), { fence: parseList(values.fence) }),
       danger: device.device,
       done: "The bricks are moving.",
     }),
@@ -152,7 +152,7 @@ export function removeDevice(device) {
     request: () => ({
       method: "DELETE",
       path: pathOf(device),
-      command: command("device remove", wordsOf(device)),
+      command: command("device remove", argumentsOf(device)),
       danger: device.device,
       done: "The device was removed.",
     }),

@@ -41,7 +41,7 @@ function setsOf(volume, peers) {
 
 export function picture(volume, peers) {
   const sets = setsOf(volume, peers),
-    isWell = set => set.bricks.every(brick => brick.state === "online");
+    isHealthy = set => set.bricks.every(brick => brick.state === "online");
   const nodes = [...new Map(sets.flatMap(set => set.bricks).map(brick => [brick.node, brick])).values()].sort(
     (one, other) => `${one.zone} ${one.node}`.localeCompare(`${other.zone} ${other.node}`, "en", { numeric: true }),
   );
@@ -49,7 +49,7 @@ export function picture(volume, peers) {
   const shown =
     sets.length <= SETS_SHOWN || expandedVolume === volume.id
       ? sets
-      : [...sets.filter(set => !isWell(set)), ...sets.filter(isWell)].slice(0, SETS_SHOWN);
+      : [...sets.filter(set => !isHealthy(set)), ...sets.filter(isHealthy)].slice(0, SETS_SHOWN);
   return [
     h(
       ".picture",
