@@ -77,7 +77,7 @@ package struct SystemMounts: MountHost {
         var status = statfs()
         try directory.succeeded(fstatfs(directory.descriptor, &status), "statfs")
         guard status.f_type == Self.fuseType else {
-            throw ClaimError(.unavailable, "\(label) is not mounted at \(point)")
+            throw ClaimError(.unavailable, "the volume is not mounted at \(point)")
         }
         return directory
     }

@@ -11,7 +11,7 @@ struct UserCreate: AsyncParsableCommand {
               glustercli user create prometheus --role viewer
               glustercli user create ann --role operator --volume 'web-*'
             A viewer can only read. An operator can also start, stop, tune and heal volumes. An \
-            admin can do everything.
+            admin can do everything. The provisioner role is for Docker and Kubernetes plugins.
             """)
     @OptionGroup var user: UserOptions
 
