@@ -6,7 +6,7 @@ import RESTAPI
 
 struct BackupCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "backup", abstract: "Back up volumes and the store with restic.",
+        commandName: "backup", abstract: "Back up volumes and the configuration store with restic.",
         discussion: """
             Example:
               glustercli backup target add offsite s3:https://s3.example.net/gluster \
@@ -76,7 +76,9 @@ struct BackupJobOptions: ParsableArguments {
 /// The arguments that a backup and a drill share.
 struct BackupStartOptions: ParsableArguments {
     @OptionGroup var subject: BackupSubject
-    @Option(help: "The target (required if there are several).", completion: .backupTargets)
+    @Option(
+        help: "The backup target (required if more than one is configured).",
+        completion: .backupTargets)
     var target: String?
     @OptionGroup var bandwidth: BackupLimitOption
 
@@ -89,10 +91,10 @@ struct BackupStartOptions: ParsableArguments {
 
 struct BackupCreate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "create", abstract: "Back up a volume or the store now.",
+        commandName: "create", abstract: "Back up a volume or the configuration store now.",
         discussion: """
             Example: glustercli backup create gv0 --target offsite --limit 10M
-            The backup reads a temporary snapshot if the volume supports snapshots.
+            If the volume supports snapshots, the backup is made from a temporary snapshot.
             """)
 
     @OptionGroup var common: CommonOptions

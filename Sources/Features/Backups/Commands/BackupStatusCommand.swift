@@ -20,7 +20,7 @@ struct BackupStatusCommand: AsyncParsableCommand {
             try render(all, as: common.output, names: all.map(\.subject)) {
                 guard !all.isEmpty else {
                     return "no backups of \(volume.map { "volume \($0)" } ?? "existing volumes"); "
-                        + "for those of deleted volumes or other clusters, run "
+                        + "to list backups of deleted volumes or other clusters, run "
                         + "glustercli backup list TARGET\n"
                 }
                 return all.map(\.details).joined(separator: "\n")
@@ -34,7 +34,8 @@ struct BackupList: AsyncParsableCommand {
         commandName: "list", abstract: "List the backups in a target.",
         discussion: """
             Example: glustercli backup list offsite gv0
-            ORIGIN distinguishes volumes that have the same name, such as in different clusters.
+            The ORIGIN column distinguishes volumes that have the same name, for example in \
+            different clusters.
             """)
 
     @OptionGroup var common: CommonOptions

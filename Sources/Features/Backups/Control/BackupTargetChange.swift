@@ -60,7 +60,7 @@ struct BackupTargetChange {
             if target.hostKeys == nil, let fingerprint = report.fingerprint {
                 notes.append(
                     "the server's SSH host key is \(fingerprint); "
-                        + "verify it against the key's fingerprint on the server")
+                        + "check on the server that this fingerprint is correct")
             }
             guard let repository = report.repository else { return }
             guard isNew || repository == target.repository else { throw other(on: first) }
@@ -99,8 +99,8 @@ struct BackupTargetChange {
     private func other(on node: PeerID) -> GD2Error {
         GD2Error(
             .conflict,
-            "on \(core.peerName(node)), \(target.url) contains a different repository "
-                + "than the target's; all nodes that use a target must see the same repository")
+            "\(core.peerName(node)) found a different repository at \(target.url) than expected; "
+                + "all nodes that use this backup target must see the same repository")
     }
 
     private mutating func describe(_ report: BackupReport, on node: PeerID, isDryRun: Bool) {
@@ -202,7 +202,7 @@ struct BackupTargetChange {
             "each credential must be at most 16 KiB and must not contain NUL bytes")
         try require(
             location.kind != .directory || !target.nodes.isEmpty,
-            "a directory target needs at least one node")
+            "a directory target needs at least one node that can access the directory (--nodes)")
     }
 
     private func require(_ condition: Bool, _ cause: String) throws(GD2Error) {

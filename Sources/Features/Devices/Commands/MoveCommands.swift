@@ -199,8 +199,8 @@ struct DeviceBalance: AsyncParsableCommand {
         discussion: """
             Example: glustercli device rebalance --dry-run
             Usage is the percentage of a device that is allocated to bricks. A brick is moved only \
-            if the destination's usage after the move is at least 10 points lower than the \
-            source's usage before the move.
+            if the destination would still be at least 10 percentage points below the source's \
+            current usage.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -229,7 +229,7 @@ struct DeviceMoves: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Flag(help: "Cancel pending moves. Devices that were being evacuated stay disabled.")
+    @Flag(help: "Cancel pending moves. Partly evacuated devices stay disabled for new bricks.")
     var stop = false
 
     func run() async throws {

@@ -87,12 +87,12 @@ struct DeviceHealth {
     }
 
     private func failureAdvice() -> Advice {
-        let mount = "mount or attach the disk"
+        let mount = "reconnect or remount the disk"
         let moves = evacuation(as: .failed)
         if let move = moves.first(where: { $0.to == nil }) {
             return (
-                "\(mount), because its brick of volume \(move.volume.name) cannot be rebuilt "
-                    + "on another device (\(move.blocker ?? "")); then check the device",
+                "the brick of volume \(move.volume.name) cannot be rebuilt on another device "
+                    + "(\(move.blocker ?? "")); \(mount), then check the device",
                 showCommand
             )
         }
@@ -118,8 +118,9 @@ struct DeviceHealth {
     private func spaceAdvice() async -> Advice {
         if let volume = await largestInTrash() {
             return (
-                "delete the former bricks of volume \(volume.name) from the trash, unless you "
-                    + "still need their files", "glustercli trash empty \(volume.id)"
+                "old bricks of volume \(volume.name) are using space in the trash; "
+                    + "if you no longer need their files, run",
+                "glustercli trash empty \(volume.id)"
             )
         }
         // A move helps only if the target stays below the threshold even when its bricks fill up.

@@ -261,8 +261,8 @@ extension FormerSurvey {
             throw GD2Error(
                 .conflict,
                 "cannot evacuate or remove device \(entry.name): "
-                    + "it has a brick of volume \(volume.name) that has been missing from the "
-                    + "cluster configuration since the configuration was restored; "
+                    + "the cluster configuration was restored from a backup that does not "
+                    + "include this device's brick of volume \(volume.name); "
                     + "first run glustercli volume attach \(volume.name)"
             )
         }

@@ -50,7 +50,8 @@ enum ExportHealth {
                     code: "GATEWAY_DOWN", isError: true, volume: $0,
                     why: "gateway \(name) is not active on any reachable node: "
                         + "\(state.summary(core))",
-                    next: "check the gateway's nodes, and fix at least one of them", command: show)
+                    next: "the gateway needs at least one healthy node; to check its nodes, run",
+                    command: show)
             }
         }
         let failed = state.active.flatMap { state.reports[$0]?.failedExports } ?? [:]
@@ -69,7 +70,7 @@ enum ExportHealth {
             FeatureFinding(
                 code: "GATEWAY_DEGRADED", isError: false, volume: $0,
                 why: "gateway \(name) is degraded: " + unfit.map(\.summary).joined(separator: ", "),
-                next: "check these nodes, which cannot take over until they are fixed",
+                next: "fix the listed nodes so that the gateway can fail over to them",
                 command: show)
         }
     }
@@ -83,8 +84,8 @@ enum ExportHealth {
                 code: "FAILOVER_SLOW", isError: false, volume: volume.name,
                 why: "the volume's TCP timeouts are too long, "
                     + "so NFS and SMB clients can stall when a node fails",
-                next: "shorten the timeouts with this command, "
-                    + "then move each gateway to another node to apply the new timeouts",
+                next: "shorten the timeouts with this command; to apply them, "
+                    + "move each gateway to another node (glustercli gateway move)",
                 command: "glustercli volume set \(volume.name) " + pairs.joined(separator: " "))
         ]
     }

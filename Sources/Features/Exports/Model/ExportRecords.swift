@@ -137,7 +137,10 @@ package struct ExportRecords: Hashable, Sendable {
         {
             let text = Data(settings[key, default: ""].utf8)
             guard let value = try? JSONDecoder().decode(Value.self, from: text), isValid(value)
-            else { throw GD2Error(.internal, "store record exports/\(key) is damaged") }
+            else {
+                throw GD2Error(
+                    .internal, "the export configuration in etcd (exports/\(key)) is damaged")
+            }
             return value
         }
         for key in settings.keys.sorted() {

@@ -35,12 +35,13 @@ struct VolumeAttach: AsyncParsableCommand {
 struct VolumeAbandon: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "abandon",
-        abstract: "After restoring the store (etcd), discard bricks added since the backup.",
+        abstract: "Discard a volume's bricks that are missing from a restored store (etcd) backup.",
         discussion: """
             Example: glustercli volume abandon gv0 --discard-data
-            The volume keeps the bricks that it had at the time of the backup. A volume that is \
-            not in the backup is treated as deleted. Discarded bricks go to the trash if gd2 \
-            created them; otherwise, their files stay on disk.
+            Use this command after you restore the store (the cluster configuration) from a \
+            backup. Bricks that were added to the volume after the backup are discarded. If the \
+            whole volume is not in the backup, it is treated as deleted. Discarded bricks go \
+            to the trash if gd2 created them; otherwise, their files stay on disk.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -55,8 +56,9 @@ struct VolumeAbandon: AsyncParsableCommand {
             guard discard.discardData else {
                 throw GD2Error(
                     .invalid,
-                    "cannot abandon volume \(name) without --discard-data; "
-                        + "to keep its files instead, run glustercli volume attach \(name)")
+                    "cannot abandon volume \(name) without --discard-data: "
+                        + "bricks added since the store (etcd) was backed up would be discarded; "
+                        + "to keep them, run glustercli volume attach \(name)")
             }
             try await common.confirmLoss(of: request, if: discard.discardData)
             try await common.change(request)

@@ -63,14 +63,14 @@ public enum ReductionError: Error, Equatable, CustomStringConvertible {
         case .noBricks: "specify the bricks to remove"
         case .twice(let path): "\(path) is listed more than once"
         case .allBricks:
-            "the volume would have no bricks left; to remove all of them, stop the volume and "
-                + "delete it (glustercli volume delete)"
+            "the volume would have no bricks left; to delete the whole volume, stop it and "
+                + "run glustercli volume delete"
         case .partOfSet(let set, let lost, let size, let isReplicated):
             "you listed only \(lost) of the \(size) bricks in "
                 + "\(isReplicated ? "replica" : "disperse") set \(set + 1); "
                 + "list all \(size) bricks to remove the whole set"
                 + (isReplicated ? ", or specify a lower replica count" : "")
-        case .noCopies: "only replicate volumes have a replica count"
+        case .noCopies: "a replica count can be specified only for a replicated volume"
         case .thinArbiter: "the replica count of a volume with a thin arbiter cannot be reduced"
         case .copies(let size, let present):
             "the new replica count (\(size)) must be lower than the current one (\(present)) and "

@@ -66,7 +66,7 @@ struct VolumeRules {
         let entries = table.entries(of: key)
         guard entries.count > 1, OptionSpecials.kinds[key] == nil else { return nil }
         let refusing = entries.first { has($0.xlator) && $0.kind.canonical(value) == nil }
-        return refusing.map { "\($0.xlator) requires \($0.kind.expectation)" }
+        return refusing.map { "the \($0.xlator) translator requires \($0.kind.expectation)" }
     }
 
     /// Whether the volume's graphs have such an xlator.
@@ -133,7 +133,8 @@ struct VolumeRules {
         case "features.trash-dir" where !isOn("features.trash"):
             "the trash is disabled; set features.trash to on first"
         case "performance.read-after-open" where isOn("server.root-squash"):
-            "server.root-squash is on and depends on this option; turn off server.root-squash first"
+            "this option cannot be changed while server.root-squash is on; "
+                + "turn off server.root-squash first"
         case "features.worm" where isOn(key) && isOn("features.read-only"):
             "features.read-only is on and conflicts with this option; "
                 + "turn off features.read-only first"

@@ -25,10 +25,10 @@ struct DaemonCall: Sendable {
     static func texts(of reply: Message.Reply) throws(GD2Error) -> [String: String] {
         switch reply {
         case .failed:
-            throw GD2Error(.unavailable, "the process is still starting; try again")
+            throw GD2Error(.unavailable, "the GlusterFS process is still starting; try again")
         case .success(let body):
             guard let answer = try? BrickOperation.answer(body) else {
-                throw GD2Error(.internal, "the process did not recognize the request")
+                throw GD2Error(.internal, "the GlusterFS process did not recognize the request")
             }
             guard answer.result == 0 else {
                 // A self-heal daemon gives a reason for each brick (afr-self-heald.c, `afr_xl_op`).

@@ -42,7 +42,8 @@ struct EventRoutes: Sendable {
     }
 
     private static func unknown(_ id: String) -> GD2Error {
-        GD2Error(.notFound, "event \(id) is no longer available; omit the \"after\" parameter")
+        GD2Error(
+            .notFound, "event \(id) is no longer available; retry without the \"after\" parameter")
     }
 
     /// Streams server-sent events (https://html.spec.whatwg.org/multipage/server-sent-events.html).

@@ -41,9 +41,9 @@ extension Diagnosis {
             code: .peerUnreachable, severity: .error, object: .node(name),
             why: outage.summary(of: name) + cause,
             next:
-                "check the node, its gd2-store service and TCP port 24008; if the node is "
-                + "permanently lost, use glustercli peer replace \(name) NEW-NODE; to see "
-                + "all nodes, run",
+                "check that the node is up, gd2-store is running and TCP port 24008 is open. "
+                + "If the node is permanently lost, use "
+                + "glustercli peer replace \(name) NEW-NODE. To see all nodes, run",
             command: "glustercli peer status")
     }
 
@@ -77,8 +77,8 @@ extension Diagnosis {
         Finding(
             code: .nodeUnreported, severity: .warning, object: .node(node.name),
             why: "cannot check the node's settings, certificates and etcd: \(node.unreported)",
-            next: "the node may be busy; if this persists, check gd2-store on that node; "
-                + "to try again, run",
+            next: "the node may be busy; if the problem persists, check gd2-store on "
+                + "\(node.name). To repeat the check, run",
             command: "glustercli doctor")
     }
 
@@ -170,8 +170,8 @@ extension Diagnosis {
             code: .authorityEnds, severity: .warning, object: .cluster,
             why:
                 "the cluster's \"\(authority.use)\" CA "
-                + "\(Self.expiry(inSeconds: authority.expires - now)), along with all "
-                + "certificates that it issued",
+                + "\(Self.expiry(inSeconds: authority.expires - now)); when a CA expires, "
+                + "all certificates that it issued become invalid",
             next: "to replace the cluster's CAs without downtime, run",
             command: "glustercli cluster ca rotate")
     }
@@ -181,9 +181,9 @@ extension Diagnosis {
         return Finding(
             code: .removedPeerHasKeys, severity: .warning, object: .node(removed.name),
             why:
-                "the node was removed, but its disk may still contain the cluster's CA keys, "
-                + "which give access to etcd on TCP port 2380 until the CAs are rotated; "
-                + "\(removed.why)\(waiting)",
+                "the node was removed, but its disk may still contain the cluster's CA keys. "
+                + "Anyone with these keys can access etcd (TCP port 2380) until the CAs are "
+                + "rotated. Status: \(removed.why)\(waiting)",
             next: waiting.isEmpty
                 ? "wait for the CA rotation, or start it now with glustercli cluster ca rotate; "
                     + "to check progress, run"
@@ -231,7 +231,8 @@ extension Diagnosis {
             code: .leftToClean, severity: .warning, object: .node(node.name),
             why: "gd2 cannot clean up these leftover bricks until the node is back online: \(text)",
             next:
-                "start the node, or remove it if it is permanently lost; to check its status, run",
+                "start the node or, if it is permanently lost, remove it from the cluster; "
+                + "to check its status, run",
             command: "glustercli peer status")
     }
 
@@ -265,8 +266,8 @@ extension Diagnosis {
             why:
                 "the node has no address in "
                 + "\(node.missingNetworks.count == 1 ? "network" : "networks") \(names); "
-                + "clients in that network are given the node's first listed address "
-                + "instead, and may be unable to reach it",
+                + "clients in that network will try the node's first listed address, "
+                + "which they may be unable to reach",
             next:
                 "assign the node an address in that network, or correct the network's subnets; to "
                 + "see the subnets, run",
@@ -280,13 +281,13 @@ extension Diagnosis {
         return Finding(
             code: .peerFenced, severity: .warning, object: .node(node.name),
             why:
-                "these volumes were changed while the node was fenced (declared down with "
-                + "--fence), so clients must not use the node until it has the new "
-                + "configuration: \(text)",
+                "the node was fenced (declared down with --fence) and missed changes to these "
+                + "volumes: \(text). Clients must not use the node until its "
+                + "configuration is up to date",
             next:
-                "start the node only when it can reach the other nodes, so that it catches up "
-                + "automatically; if the node is permanently lost, remove it; for details, "
-                + "run",
+                "before you start the node, make sure that it can reach the other nodes to "
+                + "update its configuration. If the node is permanently lost, remove it. "
+                + "For details, run",
             command: "glustercli peer show \(node.name)")
     }
 }

@@ -85,7 +85,8 @@ struct CheckIn: Sendable {
         }
         guard isAnswered.load(ordering: .relaxed) else {
             throw RPCError(
-                code: .notFound, message: "this node's heartbeat lease in the store has expired")
+                code: .notFound,
+                message: "this node's etcd lease expired because no heartbeat arrived in time")
         }
     }
 

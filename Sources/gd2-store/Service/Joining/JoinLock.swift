@@ -18,7 +18,7 @@ final class JoinLock: Sendable {
     /// The code is not `unavailable`, which callers treat as a failed connection.
     static let busy = GD2Error(
         .conflict,
-        "another join is in progress on the new node or on the cluster node that is adding it; "
+        "one of the two nodes is already joining a cluster or adding another node; "
             + "try again in a moment", because: .busy)
 
     var hasJoined: Bool { state.withLock { $0 == .joined } }

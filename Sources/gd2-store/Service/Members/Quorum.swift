@@ -13,9 +13,9 @@ struct Quorum: Sendable {
         guard !state.isExternal else {
             let names = peers.otherVoters.map(peers.name)
             return
-                "cannot connect to the external etcd through any of the nodes that have "
-                + "etcd-endpoints set: "
-                + "\(names.sorted().joined(separator: ", "))"
+                "cannot connect to the external etcd through any of these nodes: "
+                + "\(names.sorted().joined(separator: ", ")) "
+                + "(only nodes with the etcd-endpoints setting connect to etcd directly)"
         }
         let isMember = peers.isMember(peers.own)
         guard voters.count > 1 || !isMember else {

@@ -115,9 +115,10 @@ final class Upstream: Service, StoreRoute {
             throw RPCError(
                 code: .unavailable,
                 message:
-                    "this node can reach only an outdated copy of the store (epoch "
-                    + "\(found), expected \(wanted)). The store has since been recovered, "
-                    + "restored or moved; check the connection to the other nodes"
+                    "this node can reach only an outdated copy of the store (etcd), from before "
+                    + "the store was recovered, restored or moved "
+                    + "(epoch \(found), expected \(wanted)); "
+                    + "check the connection to the other nodes"
             )
         }
     }
