@@ -32,7 +32,7 @@ struct NodeService: CSINode.SimpleServiceProtocol {
         try await serving(context, log) {
             let target = try required(request.targetPath, "the target path")
             guard request.hasCapability else {
-                throw ClaimError(.invalid, "the volume capability is missing")
+                throw ClaimError(.invalid, "the volume capability is missing from the request")
             }
             var options = try MountOptions(request.capability)
             if request.readonly { options.flags.insert("ro") }

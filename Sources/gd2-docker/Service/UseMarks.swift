@@ -54,7 +54,8 @@ struct UseMarks: Sendable {
             guard Self.isUnwritable(error) else { throw error }
             throw ClaimError(
                 .refused,
-                "the volume is full or read-only, so gd2 cannot check whether other hosts use it")
+                "cannot check whether other hosts use the volume: "
+                    + "the check needs to write to the volume, which is full or read-only")
         }
     }
 

@@ -108,8 +108,8 @@ struct GlusterPeers {
         }
         if isSettled { return }
         writeError(
-            "warning: the configuration store (etcd) is still being extended to more nodes "
-                + "and may not tolerate a node failure yet; see glustercli cluster status")
+            "warning: gd2 is still adding nodes to its configuration store (etcd), "
+                + "which may not tolerate a node failure yet; see glustercli cluster status")
     }
 
     static func probeRefusal(_ error: GD2Error, host: String) -> Refusal {

@@ -37,7 +37,7 @@ extension API {
         "Stop backing up a volume or the configuration store to a target. The backups are kept.",
         query: [
             .text("volume", "Name of the volume."),
-            .text("store", "`true` selects the store instead of a volume."),
+            .text("store", "If `true`, stop backing up the configuration store, not a volume."),
         ], status: [204])
 
     public static let volumeBackupStatus = APIRoute<String, Void, [BackupStatus]>(
@@ -52,7 +52,7 @@ extension API {
         defaultBody: BackupStartReq(), status: [202], access: RouteAccess(.operator))
     public static let volumeBackupDrill = APIRoute<String, BackupStartReq, BackupJobInfo>(
         "VolumeBackupDrill", .post, "/v1/volumes/{volume}/backup-drills",
-        "Start a drill, which restores and compares a sample of the last good backup.",
+        "Start a drill (test restore) that verifies sample files from the last good backup.",
         defaultBody: BackupStartReq(), status: [202], access: RouteAccess(.operator))
     public static let storeBackupCreate = APIRoute<Void, BackupStartReq, BackupJobInfo>(
         "StoreBackupCreate", .post, "/v1/cluster/backups",

@@ -17,9 +17,9 @@ struct BackupRestore: AsyncParsableCommand {
             By default, nothing is overwritten. If the file or directory exists, it is restored as \
             NAME.restored-TIME. Without --path, all files are restored into /restored-TIME, or \
             into the volume's root if the volume is empty. If the volume does not exist, it is \
-            created with the saved layout, options and quota. With --store, the snapshot of the \
-            configuration store is only copied to an etcd voter node. To apply it, run glustercli \
-            cluster snapshot restore.
+            created with the saved layout, options and quota. With --store, the backup of the \
+            configuration store is copied to a node that runs etcd, but is not applied. To apply \
+            it, run glustercli cluster snapshot restore.
             """)
 
     @OptionGroup var common: CommonOptions
@@ -41,7 +41,7 @@ struct BackupRestore: AsyncParsableCommand {
     var bricks: [String] = []
     @Option(
         help: ArgumentHelp(
-            "Create a volume of this size on devices, such as 100G "
+            "The size of a new volume, such as 100G; its bricks are created on managed devices "
                 + "(default: the size saved in the backup)."),
         transform: { try SizeArgument($0).bytes })
     var size: UInt64?

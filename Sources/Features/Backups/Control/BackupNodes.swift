@@ -26,9 +26,9 @@ struct BackupNodes {
         guard !voters.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "this job must run on an etcd voter, but target \(target.name) is limited to "
-                    + "nodes that are not voters; run glustercli backup target set "
-                    + "\(target.name) --nodes with a list that includes a voter"
+                "only a voting etcd member can back up or restore the store, "
+                    + "but none is allowed to use target \(target.name); include one in the "
+                    + "target's nodes (glustercli backup target set \(target.name) --nodes NODES)"
             )
         }
         return try await first(of: voters, preferring: [])

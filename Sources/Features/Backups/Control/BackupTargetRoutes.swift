@@ -95,7 +95,8 @@ enum BackupTargetRoutes {
         return (
             run,
             isHeld
-                ? ["if a volume's last drill (test restore) failed, all its backups are kept"] : []
+                ? ["expired backups are kept for volumes whose last drill (test restore) failed"]
+                : []
         )
     }
 
@@ -113,7 +114,7 @@ enum BackupTargetRoutes {
         where plan.target == name && plan.schedule != nil {
             throw GD2Error(
                 .conflict,
-                "\(refusal): \(volume.backupSubject) still has backups scheduled to it; "
+                "\(refusal): the backup schedule of \(volume.backupSubject) still uses it; "
                     + "run glustercli backup unschedule "
                     + "\(volume?.name.description ?? "--store") --target \(name)")
         }

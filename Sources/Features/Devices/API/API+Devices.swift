@@ -6,7 +6,8 @@ extension API {
     public static let devicesInPeer = APIRoute<String, Void, [DeviceInfo]>(
         "DevicesInPeer", .get, "/v1/devices/{peer}", "List the devices of a node.")
     public static let deviceInfo = APIRoute<(String, String), Void, [DeviceInfo]>(
-        "DeviceInfo", .get, "/v1/devices/{peer}/**", "Get a device, as a list with one element.")
+        "DeviceInfo", .get, "/v1/devices/{peer}/**",
+        "Get a device. The response is an array with one element.")
     public static let diskList = APIRoute<String, Void, [String]>(
         "DiskList", .get, "/v1/disks/{peer}",
         "List the disks (not partitions) in a `/dev` subdirectory of a node.",
@@ -29,7 +30,7 @@ extension API {
         "CapacityLimitList", .get, "/v1/capacity-limits", "List capacity limits.")
     public static let capacityLimitSet = APIRoute<Void, CapacityLimit, Void>(
         "CapacityLimitSet", .post, "/v1/capacity-limits",
-        "Set a capacity limit for a volume name or pattern.")
+        "Limit the total size or number of the volumes that match a name or pattern.")
     public static let capacityLimitDelete = APIRoute<String, Void, Void>(
         "CapacityLimitDelete", .delete, "/v1/capacity-limits/{volumes}", "Delete a capacity limit.")
     public static let trashList = APIRoute<Void, Void, TrashInfo>(

@@ -176,7 +176,7 @@ class Ganesha(Server):
         # Export 0 is the root of the pseudo file system.
         served = {export[0] for export in self._call("ExportMgr", "exportmgr", "ShowExports")[1]} - {0}
         if not served <= set(config.exports_for("nfs")):
-            raise host.Failure("the server is still serving a deleted export")
+            raise host.Failure("the NFS server is still serving a deleted export")
         return served
 
     def take_over(self, shared: str) -> None:

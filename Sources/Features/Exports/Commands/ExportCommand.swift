@@ -140,7 +140,7 @@ struct ExportSet: AsyncParsableCommand {
             if allUsers { options.users = [] }
             if allClients { options.clients = [] }
             guard options != ExportOptions() else {
-                throw GD2Error(.invalid, "pass an option to change, such as --read-only")
+                throw GD2Error(.invalid, "nothing to change; specify an option such as --read-only")
             }
             try await ExportCommand.apply(
                 API.exportEdit(name, body: options), "changed", common, change)

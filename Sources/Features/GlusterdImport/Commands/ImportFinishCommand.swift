@@ -5,7 +5,7 @@ import RESTAPI
 
 struct ImportFinishCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "finish", abstract: "Finish the import and make it permanent.",
+        commandName: "finish", abstract: "Make the migration from glusterd permanent.",
         discussion: """
             Example:
               glustercli import finish

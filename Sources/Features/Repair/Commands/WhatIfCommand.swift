@@ -11,7 +11,7 @@ struct WhatIfCommand: AsyncParsableCommand {
               glustercli what-if node h2
               glustercli what-if zone east
               glustercli what-if device h2 /dev/sdb
-            The result includes the effect of current failures. Nothing is changed.
+            The failure is only simulated. Existing failures are taken into account.
             """,
         subcommands: [WhatIfNode.self, WhatIfZone.self, WhatIfDevice.self])
 }

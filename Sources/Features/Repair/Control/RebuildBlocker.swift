@@ -89,7 +89,7 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
 
     static func notOnDevice(_ volume: VolumeName) -> Self {
         Self(
-            .manual, "a brick of volume \(volume) is not on a device that gd2 manages",
+            .manual, "a failed brick of volume \(volume) is not on a device that gd2 manages",
             next: "check which brick is offline, then replace it manually",
             command: "volume status \(volume)")
     }
@@ -97,10 +97,11 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func unconfirmedWrites(_ volume: VolumeName) -> Self {
         Self(
             .manual,
-            "volume \(volume) has a write quorum of one brick, so a failed brick may have "
-                + "the only copy of some changes",
-            next: "bring the failed brick back online, or discard those changes by evacuating "
-                + "its device (glustercli device evacuate with --failed); to find the brick, run",
+            "volume \(volume) accepts writes with only one replica online, "
+                + "so a failed brick may have the only copy of some changes",
+            next: "bring the failed brick back online, or run glustercli device evacuate with "
+                + "--failed, which loses any changes that only this brick has; "
+                + "to find the brick, run",
             command: "volume status \(volume)")
     }
 
@@ -108,7 +109,8 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func otherBrick(_ name: String, _ state: String, _ volume: VolumeName) -> Self {
         Self(
             .manual,
-            "in volume \(volume), brick \(name) (another replica of the failed brick) \(state)",
+            "a failed brick of volume \(volume) cannot be rebuilt automatically "
+                + "because its replica \(name) \(state)",
             next: "check for offline bricks, bring them back online and wait for them to heal",
             command: "volume status \(volume)")
     }
@@ -125,16 +127,18 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             .fence,
             "several nodes of the same volume are down (\(nodes.joined(separator: ", "))), "
                 + "but automatic repair can handle only one failed node per volume",
-            next: "bring the nodes back online, or power them off and replace their bricks "
-                + "(glustercli device evacuate NODE, with one --fence HOST per failed node); "
-                + "to list the nodes, run",
+            next: "bring the nodes back online, or power them off and rebuild their bricks "
+                + "elsewhere with glustercli device evacuate NODE (add --fence HOST for each node "
+                + "that is off); to see which nodes are down, run",
             command: "peer status")
     }
 
     /// `evidence` follows the node's name, such as "still responds at 10.0.0.3".
     static func mayBeRunning(_ node: String, _ evidence: String) -> Self {
         Self(
-            .fence, "node \(node) \(evidence), so its bricks may be serving clients",
+            .fence,
+            "node \(node) seems to have failed but \(evidence), "
+                + "so its bricks may be serving clients",
             next: "check that gd2 is running and reachable on \(node), or power the node off",
             command: "peer show \(node.shellWord)")
     }

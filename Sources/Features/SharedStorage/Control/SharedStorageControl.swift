@@ -13,7 +13,7 @@ private struct SharedStorageAdmission: Admission {
             throw GD2Error(
                 .conflict,
                 "cannot rename volume \(volume.name): "
-                    + "\(SharedStorage.optionKey) requires a volume with this name")
+                    + "the \(SharedStorage.optionKey) option depends on its current name")
         }
         return []
     }

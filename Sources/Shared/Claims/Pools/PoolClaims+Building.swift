@@ -84,8 +84,8 @@ extension PoolClaims {
             case .claim(.volume), .snapshot(.snapshot):
                 throw ClaimError(
                     .invalid,
-                    "cannot copy \(origin) into a pool (shared volume): "
-                        + "the source is not in a pool; "
+                    "cannot copy \(origin) into a pool (a shared GlusterFS volume): "
+                        + "the source must also be in a pool; "
                         + "omit the pool parameter to create a separate volume")
             }
         guard let (pool, entry) = try await ready(id, in: area) else { throw origin.missing }

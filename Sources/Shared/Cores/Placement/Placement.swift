@@ -92,8 +92,8 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
             "to raise the replica count, add the same number of bricks to every replica set; "
                 + "expected \(needed) in total, got \(given)"
         case .sameName(let one, let other):
-            "bricks \(one) and \(other) on the same node would both use the internal name "
-                + "\(one.dashed) (slashes become dashes); rename one of the directories"
+            "bricks \(one) and \(other) on the same node conflict, because GlusterFS converts "
+                + "both paths to the name \(one.dashed); rename one of the directories"
         case .overlap(let one, let other):
             "bricks \(one) and \(other) on the same node overlap; use separate directories that "
                 + "are not nested"

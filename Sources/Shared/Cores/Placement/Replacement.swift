@@ -90,7 +90,7 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .distribute:
-            "a distribute volume has no replicas from which to fill the new brick; "
+            "a distribute volume has no replicas to rebuild the brick from; "
                 + "use add-brick and then remove-brick to migrate the files, "
                 + "or move the brick's directory yourself and then run move-brick"
         case .noBrick(let path): "\(path) is not a brick of this volume"
@@ -100,8 +100,8 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
         case .overlap(let new, let brick):
             "\(new) overlaps \(brick), a brick of the same volume; use a separate directory"
         case .sameName(let new, let brick):
-            "\(new) and brick \(brick) on the same node would both use the internal name "
-                + "\(new.dashed) (slashes become dashes); choose a different path"
+            "\(new) and brick \(brick) on the same node conflict, because GlusterFS converts "
+                + "both paths to the name \(new.dashed); choose a different path"
         case .sameHost(let set):
             "replica or disperse set \(set + 1) would have several bricks on the same node, "
                 + "so one node failure would take them all offline; "

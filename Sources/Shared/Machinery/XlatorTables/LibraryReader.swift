@@ -101,10 +101,10 @@ enum LibraryError: Error, Equatable, CustomStringConvertible {
         case .fork(let code): "fork: \(String(cString: strerror(code)))"
         case .signal(let number): "the process loading the xlator was killed by signal \(number)"
         case .exit(let status): "the process loading the xlator exited with status \(status)"
-        case .timedOut: "loading timed out after \(Limits.xlatorTime)"
+        case .timedOut: "loading the xlator timed out after \(Limits.xlatorTime)"
         case .tooLong: "the xlator's option table is larger than \(Limits.xlatorBytes) bytes"
         case .damaged(let why): "invalid output from the process loading the xlator: \(why)"
-        case .notReached: "skipped because the time limit for reading xlators was reached"
+        case .notReached: "the xlator was skipped because loading the other xlators took too long"
         }
     }
 }

@@ -25,8 +25,8 @@ extension BrickDirectory {
         guard found != nil || flags.force else {
             throw refusal(
                 .conflict,
-                "\(text) cannot be identified as the brick being moved: it has no brick ID "
-                    + "because it has never run under this version of gd2; "
+                "\(text) cannot be identified as the brick being moved: it has no brick ID, "
+                    + "which is written when this version of gd2 first starts a brick; "
                     + "if you are sure that the path is correct, run the command again with force"
             )
         }

@@ -203,8 +203,8 @@ struct BrickDirectory: Sendable {
             if !isOurs, current == text, hasInternals == true {
                 throw refusal(
                     .conflict,
-                    "\(text) contains files from an earlier volume, and clients could see these "
-                        + "stale files instead of newer ones with the same names; "
+                    "\(text) contains files from an earlier volume, "
+                        + "which could hide newer files with the same names; "
                         + "use an empty directory, or override with --reuse-bricks or force"
                 )
             }
@@ -314,8 +314,7 @@ struct BrickDirectory: Sendable {
         }
         guard let found = Self.read(Self.volumeID, text) else {
             let recovery =
-                "if this is a deleted volume that came back after a restore of the store (etcd), "
-                + "see docs/operators/recovery.md"
+                "if the volume was deleted and later restored, see docs/operators/recovery.md"
             return "\(text) has no volume ID; \(advice)"
                 + (suggestsReset && hasInternals == true ? "; \(recovery)" : "")
         }

@@ -154,7 +154,7 @@ struct CopyReader {
                 failure = Self.unreadable(error.code)
             }
             if ContinuousClock.now > deadline {
-                failure = Failure(reason: "its heal index is too large to read in time")
+                failure = Failure(reason: "reading its heal index timed out (too many entries)")
             }
             return failure == nil
         }

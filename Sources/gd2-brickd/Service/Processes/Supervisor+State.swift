@@ -106,10 +106,11 @@ extension Supervisor {
             report.phase = .failed
             report.message =
                 namesakes.contains(volume.id)
-                ? "this volume came back when the store (etcd) was restored, "
-                    + "but a newer volume has the same name; see docs/operators/recovery.md, "
-                    + "then run glustercli volume attach \(volume.name)"
-                : "the restored store (etcd) has an outdated brick list for this volume; "
+                ? "restoring the cluster configuration brought back this old volume, whose name "
+                    + "is now used by a newer volume; to recover the newer volume, follow "
+                    + "docs/operators/recovery.md, then run glustercli volume attach \(volume.name)"
+                : "the cluster configuration was restored from a snapshot "
+                    + "that has an outdated brick list for this volume; "
                     + "to update the list, run glustercli volume attach \(volume.name)"
         }
         return report

@@ -72,7 +72,7 @@ extension SchemaInfo.Program {
         HealthFacts.Program(
             name: name, version: version,
             refusal: refused
-                ? "the store's data format is schema \(schema), but this version supports only "
+                ? "the store (etcd) uses schema \(schema), but this version of gd2 supports only "
                     + "\(BuildReport.schemas(lowest, newest))"
                 : nil)
     }

@@ -28,9 +28,8 @@ struct NetworkPresenter {
     /// Returns warnings about nodes that the network's clients may be unable to reach.
     func notes(on network: Network) -> [String] {
         info(network).peers.filter { $0.address == nil && network.hostName == nil }.map { peer in
-            "\(peer.name) has no address in network \(network.name), so clients in that network "
-                + "would be given the node's first listed address instead, and may be unable to "
-                + "reach it"
+            "\(peer.name) has no address in network \(network.name); clients in that network "
+                + "will use the node's first address, which they may be unable to reach"
         }
     }
 }

@@ -18,7 +18,7 @@ struct RoleRoutes: Sendable {
                 guard peer.avoidsRoles != spec.excluded else { return DryRunInfo(changes: []) }
                 let text =
                     "\(peer.name) would be \(spec.excluded ? "excluded from" : "eligible for") "
-                    + "node roles (work that one node does for a whole volume)"
+                    + "node roles (background work such as geo-replication and scheduled snapshots)"
                 return DryRunInfo(changes: [PendingChange(.set, "peer/\(peer.name)", text)])
             } answer: { spec, _ in
                 try await core.mark(core.peer(spec.peer)) { $0.avoidsRoles = spec.excluded }
@@ -53,7 +53,7 @@ extension RoleChoice.Reason {
         case .kept: "already holds the role"
         case .spread: "chosen to balance the load"
         case .onlyChoice: "the only eligible node that has a suitable brick online"
-        case .onlyExcluded: "excluded from node roles, but chosen because no other node is eligible"
+        case .onlyExcluded: "chosen despite --exclude, because no other node is eligible"
         case .noCandidate: "no brick is online"
         }
     }

@@ -27,7 +27,8 @@ extension TransactionRunner {
         } catch {
             throw GD2Error(
                 .unavailable,
-                "another node has taken over this change (\(failure.message)); "
+                "this node could not finish the job (\(failure.message)), "
+                    + "so another node has taken over; "
                     + "wait for the result with glustercli job wait \(job)",
                 fields: ["job": job.description])
         }

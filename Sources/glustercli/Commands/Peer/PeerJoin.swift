@@ -19,7 +19,7 @@ struct PeerJoin: AsyncParsableCommand {
     func run() async throws {
         try await running {
             try common.refuseKey(
-                because: "the keys are saved in this node's etcd data, which joining replaces")
+                because: "joining a cluster erases the idempotency keys saved on this node")
             let request = API.join(body: JoinReq(token: token))
             if change.dryRun { return try await common.plan(request) }
             let joined = try await common.client.send(request).value

@@ -167,7 +167,7 @@ struct BackupStep {
         guard run.losses >= BackupLimits.losses, run.stop == nil else { return }
         run.outcome = failure(
             "the job's worker process died or became unreachable \(run.losses) times",
-            next: "check the nodes' memory and network")
+            next: "check whether the nodes ran out of memory or lost their network connection")
     }
 
     private func collect(_ report: BackupReport, on name: String) async throws(GD2Error)
@@ -188,8 +188,8 @@ struct BackupStep {
         }
         if outcome.state == .done, let problem = run.quotaProblem {
             outcome.text +=
-                "; if directories were renamed, "
-                + "their quota limits may have outdated paths in the backup (\(problem))"
+                "; the backup may list quota limits under the old names of renamed directories, "
+                + "because the current names could not be read (\(problem))"
         }
         return try await update { run, records in
             records.targets[run.target]?.deadWorkers.removeAll(where: report.unlocked.contains)
@@ -211,7 +211,7 @@ struct BackupStep {
                 failure(
                     "\(cause), and partly restored files may remain in /.gd2-restore-*"
                         + (outcome.text.isEmpty ? "" : " (\(outcome.text))"),
-                    next: "delete that directory from the volume, "
+                    next: "delete /.gd2-restore-* from the volume, "
                         + "or leave it for the next restore to clean up"))
         }
         guard outcome.state != .done, run.losses > 0, run.volume != nil,

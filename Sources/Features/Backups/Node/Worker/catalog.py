@@ -24,7 +24,7 @@ def read(restic: Restic) -> tuple[list[Json], list[Json]]:
     restic.run(["snapshots", "--json", "--no-lock", "--tag=gd2"], parts.append, errors.append)
     # restic skips a snapshot that it cannot load, and still succeeds (cmd/restic/find.go).
     if any(re.search(r"could not load snapshot|Ignoring ", line) for line in errors):
-        raise ResticFailure(errors, restic.target["name"], "a snapshot in the repository is unreadable")
+        raise ResticFailure(errors, restic.target["name"], "a restic snapshot in the repository is unreadable")
     return pair(json.loads(b"".join(parts)) or [])
 
 
@@ -56,7 +56,7 @@ def list_backups(job: Job) -> Json:
                if not (host or origin) or backup["host"] == host or backup["tags"]["origin"] == origin]
     if len(backups) > LISTED_MAX:
         raise Failure(f"there are too many backups to list (more than {LISTED_MAX:,})",
-                      "specify a volume, or list them with the command restic snapshots")
+                      "specify a volume, or run restic snapshots to list all backups")
     return {"backups": backups}
 
 

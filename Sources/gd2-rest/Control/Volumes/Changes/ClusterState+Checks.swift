@@ -59,8 +59,8 @@ extension ClusterState {
         else { return }
         throw GD2Error(
             .invalid,
-            "\(witness.name) is a witness and cannot host bricks; choose another node (glustercli "
-                + "peer list)"
+            "\(witness.name) is a witness (a quorum-only node) and cannot host bricks; "
+                + "choose another node (glustercli peer list)"
         )
     }
 

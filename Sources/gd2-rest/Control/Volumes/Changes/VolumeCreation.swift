@@ -194,8 +194,9 @@ struct VolumeCreation: Sendable {
         {
             throw GD2Error(
                 .invalid,
-                "cannot create volume \(name): \(witness.name) is a witness and cannot host "
-                    + "bricks; choose another node (glustercli peer list)"
+                "cannot create volume \(name): \(witness.name) is a witness "
+                    + "(a quorum-only node) and cannot host bricks; "
+                    + "choose another node (glustercli peer list)"
             )
         }
         try UserMetadata.check(request.metadata ?? [:])

@@ -85,7 +85,7 @@ export function createSMBUser() {
         name: "password",
         label: "Password",
         type: "password",
-        hint: "Not shown in the command; glustercli reads the password from standard input.",
+        hint: "The equivalent glustercli command omits the password and reads it from standard input.",
       },
       { name: "repeated", label: "Password again", type: "password" },
     ],
