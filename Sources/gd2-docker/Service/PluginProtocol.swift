@@ -78,7 +78,7 @@ struct PluginProtocol: Sendable {
             return Response(body: ["Mountpoint": .string(try await driver.mount(name, id: id))]) {
                 try? await driver.unmount(name, id: id, isUndelivered: true)
             }
-        default: return Self.failure(404, "unknown call \(verb.prefix(100))")
+        default: return Self.failure(404, "unknown plugin API call \(verb.prefix(100))")
         }
         return Response()
     }

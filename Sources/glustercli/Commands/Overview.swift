@@ -96,7 +96,7 @@ struct Overview: Encodable {
         let more = ranked.count - shown.count
         return shown.map { info in
             let size = info.size.map { "; \(bytes($0.used)) of \(bytes($0.capacity)) used" } ?? ""
-            let date = info.fullDate.map { ", full by \($0) at the current rate" } ?? ""
+            let date = info.fullDate.map { ", will be full by \($0) at the current rate" } ?? ""
             return "volume \(info.name): \(info.conditionText)\(size)\(date)\n"
         }.joined() + (more > 0 ? "and \(more) more; run glustercli volume list to see all\n" : "")
     }

@@ -62,7 +62,9 @@ struct BackupRestoration {
     var plan: DryRunInfo {
         guard let name = volume?.name.description ?? creation?.name, let restore = run.restore
         else {
-            let text = "the store snapshot would be copied to an etcd voter node, but not applied"
+            let text =
+                "the store snapshot would be downloaded to a node that is an etcd voter; "
+                + "the running store would not be changed"
             return DryRunInfo(changes: [PendingChange(.create, "cluster", text)], notes: notes)
         }
         let create = PendingChange(.create, "volume/\(name)", "volume \(name) would be created")
@@ -75,8 +77,8 @@ struct BackupRestoration {
         return DryRunInfo(
             changes: (creation == nil ? [] : [create]) + [write],
             notes: notes + [
-                "a dry run does not check the path to restore, "
-                    + "the free space or the new bricks"
+                "a dry run does not check that the path exists in the backup, "
+                    + "that there is enough free space, or that any new bricks can be created"
             ])
     }
 
@@ -89,8 +91,9 @@ struct BackupRestoration {
             }
             run.volume = volume?.id
             notes.append(
-                "volume \(creation.name) was created; if the restore fails, run it again "
-                    + "without --bricks or --size, and add --with-options")
+                "volume \(creation.name) was created. If you need to retry this restore, "
+                    + "omit --bricks and --size, because the volume now exists, "
+                    + "and add --with-options to restore its options and quota")
         }
         let job = try await BackupRecords.update(core) { [run, volume, core] in
             try await $0.begin(run, of: volume, core, for: call, now: .unixSeconds)
@@ -183,10 +186,11 @@ struct BackupRestoration {
         guard chosen.host != BackupReport.storeHost,
             let newest = others.max(by: { $0.seconds < $1.seconds })
         else { return [] }
-        let source = "another volume named \(newest.host)"
+        let source = "a different volume with the same name (\(newest.host))"
         return [
-            "the target also has backups of \(source); to restore that volume's newest backup "
-                + "(\(newest.seconds.utcText)), pass --id \(newest.id.prefix(8))"
+            "this backup target also contains backups of \(source); "
+                + "to restore that volume's newest backup (\(newest.seconds.utcText)) instead, "
+                + "pass --id \(newest.id.prefix(8))"
         ]
     }
 

@@ -15,7 +15,7 @@ final class BackupScheduler: Sendable {
     private let passes = Atomic(0)
 
     var reconciler: ControlReconciler {
-        .periodic("backups", summary: "Starts the backups, drills and prunes that are due.") {
+        .periodic("backups", summary: "Starts scheduled backups, test restores and pruning.") {
             node, core in
             let pass = self.passes.wrappingAdd(1, ordering: .relaxed).oldValue
             let peers = Set(try await core.peers().values.filter { !$0.isWitness }.map(\.id))

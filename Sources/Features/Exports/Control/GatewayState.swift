@@ -43,7 +43,8 @@ struct GatewayState {
             let failed = report.failedExports.min { $0.key < $1.key }
             info.problem = report.problem ?? failed.map { "export \($0): \($1)\(more)" }
             if report.revision > gateway.revision, info.problem == nil {
-                info.problem = "this node has a newer gateway configuration than the cluster store"
+                info.problem =
+                    "this node's gateway configuration is newer than the one in the store (etcd)"
             }
             return info
         }

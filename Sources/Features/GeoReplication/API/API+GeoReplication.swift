@@ -65,7 +65,7 @@ extension API {
         access: RouteAccess(.admin, isScoped: false))
     public static let georepDemote = APIRoute<String, Void, Void>(
         "GeorepDemote", .post, "/v1/volumes/{volume}/demote",
-        "Make a promoted volume a read-only secondary again.",
+        "Make a volume a read-only secondary again after a failover.",
         access: RouteAccess(.admin, isScoped: false))
 }
 

@@ -9,9 +9,9 @@ struct GeoFailoverCommand: AsyncParsableCommand {
         abstract: "Make a secondary volume writable when its primary site is down.",
         discussion: """
             Example:
-              glustercli geo-replication failover copy
-            The primary site is blocked from writing to the volume, and changes are recorded for \
-            failback.
+              glustercli geo-replication failover gv0-dr
+            Run this at the secondary site. The primary site can then no longer write to the \
+            volume. New changes are tracked, so that a failback can copy them to the primary site.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -42,7 +42,7 @@ struct GeoAcceptCommand: AsyncParsableCommand {
         commandName: "accept",
         abstract: "Allow another site to replicate to a volume in this cluster.",
         discussion: """
-            Example: glustercli geo-replication accept copy 'ssh-ed25519 AAAAC3Nz... gd2'
+            Example: glustercli geo-replication accept gv0-dr 'ssh-ed25519 AAAAC3Nz... gd2'
             The key is added to authorized_keys on all nodes, and is restricted to running gsyncd.
             """)
     @OptionGroup var common: CommonOptions

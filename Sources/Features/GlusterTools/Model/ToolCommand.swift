@@ -13,7 +13,8 @@ package enum ToolCommand: Hashable, Sendable {
     /// Parses `copy FILE` or `execute PROGRAM ARGUMENT...`.
     package init(_ line: [String]) throws(GD2Error) {
         guard line.count >= 2, line[0] == "execute" || (line[0] == "copy" && line.count == 2) else {
-            throw GD2Error(.invalid, "invalid command: expected copy FILE or execute PROGRAM")
+            throw GD2Error(
+                .invalid, "invalid command: expected \"copy FILE\" or \"execute PROGRAM\"")
         }
         let (name, arguments) = (line[1], Array(line.dropFirst(2)))
         if line[0] == "copy" {

@@ -30,7 +30,7 @@ struct ToolDirectory {
         guard status.st_size <= limit,
             let bytes = try DurableFile.read("/proc/self/fd/\(file)", atMost: limit),
             let text = String(validating: bytes, as: UTF8.self)
-        else { throw GD2Error(.invalid, "\(path) must be UTF-8, at most \(limit) bytes") }
+        else { throw GD2Error(.invalid, "\(path) must be UTF-8 text of at most \(limit) bytes") }
         return text
     }
 

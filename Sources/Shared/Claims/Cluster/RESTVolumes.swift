@@ -16,8 +16,8 @@ package final class RESTVolumes: VolumeAPI {
             "Addresses of gd2's REST API, as https://HOST:24007 or unix:/PATH. If one is "
             + "unreachable, the next is used.",
         "token-file":
-            "File with the token of a user who has the provisioner role. It is read for each "
-            + "request. Root needs no token on a Unix socket.",
+            "File that contains the API token of a user with the provisioner role. The file is "
+            + "reread for each request. Not needed when connecting as root over a Unix socket.",
         "ca-file":
             "PEM file with the CA certificates used to verify the endpoints. "
             + "If empty, the system's CAs are used.",
@@ -41,7 +41,9 @@ package final class RESTVolumes: VolumeAPI {
 
     /// Returns one message for each invalid setting.
     package func problems() -> [String] {
-        guard !endpoints.isEmpty else { return ["endpoints must have at least one address"] }
+        guard !endpoints.isEmpty else {
+            return ["the endpoints setting must have at least one address"]
+        }
         return endpoints.compactMap { endpoint in
             guard !endpoint.hasPrefix("http://") else {
                 return "invalid endpoint \"\(endpoint)\": HTTP would expose the token; use https://"

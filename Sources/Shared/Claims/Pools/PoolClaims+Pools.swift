@@ -62,8 +62,8 @@ extension PoolClaims {
         guard condition == "healthy" || condition == "degraded" else {
             throw ClaimError(
                 .unavailable,
-                "cannot list the files in pool \(pool.name): "
-                    + "the volume's health is \(condition ?? "unknown"); see glustercli doctor")
+                "cannot list the files in pool volume \(pool.name): some of its bricks may be "
+                    + "offline (volume health: \(condition ?? "unknown")); see glustercli doctor")
         }
     }
 
@@ -106,7 +106,7 @@ extension PoolClaims {
             throw ClaimError(
                 .invalid,
                 "cannot use volume \(name) as a shared pool: "
-                    + "a volume plugin created it for a single volume claim")
+                    + "it is already dedicated to a single Kubernetes or Docker volume")
         }
         return pool
     }

@@ -34,7 +34,7 @@ struct CopyRisk {
                 || removal.acceptedLoss == .unexamined && bricks.allSatisfy(leaving.contains)
         case .unsafe([]):
             cause =
-                "the brick had the only copy of its files, and "
+                "no other brick has a copy of this brick's files, and "
                 + leaving.map { describe(.init($0, .unknown)) }.joined(separator: ", ")
             remedy = "mount the disk that contains the brick's files"
             isAccepted = removal.acceptedLoss == .anything

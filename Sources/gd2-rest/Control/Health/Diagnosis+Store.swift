@@ -39,15 +39,14 @@ extension Diagnosis {
         let more = keys.count - Limits.keysNamed
         return Finding(
             code: .recordUnreadable, severity: .error, object: .cluster,
-            why: "cannot read these etcd records, "
-                + "which are damaged or were written by a newer gd2 version: "
+            why: "these etcd records are damaged or were written by a newer gd2 version: "
                 + named + (more > 0 ? " and \(more) more" : "")
-                + "; the volumes or other objects that they describe cannot be listed or changed, "
-                + "but bricks keep running",
+                + ". Bricks keep running, but you cannot list or change the affected volumes "
+                + "or other objects",
             next:
-                "upgrade this node if other nodes run a newer version; "
-                + "otherwise restore the latest store snapshot (see docs/operators/recovery.md); "
-                + "to list snapshots, run",
+                "if other nodes run a newer gd2 version, upgrade this node. "
+                + "Otherwise, restore the latest store snapshot (see docs/operators/recovery.md). "
+                + "To list the store snapshots, run",
             command: "glustercli cluster snapshot list")
     }
 
@@ -81,10 +80,10 @@ extension Diagnosis {
             quorum.voters == 1
             ? "check gd2-etcd on the only etcd voter (journalctl -u gd2-etcd); "
                 + "to find that node, run"
-            : "bring the unreachable etcd voters back online; if they are permanently lost, the "
-                + "last resort is glustercli cluster recover, which loses any configuration "
-                + "changes that this node has not received (see docs/operators/recovery.md); to "
-                + "list the voters, run"
+            : "bring the unreachable etcd voters back online. If they are permanently lost, use "
+                + "glustercli cluster recover as a last resort (see docs/operators/recovery.md). "
+                + "Recovery discards any configuration changes that this node has not received. "
+                + "To list the voters, run"
         return Finding(
             code: .noQuorum, severity: .error, object: .cluster,
             why:
@@ -200,8 +199,8 @@ extension Diagnosis {
                 "the cluster has two nodes and only one etcd voter; "
                 + "if that voter fails, you will not be able to change the configuration",
             next:
-                "add a third node, which needs no bricks and can act just as a tiebreaker (see "
-                + "\"witness\" in docs/operators/nodes.md); to create a join token, run",
+                "add a third node as a tiebreaker; it does not need any bricks (see \"witness\" in "
+                + "docs/operators/nodes.md). To create a join token for the new node, run",
             command: "glustercli peer token create")
     }
 }

@@ -87,8 +87,8 @@ struct Maintenance {
     /// The store must stay writable when the node goes down.
     private func voterProblem(_ peer: Peer) async -> String? {
         guard let probed = await peers.local.patient.peers() else {
-            return "gd2-store did not report which etcd voters are online, so gd2 cannot check "
-                + "whether etcd would keep quorum"
+            return "cannot check whether etcd would keep quorum without this node, "
+                + "because gd2-store did not report which etcd voters are online"
         }
         guard probed[peer.id]?.role == .voter else { return nil }
         let voters = probed.values.filter { $0.role == .voter }
@@ -121,8 +121,8 @@ struct Maintenance {
             let unknown = set.filter { $0.peer != peer.id && states.live[$0.peer] == nil }
                 .map { "; the state of \(state.place(of: $0)) is unknown" }.joined()
             return
-                "volume \(volume.name) would lose write quorum (the brick set [\(bricks)] would "
-                + "have \(left.counted("brick")) online, but writes require "
+                "volume \(volume.name) would lose write quorum (the replica or disperse set "
+                + "[\(bricks)] would have \(left.counted("brick")) online, but writes require "
                 + "\(needed)\(unknown))"
         }
         guard short.isEmpty else { return short }

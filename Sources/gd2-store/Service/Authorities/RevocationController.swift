@@ -141,8 +141,8 @@ final class RevocationController: Sendable {
         if isRunning {
             return isEnough
                 ? "a CA rotation is in progress"
-                : "a CA rotation is in progress, but the removed node also has the new CA keys, "
-                    + "so another rotation will follow automatically"
+                : "a CA rotation is in progress, but the removed node had already received the "
+                    + "new CA keys, so a second rotation will start automatically to replace them"
         }
         if node.peers.rotationRequest != nil {
             return "a CA rotation was requested and is about to start"

@@ -100,8 +100,8 @@ public enum EtcdGate: Hashable, Sendable {
         guard let place else { return .closed("waiting for gd2-store") }
         guard isHere else {
             return .closed(
-                "waiting for gd2-store to check whether this machine is a clone: the state "
-                    + "directory was last used on a machine with different addresses "
+                "waiting for gd2-store to check whether this machine was cloned from another node, "
+                    + "because gd2's state directory was last used with different IP addresses "
                     + "(\(place.addresses.joined(separator: " ")))"
             )
         }

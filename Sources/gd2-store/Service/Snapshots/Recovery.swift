@@ -28,10 +28,10 @@ struct Recovery: Sendable {
         guard !quorum.isElecting else {
             throw GD2Error(
                 .conflict,
-                "cannot recover the store while a majority of the etcd voters is "
-                    + "reachable; \(quorum.text). Wait for the election. If no leader is "
-                    + "elected, run systemctl stop gd2-etcd on the other voters (see glustercli "
-                    + "cluster members) and try again"
+                "cannot recover the store now, because \(quorum.text). "
+                    + "Wait for the election to finish. If no leader is elected, "
+                    + "run systemctl stop gd2-etcd on the other etcd voters "
+                    + "(see glustercli cluster members) and try again"
             )
         }
         let source = try await source(snapshot)
@@ -58,15 +58,15 @@ struct Recovery: Sendable {
     private static func refusal(isSnapshot: Bool) -> String {
         guard isSnapshot else {
             return
-                "recovery is not needed: the store has quorum; remove dead nodes with glustercli "
-                + "peer remove --force"
+                "recovery is not needed: the store has quorum; to remove a node that is "
+                + "permanently lost, use glustercli peer remove --force"
         }
         return
-            "cannot restore a snapshot while the store has quorum: "
-            + "all nodes would lose the changes made since the snapshot. To restore anyway, "
-            + "run systemctl stop gd2-etcd on the voters (see glustercli cluster members), "
-            + "then restore the snapshot on this node. When glustercli cluster status shows a "
-            + "higher epoch, run systemctl start gd2-etcd on the voters"
+            "cannot restore a store snapshot while the store has quorum: all nodes would lose the "
+            + "changes made since the snapshot. To restore anyway: (1) run systemctl stop gd2-etcd "
+            + "on each voter listed by glustercli cluster members; (2) repeat this command; "
+            + "(3) wait until the epoch (recovery counter) in glustercli cluster status increases; "
+            + "(4) run systemctl start gd2-etcd on each voter"
     }
 
     private func source(_ snapshot: String?) async throws -> (path: String, what: String) {

@@ -7,7 +7,7 @@ struct NetworkDelete: AsyncParsableCommand {
         commandName: "delete", abstract: "Delete a network.",
         discussion: """
             Example: glustercli network delete office
-            The network's clients then connect to each node's first address.
+            Clients in the deleted network then connect to each node at its first listed address.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -19,8 +19,8 @@ struct NetworkDelete: AsyncParsableCommand {
             try await common.apply(
                 API.networkDelete(name), change,
                 confirming:
-                    "Delete network \(name)? Its clients will connect to each node's first "
-                    + "address instead.",
+                    "Delete network \(name)? Clients in this network will then connect to each "
+                    + "node at its first listed address.",
                 outcome: "network \(name) deleted")
         }
     }

@@ -75,7 +75,8 @@ struct WaitCommand: AsyncParsableCommand {
         case (.volume, let name?): try checkVolumeName(name)
         case (.peer, let name?): _ = try API.getPeer(name)
         case (.cluster, nil): break
-        case (.cluster, .some): throw GD2Error(.invalid, "wait cluster does not take a name")
+        case (.cluster, .some):
+            throw GD2Error(.invalid, "\"glustercli wait cluster\" does not take a name argument")
         case (.volume, nil), (.peer, nil):
             throw GD2Error(.invalid, "specify the name of the \(kind) to wait for")
         }

@@ -55,7 +55,7 @@ struct CreateSyntax {
         guard case .disperse(let bricks, let redundancy) = parsed.layout else { return nil }
         let data = bricks - redundancy
         if data.nonzeroBitCount != 1 {
-            return "With redundancy \(redundancy), each set has \(data) data bricks. "
+            return "With redundancy \(redundancy), each disperse set has \(data) data bricks. "
                 + "Writes are faster when the number of data bricks is a power of two. "
                 + "Create the volume anyway?"
         }

@@ -19,7 +19,9 @@ extension GlusterCluster {
             let others = try await volumes(nil).filter { $0.name != name }
             if let other = others.first(where: { $0.options[type] == "server" }) {
                 if !call.isXML {
-                    writeError("\(warning); that command also enforces it on volume \(other.name)")
+                    writeError(
+                        "\(warning); this option is cluster-wide, "
+                            + "so it will also affect volume \(other.name)")
                 }
                 return
             }
@@ -32,7 +34,7 @@ extension GlusterCluster {
             }
         } catch {
             if !call.isXML {
-                writeError("\(warning) (setting this option automatically failed: \(error))")
+                writeError("\(warning) (the option could not be set automatically: \(error))")
             }
         }
     }

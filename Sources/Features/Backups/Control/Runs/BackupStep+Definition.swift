@@ -51,8 +51,8 @@ extension BackupStep {
         if !notes.isEmpty { outcome.text += "; not restored: " + notes.joined(separator: ", ") }
         if definition?.quotaProblem != nil {
             outcome.text +=
-                "; check the quota limits, because the backup may list "
-                + "renamed directories under their old paths"
+                "; check the restored quota limits: if a directory was renamed before the backup, "
+                + "its limit may have been saved under the old path"
         }
         return outcome
     }

@@ -52,10 +52,14 @@ enum GeoOption {
         "use-meta-volume": (.managed, "true"), "access-mount": (.managed, "true"),
         "secondary-access-mount": (.managed, "true"),
         "sync-method": (
-            .fixed(reason: "tarssh would let the SSH key write anywhere on the secondary nodes"),
+            .fixed(
+                reason: "tarssh would let the primary site write to any path on the secondary nodes"
+            ),
             "rsync"
         ),
-        "change-detector": (.fixed(reason: "xsync misses deletions and renames"), "changelog"),
+        "change-detector": (
+            .fixed(reason: "xsync does not detect deleted or renamed files"), "changelog"
+        ),
     ]
 
     /// Returns all options, sorted by name.

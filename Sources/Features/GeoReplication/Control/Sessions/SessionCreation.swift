@@ -24,9 +24,9 @@ struct SessionCreation {
         if spec.isFailback == true, GeoSessions(of: volume).isPromoted != true {
             throw GD2Error(
                 .conflict,
-                "cannot fail back volume \(volume.name): no failover took place, so there are "
-                    + "no recorded changes to copy back; to copy the whole volume, "
-                    + "geo-replicate it to an empty volume"
+                "cannot fail back volume \(volume.name): no failover took place, and failback "
+                    + "copies only the changes made since a failover. To copy all files instead, "
+                    + "create a geo-replication session to an empty volume"
             )
         }
         let port = spec.sshPort ?? 22
@@ -129,7 +129,7 @@ struct SessionCreation {
                     "cannot query volume \(remote.volume) on \(remote.host) from "
                         + "\(core.peerName(peer)): \(error.message)"
                         + (isMissingKey
-                            ? "; get this volume's key with "
+                            ? "; get the SSH public key with "
                                 + "glustercli geo-replication key \(volume.name), "
                                 + "then authorize it at the secondary site" : ""),
                     fields: isMissingKey ? ["reason": GeorepCreateReq.missingKey] : [:])

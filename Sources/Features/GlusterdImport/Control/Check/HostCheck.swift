@@ -98,13 +98,14 @@ struct HostCheck {
                 "set \($0.setting) in /etc/gd2/\($0.program).toml"
             }
             return warning(
-                .settingLeft, "gd2 ignores option \(detail) \(value) in \(path)",
+                .settingLeft, "gd2 ignores the line \"option \(detail) \(value)\" in \(path)",
                 next ?? "gd2 has no equivalent option; check whether you still need the setting")
         case .mountBroker:
             let user = detail.drop { $0 != "." }.dropFirst()
             return warning(
                 .mountBroker,
-                "incoming geo-replication sessions to \(value) will stop working for user \(user)",
+                "incoming geo-replication sessions that log in as user \(user) will stop working "
+                    + "after the import (volumes: \(value))",
                 "after the import, add this user to the mountbroker again for each volume",
                 "gluster-mountbroker add \(value.prefix { $0 != "," }) \(user)")
         case .environment:
@@ -141,8 +142,10 @@ struct HostCheck {
         case .encryption:
             return warning(
                 .settingLeft,
-                "gd2 accepts unencrypted connections on port 24007 even though \(path) exists",
-                "set require-encryption in /etc/gd2/gd2-pmap.toml; for details, see", "man gd2-pmap"
+                "\(path) makes glusterd require TLS, but by default gd2 also accepts "
+                    + "unencrypted connections on port 24007",
+                "set require-encryption = true in /etc/gd2/gd2-pmap.toml; for details, see",
+                "man gd2-pmap"
             )
         case .nfsServer:
             let names = volumes.filter(\.isExportedByNFS).map(\.info.name)

@@ -40,7 +40,7 @@ const EVENTS = {
   "peer.removed": "Node {peer.name} was removed",
   "peer.connected": "Node {peer.name} is reachable again",
   "peer.disconnected": "Node {peer.name} became unreachable",
-  "gateway.active": "Gateway {gateway.name} became active on a node",
+  "gateway.active": "A node started serving gateway {gateway.name}",
   "export.created": "Volume {volume.name} was exported as {export.name}",
   "repair.started": "Automatic repair of {volume.name} started replacing brick {old-brick} with {new-brick}",
   "repair.finished": "Automatic repair of {volume.name} replaced brick {old-brick} with {new-brick}",

@@ -25,7 +25,7 @@ export function geoTab({ name }) {
         action("GeorepCreateByName", "Create session", () => create(name), { style: "primary" }),
         empty(
           "A geo-replication session continuously copies this volume to another site. " +
-            "That site must first accept the key that this command prints:",
+            "First, authorize this volume's SSH key at that site. To show the key, run:",
           copyable(command("geo-replication key", [name])),
         ),
       ),
@@ -93,7 +93,7 @@ function create(name) {
       },
       {
         name: "force",
-        label: "Accept a secondary volume that has files",
+        label: "Allow a secondary volume that is not empty",
         type: "check",
         isAdvanced: true,
         hint: "--force",
