@@ -25,9 +25,9 @@ extension GD2Brickd {
             parsing: .unconditionalSingleValue,
             help: "An extra argument for the client. Can be repeated.")
         var option: [String] = []
-        @Option(help: "The path of the client executable.") var glusterfs = "/usr/sbin/glusterfs"
+        @Option(help: "The path of the glusterfs executable.") var glusterfs = "/usr/sbin/glusterfs"
         @Option(help: "gd2-pmap's root-only socket.") var socket = "/run/glusterd.socket"
-        @Option(help: "A host to fetch the volfile from, instead of the socket.") var server:
+        @Option(help: "Fetch the volfile from this host instead of through --socket.") var server:
             String?
 
         func run() throws {

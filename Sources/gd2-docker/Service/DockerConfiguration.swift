@@ -22,7 +22,7 @@ package struct DockerConfiguration: DaemonConfiguration {
             + "cleared at boot, such as /run.",
         "log-directory": "Directory for the logs of GlusterFS clients.",
         "mount-wait-seconds":
-            "Seconds (0 to 60) that a mount waits for an unavailable volume. "
+            "Seconds (0 to 60) to wait for a volume to become available when mounting it. "
             + "At boot, this wait delays Docker's startup.",
         "default-options":
             "Table of default options for new volumes, such as size or pool.",

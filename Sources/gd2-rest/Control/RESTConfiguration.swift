@@ -28,7 +28,8 @@ public struct RESTConfiguration: DaemonConfiguration {
         "brickd-socket": "Path of gd2-brickd's socket.",
         "pmap-socket": "Path of gd2-pmap's socket, used to list a volume's clients.",
         "rest-socket": "Socket on which gd2-rest serves glustercli and other local callers.",
-        "handover-socket": "Socket on which gd2-rest receives HTTP connections from gd2-pmap.",
+        "handover-socket":
+            "Socket through which gd2-pmap passes incoming HTTP connections to gd2-rest.",
         "tasks-socket":
             "Socket on which gd2-rest accepts requests to list and run its background tasks "
             + "(glustercli task).",
@@ -36,8 +37,8 @@ public struct RESTConfiguration: DaemonConfiguration {
             "Unix group whose members have full access through rest-socket. Root and the user "
             + "that runs gd2-rest always have full access.",
         "convergence-seconds":
-            "Seconds (1 to 600) to wait for the bricks when starting or stopping a volume. The "
-            + "command itself times out after at most 60 seconds; a longer wait continues as "
+            "Seconds (1 to 600) to wait for the bricks when starting or stopping a volume. "
+            + "A command waits 60 seconds at most; after that, the operation continues as "
             + "a background job (see glustercli job list).",
         "tls-certificate":
             "PEM file with the HTTPS certificate. Requires tls-key. If empty, gd2-rest generates "

@@ -11,24 +11,25 @@ struct BackupScheduleCommand: AsyncParsableCommand {
         discussion: """
             Example: glustercli backup schedule gv0 --target offsite --every 1d --keep-daily 7 \
             --keep-monthly 12
-            Without --keep flags, all backups are kept. With --keep flags, any backup of the \
-            volume in this target that the flags do not cover is deleted, even a manual one. The \
-            last good backup is always kept.
+            Without --keep flags, all backups are kept. With --keep flags, only the backups that \
+            the flags select are kept: the volume's other backups in this target are deleted, \
+            including manual backups. The last good backup is always kept.
             """)
 
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var subject: BackupSubject
-    @Option(help: "The target (required if there are several).", completion: .backupTargets)
+    @Option(help: "The backup target (required if there are several).", completion: .backupTargets)
     var target: String?
     @Option(help: "The time between backups, such as 6h, 1d or 1w.") var every: String
     @Option(
         help: ArgumentHelp(
             "When to start the first backup of each day, as HH:MM in UTC. "
-                + "If omitted, 00:00 is used, and one additional backup starts immediately."))
+                + "Without this option, one backup runs now and the schedule starts from 00:00."))
     var at: String?
-    @Option(help: "Time between test restores, or never (default: 1w).") var drillEvery: String?
-    @Option(help: "Keep this many of the newest backups.") var keepLast: Int?
+    @Option(help: "How often to test restoring a backup, such as 30d or \"never\" (default: 1w).")
+    var drillEvery: String?
+    @Option(help: "The number of most recent backups to keep.") var keepLast: Int?
     @Option(help: "Keep one backup per hour, for this many hours.") var keepHourly: Int?
     @Option(help: "Keep one backup per day, for this many days.") var keepDaily: Int?
     @Option(help: "Keep one backup per week, for this many weeks.") var keepWeekly: Int?

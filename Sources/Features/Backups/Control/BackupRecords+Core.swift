@@ -75,7 +75,10 @@ extension BackupRecords {
             throw GD2Error(.conflict, "there is no backup target; run glustercli backup target add")
         }
         guard names.count == 1, volume != nil || !used.isEmpty else {
-            throw GD2Error(.invalid, "pass --target with one of: " + names.joined(separator: ", "))
+            throw GD2Error(
+                .invalid,
+                "specify a backup target with --target; choose from: "
+                    + names.joined(separator: ", "))
         }
         return try target(names[0])
     }

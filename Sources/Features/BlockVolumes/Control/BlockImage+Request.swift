@@ -10,8 +10,9 @@ extension BlockImage {
         guard request.name.wholeMatch(of: /[A-Za-z0-9][A-Za-z0-9_.\-]{0,127}/) != nil else {
             throw GD2Error(
                 .invalid,
-                "invalid block volume name \"\(request.name.prefix(130))\": expected 1 to 128 "
-                    + "letters, digits or the characters -_., starting with a letter or digit"
+                "invalid block volume name \"\(request.name.prefix(130))\": "
+                    + "expected 1 to 128 letters, digits, hyphens, underscores or periods, "
+                    + "starting with a letter or digit"
             )
         }
         let type = (request.blockType ?? "").lowercased()
@@ -22,7 +23,7 @@ extension BlockImage {
         guard let bytes = request.size, (format.bytesMin...Self.bytesMax).contains(bytes) else {
             throw GD2Error(
                 .invalid,
-                "the size of a block volume of type \(format.rawValue) must be between "
+                "the size of \(format.rawValue) block volumes must be between "
                     + "\(ByteSize.text(format.bytesMin)) and \(ByteSize.text(Self.bytesMax))")
         }
         self.init(name: request.name, bytes: bytes, format: format)

@@ -46,7 +46,8 @@ struct ImageFile: Sendable, Codable {
         guard !isForeign else {
             throw GD2Error(
                 .conflict,
-                "the hosting volume already has a file named \(image.name); choose a different name"
+                "the GlusterFS volume that stores the images already has a file named "
+                    + "\(image.name); choose a different name"
             )
         }
         guard try !isReusable(path) else { return }

@@ -36,7 +36,9 @@ struct GatewayCommand: AsyncParsableCommand {
 }
 
 extension GatewayInfo {
-    fileprivate var place: String { "\(address) is on \(active ?? "no reachable node")" }
+    fileprivate var place: String {
+        active.map { "\(address) is on \($0)" } ?? "\(address) is not active on any reachable node"
+    }
 }
 
 struct GatewayCreate: AsyncParsableCommand {
@@ -44,7 +46,8 @@ struct GatewayCreate: AsyncParsableCommand {
         commandName: "create", abstract: "Create a gateway.",
         discussion: """
             Example: glustercli gateway create office --address 192.168.7.50/24 --nodes h1,h2,h3
-            This also enables shared storage, which needs three nodes in the cluster.
+            The first gateway also enables the shared storage volume (gluster_shared_storage), \
+            which requires at least three nodes in the cluster.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

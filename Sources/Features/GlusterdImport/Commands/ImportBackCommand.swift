@@ -5,12 +5,13 @@ import RESTAPI
 
 struct ImportBackCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "rollback", abstract: "Return this node to glusterd.",
+        commandName: "rollback",
+        abstract: "Undo the import, so that glusterd manages this node again.",
         discussion: """
             Example:
               glustercli import rollback
-            Bricks that glusterd started keep running. Once the last node has returned to \
-            glusterd, gd2 removes the volumes from its configuration.
+            Bricks that glusterd started keep running. After all nodes have been rolled back, \
+            gd2 removes the imported volumes from its own configuration.
             """, aliases: ["back"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

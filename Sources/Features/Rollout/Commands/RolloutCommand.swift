@@ -128,7 +128,7 @@ struct RolloutStop: AsyncParsableCommand {
         discussion: """
             Example: glustercli rollout stop
             An upgrade that is in progress finishes first. A node whose upgrade failed stays in \
-            maintenance.
+            maintenance mode.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

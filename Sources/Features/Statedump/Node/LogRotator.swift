@@ -35,7 +35,8 @@ enum LogRotator {
 
     private static func rename(_ log: String?, suffix: Int) -> LogRotation.Outcome {
         guard let log else {
-            return .failed(cause: "the brick process was started without a log file option")
+            return .failed(
+                cause: "the brick's log file is unknown: its command line does not specify one")
         }
         let target = "\(log).\(suffix)"
         if FileManager.default.fileExists(atPath: target) { return .renamed(path: target) }

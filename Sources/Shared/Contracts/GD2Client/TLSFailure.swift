@@ -26,7 +26,7 @@ enum TLSFailure {
         }) {
             return
                 "\(endpoint) rejected the client certificate (\(alert)); the certificate must be "
-                + "valid and signed by the CA in gd2-rest's tls-client-ca"
+                + "valid and signed by the CA that is configured in gd2-rest (tls-client-ca)"
         }
         let isOfTLS =
             error is NIOSSLError || error is NIOSSLExtraError || error is BoringSSLError

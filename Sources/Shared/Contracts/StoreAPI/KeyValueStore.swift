@@ -112,8 +112,8 @@ public enum StoreError: Error, Hashable, Sendable, CustomStringConvertible {
         case .compacted(let revision):
             "revision \(revision) is no longer in the store's history (compacted by etcd)"
         case .epochChanged(let old, let new):
-            "the store (etcd) has been restored or recovered "
-                + "(recovery epoch changed from \(old) to \(new))"
+            "the store (etcd) was restored from a snapshot or recovered after a failure "
+                + "(its recovery epoch changed from \(old) to \(new))"
         case .invalid(let why): "invalid store request: \(why)"
         }
     }

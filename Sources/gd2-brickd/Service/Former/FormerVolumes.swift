@@ -264,7 +264,7 @@ actor FormerVolumes {
         do { try DurableFile.replace(file, with: Array(JSONEncoder().encode(record))) } catch {
             throw GD2Error(
                 .unavailable,
-                "cannot save this node's record of the bricks of volume \(record.name): \(error)")
+                "cannot save the brick list for volume \(record.name) on this node: \(error)")
         }
     }
 }

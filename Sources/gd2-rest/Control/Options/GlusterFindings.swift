@@ -59,10 +59,11 @@ struct GlusterFindings: Sendable {
         return [
             FindingInfo(
                 code: "XLATORS_UNREADABLE", severity: "warning", kind: "node", name: node,
-                why: "cannot read the options of xlator \(first)\(others), so option values are "
-                    + "checked against gd2's built-in limits instead",
+                why: "cannot read the option definitions from GlusterFS xlator \(first)\(others); "
+                    + "gd2 validates option values with its built-in limits instead",
                 next: "check that the GlusterFS packages are installed correctly; "
-                    + "to test reading the xlators, run", command: "gd2-rest xlator-tables")
+                    + "to check whether gd2 can read the xlators, run",
+                command: "gd2-rest xlator-tables")
         ]
     }
 }

@@ -40,13 +40,13 @@ struct VolfileProblems: Sendable {
 
     private static func finding(_ problem: VolfileProblem, others: Int) -> FindingInfo {
         let restart =
-            "restart the volume's bricks (stop and start the volume, or use glustercli peer "
-            + "maintenance on one node at a time)"
+            "stop and start the volume, or restart its bricks one node at a time with "
+            + "glustercli peer maintenance"
         let next =
             switch problem.kind {
             case .rejected:
-                "fix the cause or undo the last option change; if that does not help, \(restart); "
-                    + "to list the modified options, run"
+                "fix the reported error or undo the last option change. If the problem persists, "
+                    + "\(restart). To list the modified options, run"
             case .needsRestart: "\(restart); to list the modified options, run"
             case .unconfirmed: "check gd2-pmap and the affected process on \(problem.node)"
             }

@@ -73,7 +73,9 @@ struct EntityTags: Sendable {
         case .clusterOptions: return [keys.clusterOptions]
         case .networks: return [keys.networks]
         case nil:
-            throw GD2Error(.preconditionFailed, "\(route.path) has no ETag; omit If-Match")
+            throw GD2Error(
+                .preconditionFailed,
+                "\(route.path) does not support ETags; omit the If-Match header")
         }
     }
 

@@ -84,9 +84,9 @@ struct AuthorityChanges: Sendable {
         guard !node.state.isExternal else {
             throw GD2Error(
                 .conflict,
-                "cannot rotate the CAs: the cluster uses an external etcd, which has its own CA. "
-                    + "Rotating gd2's node CA (used on TCP port 24008) separately "
-                    + "is not supported yet"
+                "cannot rotate the CAs: the cluster uses an external etcd, which has its own CA, "
+                    + "and gd2 does not yet support rotating only the CA for node-to-node "
+                    + "traffic (TCP port 24008)"
             )
         }
         try await FeatureGates(store: store, build: node.schema.build).require(.caRotation)
@@ -103,7 +103,7 @@ struct AuthorityChanges: Sendable {
         let peers = node.peers.peers.count
         let away = controller.queriedPeers.filter { !$0.isReachable }.map(\.name).sorted()
         var text =
-            "the node CA (used on TCP port 24008) and the etcd member CA "
+            "the CAs for node-to-node traffic (TCP port 24008) and for etcd "
             + "\(isDryRun ? "would be" : "will be") rotated on \(peers.counted("node")) "
             + "in three phases"
         let tokens = node.peers.tokens.count

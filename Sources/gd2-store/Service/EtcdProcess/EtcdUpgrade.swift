@@ -70,9 +70,9 @@ struct EtcdUpgrade {
         if let last, last >= safe { return nil }
         return "cannot start etcd \(next): the data was written by etcd "
             + (last.map { "\($0)" } ?? "3.5.25 or older")
-            + "; install etcd \(safe) or a later 3.5 release on all voters, one at a time, before "
-            + "upgrading to 3.6 (docs/operators/upgrade.md). Bricks and mounts are not "
-            + "affected"
+            + ". Before you upgrade to 3.6, install etcd \(safe) or a later 3.5 release "
+            + "on all etcd voters, one at a time (see docs/operators/upgrade.md). "
+            + "Bricks and mounts are not affected"
     }
 
     private mutating func version(of binary: String) async -> EtcdVersion? {

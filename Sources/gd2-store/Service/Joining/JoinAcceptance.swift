@@ -34,8 +34,8 @@ struct JoinAcceptance: Sendable {
         guard let reply else {
             throw GD2Error(
                 .notAllowed,
-                "the new node's single-use invitation to join the cluster has expired or was "
-                    + "already used; add the node again (glustercli peer add)")
+                "the single-use join invitation sent by glustercli peer add has "
+                    + "expired or was already used; run that command again")
         }
         return reply
     }
@@ -180,9 +180,9 @@ struct JoinAcceptance: Sendable {
         else {
             throw GD2Error(
                 .unavailable,
-                "a CA rotation is in progress and the cluster node that received the join "
-                    + "request does not have the new CA key yet; try again in a few seconds "
-                    + "(to check progress, run glustercli cluster ca show)"
+                "a CA rotation is in progress, and the node handling the join "
+                    + "does not have the new CA key; try again in a few seconds "
+                    + "(see glustercli cluster ca show)"
             )
         }
         return known
@@ -229,7 +229,8 @@ struct JoinAcceptance: Sendable {
                         + "was interrupted, remove the node (glustercli peer remove \(name) "
                         + "--force) and join again. If the joining node is a clone of \(name), "
                         + "\(rejoin)"
-                    : "\(name) is a clone of \(known.name) (both have peer ID \(peer)); "
+                    : "\(name) has the same peer ID as \(known.name) (\(peer)), "
+                        + "probably because the machine was cloned; "
                         + rejoin)
         }
         let taken = peers.first { other in
@@ -296,7 +297,8 @@ struct JoinAcceptance: Sendable {
     private static func use(_ found: KeyValue?, at key: String) throws -> StoreAPI.Operation {
         let refusal = GD2Error(
             .notAllowed,
-            "the token has expired or is used up; create a new one (glustercli peer token create)")
+            "the join token has expired or has no uses left; "
+                + "create a new one (glustercli peer token create)")
         guard let found else { throw refusal }
         var token = try RecordCoding.decode(StoredToken.self, from: found.value)
         guard token.isUsable(now: Date()) else { throw refusal }

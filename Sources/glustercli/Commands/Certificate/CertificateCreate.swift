@@ -11,9 +11,9 @@ struct CertificateCreate: AsyncParsableCommand {
             Example:
               glustercli certificate create client1
               glustercli certificate create client1 --directory /root/client1
-            Writes the three files that GlusterFS needs, and shows how to install them on the \
-            client. The client uses these files on networks that have TLS enabled (see glustercli \
-            network list). The same CA signs the nodes' certificates.
+            Writes the client's certificate, private key and CA file, and shows how to install \
+            them. The client uses these files on networks that have TLS enabled (see glustercli \
+            network list). Client and node certificates are signed by the same CA.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

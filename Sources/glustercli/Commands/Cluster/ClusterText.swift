@@ -79,7 +79,7 @@ enum ClusterText {
             return node.programs.map { program in
                 let note =
                     program.refused
-                    ? "cannot use the store, which has schema version \(schema.version)"
+                    ? "does not support the store's schema version (\(schema.version))"
                     : program.newest < schema.newest
                         ? "must be upgraded to support schema version \(schema.newest)" : "-"
                 return [

@@ -9,14 +9,15 @@ struct NetworkCreate: AsyncParsableCommand {
             Example:
               glustercli network create back --subnet 10.0.1.0/24 --subnet fd00:1::/64
               glustercli network create office --subnet 192.168.7.0/24 --clients 172.16.0.0/12
-            The name "back" is special: that network carries the traffic between nodes. Each \
-            node's address on a network is detected automatically.
+            A network named "back" is the back-end network, which carries the traffic between \
+            nodes. Each node's address on a network is detected automatically.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Option(help: "A subnet that contains node addresses, such as 10.0.1.0/24; can be repeated.")
     var subnet: [String] = []
-    @Option(help: "Also use this network for clients in the given subnet; can be repeated.")
+    @Option(
+        help: "A client subnet that reaches this network through a router or NAT; can be repeated.")
     var clients: [String] = []
     @Option(help: "TLS mode for clients on this network: off, optional or required.")
     var tls: String?

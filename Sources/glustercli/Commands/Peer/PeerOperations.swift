@@ -16,7 +16,7 @@ package enum PeerOperations {
         ChangeOperation(
             try API.deletePeer(peer).query("force", force ? "true" : nil),
             confirming: force
-                ? "Remove node \(peer) without notifying it? "
+                ? "Force the removal of node \(peer) without contacting it? "
                     + "Continue only if the node will never come back."
                 : "Remove node \(peer) from the cluster? Its copy of the cluster's "
                     + "configuration will be deleted.")

@@ -43,9 +43,9 @@ struct PeerReplace: AsyncParsableCommand {
             if let brick = bricks.first(where: { sized.contains($0.volumeName) }) {
                 throw GD2Error(
                     .conflict,
-                    "cannot replace node \(old): it has bricks of volume \(brick.volumeName) "
-                        + "on devices that gd2 manages; "
-                        + "move them first with glustercli device evacuate \(old)")
+                    "cannot replace node \(old): volume \(brick.volumeName) has bricks "
+                        + "on the node's gd2-managed devices; "
+                        + "move the bricks first with glustercli device evacuate \(old)")
             }
             // Check every brick before the first change.
             let losses = try await check(bricks, nodes.old, nodes.new, client)
@@ -60,7 +60,7 @@ struct PeerReplace: AsyncParsableCommand {
                 if nodes.new == nil { _ = try await check(bricks, nodes.old, new, client) }
                 for brick in bricks {
                     try await replace(brick, nodes.old, new)
-                    done.append("replaced \(brick.path) of volume \(brick.volumeName)")
+                    done.append("replaced brick \(brick.path) of volume \(brick.volumeName)")
                     try common.printOutcome(
                         "\(brick.volumeName): brick \(new.name):\(brick.path) is healing")
                 }
@@ -99,8 +99,8 @@ struct PeerReplace: AsyncParsableCommand {
             changes.append(
                 PendingChange(.create, "peer/\(new)", "the new node \(new) would join the cluster"))
             notes.append(
-                "the new node's pairing code and disks cannot be checked until the node joins; "
-                    + "before you run the replacement, mount the new node's disks at the same "
+                "a dry run cannot check the new node's pairing code or disks; "
+                    + "before you replace the node, mount the new disks at the same "
                     + "paths as on the old node")
         }
         changes += bricks.map { brick in
@@ -215,7 +215,8 @@ struct NodeReplacement {
         }
         isNameTaken = coming != nil
         guard !isNameTaken || !leaving.online else {
-            throw GD2Error(.conflict, "cannot reuse the name \(old): the old node is still online")
+            throw GD2Error(
+                .conflict, "cannot give the new node the name \(old): the old node is still online")
         }
     }
 

@@ -37,8 +37,8 @@ package struct CreateArguments: Hashable, Sendable {
             case "stripe":
                 throw GD2Error(
                     .invalid,
-                    "GlusterFS no longer supports stripe; for large files, enable features.shard "
-                        + "instead")
+                    "GlusterFS no longer supports striped volumes; "
+                        + "for large files, enable features.shard instead")
             case "transport":
                 guard rest.popFirst() == "tcp" else {
                     throw GD2Error(.invalid, "transport must be tcp")

@@ -102,7 +102,7 @@ extension BackupStep {
             for usage in usages { limits[usage.gfid]?.path = usage.path }
             // While it starts, the daemon responds as if every directory had been deleted.
             if !usages.isEmpty, usages.allSatisfy({ $0.size == nil }) {
-                problem = "the quota daemon did not find any of the directories with limits"
+                problem = "the quota daemon found none of the directories that have quota limits"
             }
         } catch { problem = String(error.message.prefix(200)) }
         return (limits.values.sorted { $0.path < $1.path }, problem)

@@ -32,7 +32,8 @@ def attempt(job: Job, restic: Restic) -> Json:
     found = [backup for backup in catalog.read(restic)[0]
              if backup["tags"]["run"] == job.spec["backup"] and "receipt" in backup]
     if not found:
-        raise Failure("the last good backup is no longer in the repository", "make a new backup, then repeat the drill")
+        raise Failure("the last good backup is no longer in the repository",
+                      "create a new backup, then test it with glustercli backup drill")
     backup = found[0]
     sample: dict[str, Json] = json.loads(restic.output("dump", "--no-lock", backup["receipt"], "/sample.json"))
     small = [name for name, file in sample.items() if file["size"] <= HEAD_BYTES]
@@ -50,8 +51,8 @@ def attempt(job: Job, restic: Restic) -> Json:
             differences = [key for key in expected if actual and actual[key] != expected[key]]
             raise Failure(
                 f"{name} in backup {backup['id'][:8]} "
-                + (f"differs from the original in {', '.join(differences)}" if actual else "is missing"),
-                "make a new backup, then repeat the drill")
+                + (f"does not match the original (different {', '.join(differences)})" if actual else "is missing"),
+                "create a new backup, then test it with glustercli backup drill")
     text = f"restored and compared {counted(len(sample), 'file')} from backup {backup['id'][:8]}"
     if job.spec.get("isThorough"):
         job.progress("checking the repository", 50)

@@ -45,7 +45,7 @@ def measure(restic: Restic, path: str) -> list[int]:
     restic.messages(["ls", "--no-lock", "--recursive", restic.job.spec["backup"], path], on_node)
     if not found:
         raise Failure(f"backup {restic.job.spec['backup'][:8]} does not contain {path[len('/files'):]}",
-                      "give the path from the volume's root, or choose another backup with --at")
+                      "specify the path relative to the volume's root, or choose another backup with --at")
     return totals
 
 
@@ -120,7 +120,7 @@ def check_space(restic: Restic, root: str, size: int, used: int) -> None:
     needed = min(size, used) if is_sparse else size
     if needed > free:
         raise Failure(
-            f"the files need up to {size_text(needed)}, but the volume has {size_text(free)} free",
+            f"the restored files need up to {size_text(needed)}, but the volume has {size_text(free)} free",
             "grow the volume, or add --skip-space-check"
             + ("" if is_sparse or size <= used else "; restic 0.15 or newer needs less space to restore sparse files"))
 
@@ -130,7 +130,7 @@ def make_staging(job: Job, root: int, name: str) -> str:
     os.mkdir(name, 0o700, dir_fd=root)
     descriptor = os.open(name, OPEN_DIRECTORY, dir_fd=root)
     if os.fstat(descriptor).st_uid != 0:
-        raise Failure(f"a client replaced the restore's temporary directory /{name}", "try again")
+        raise Failure(f"cannot restore safely: a client replaced the temporary directory /{name}", "try again")
     # The restored files must not inherit anything from the volume's root.
     for attribute in os.listxattr(descriptor):
         if attribute.startswith("system.posix_acl_"):
@@ -224,8 +224,8 @@ def restore_store(job: Job, restic: Restic) -> Json:
     origins = [backup["tags"]["origin"] for backup in catalog.read(restic)[0] if backup["id"] == job.spec["backup"]]
     # A store recovered from that snapshot would have no records of this cluster.
     if origins != [store.cluster()["id"]]:
-        raise Failure("the backup contains another cluster's configuration store",
-                      "only that cluster's volume backups can be restored here")
+        raise Failure("cannot restore the store: the backup is from a different cluster",
+                      "choose a store backup from this cluster; only volumes can be restored across clusters")
     place = job.scratch + "/restored"
     restic.run(["restore", "--no-lock", job.spec["backup"], "--target=" + place])
     names = [name for name in os.listdir(place + "/files") if re.fullmatch(r"\d+-\d+-\d+\.db", name)]

@@ -49,9 +49,9 @@ def check_new_directory(job: Job, path: str) -> None:
         if (real + "/").startswith(os.path.realpath(brick) + "/"):
             raise Failure(f"{path} is inside brick {brick}", "choose a directory on another disk")
     if existing == real and set(os.listdir(real)) - {"lost+found"}:
-        raise Failure(f"{path} contains files, but no repository", "choose a new or empty directory")
+        raise Failure(f"{path} is not empty and is not a backup repository", "choose a new or empty directory")
     if os.stat(existing).st_dev == os.stat("/").st_dev and not job.spec.get("allowsRootDir"):
-        raise Failure(f"{path} is on the root file system", "mount its disk, or add --allow-root-dir")
+        raise Failure(f"{path} is on the root file system", "mount the backup disk there, or add --allow-root-dir")
 
 
 def mounted_volume(path: str) -> str:

@@ -20,7 +20,8 @@ struct SetAsideCorrupted: StepAction {
             for copy in copies where !copy.hasMoved {
                 guard try copy.handle.isMarkedCorrupted() else {
                     throw GD2Error(
-                        .conflict, "the copy on \(copy.handle.brick) is no longer corrupted")
+                        .conflict,
+                        "the file is no longer marked as corrupted on brick \(copy.handle.brick)")
                 }
             }
             return copies.contains(where: \.hasMoved)
@@ -32,7 +33,8 @@ struct SetAsideCorrupted: StepAction {
             guard try await FileLookup(names: input.names).run(in: volume, on: node) == input.names
             else {
                 throw GD2Error(
-                    .conflict, "cannot access the file, or one of its hard links, through a mount")
+                    .conflict,
+                    "the file or one of its hard links is not accessible from a client mount")
             }
         }
         for copy in copies { try await onDisk { () throws(GD2Error) in try copy.setAside() } }
@@ -65,7 +67,8 @@ struct RecreateCorrupted: StepAction {
         guard try await onDisk({ () throws(GD2Error) in expected.isOnBricks }) else {
             throw GD2Error(
                 .unavailable,
-                "GlusterFS did not recreate the file; see repair-mount-\(volume.name).log")
+                "GlusterFS did not recreate the corrupted file from the healthy bricks; "
+                    + "see repair-mount-\(volume.name).log")
         }
     }
 

@@ -79,8 +79,8 @@ struct DevicePlacer: Sendable {
                 why = "the node already has a brick of the same replica or disperse set"
             } else if why == nil, !allowsOneZone, inZone[zone, default: 0] >= perZone {
                 why =
-                    "the volume would not survive the loss of zone \(zone) "
-                    + "(use --force to override)"
+                    "with another brick in zone \(zone), the volume would not survive "
+                    + "the loss of that zone (use --force to override)"
             }
             if let why {
                 if rejections[key] == nil { rejections[key] = why }

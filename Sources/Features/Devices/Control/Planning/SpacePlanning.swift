@@ -67,9 +67,8 @@ struct SpacePlanning: Sendable {
         else {
             throw GD2Error(
                 .invalid,
-                "a volume created with --size must be at most "
-                    + "\(ByteSize.text(SizeRequest.sizeMax)) "
-                    + "and have 1 to \(SizeRequest.setsMax) sets of bricks (--distribute)"
+                "the volume's total size must be at most \(ByteSize.text(SizeRequest.sizeMax)), "
+                    + "and --distribute must be between 1 and \(SizeRequest.setsMax)"
             )
         }
         var filter = DeviceFilter()
@@ -164,8 +163,8 @@ struct SpacePlanning: Sendable {
         }
         throw GD2Error(
             .unavailable,
-            "cannot place bricks: too many devices are unusable or unreachable; see glustercli "
-                + "device list"
+            "cannot allocate bricks: too many devices are unusable or unreachable; "
+                + "see glustercli device list"
         )
     }
 }

@@ -40,7 +40,9 @@ struct DirectoryFacts: Hashable, Sendable {
         switch error {
         case 0: return nil
         case nil: return "the disk is not responding"
-        case ENOENT: return "the marker file \(mark) is missing; check that the disk is mounted"
+        case ENOENT:
+            return "the file \(mark), which identifies the device, is missing; "
+                + "check that the disk is mounted"
         case let error?:
             return "the directory is not writable (\(String(cString: strerror(error))))"
         }

@@ -22,7 +22,9 @@ struct ConvertedLegacy {
             let answer = await core.query(GlusterdCalls.legacy, "\(volume.name)", on: [holder])[
                 holder]
         else {
-            throw GD2Error(.unavailable, "no node has glusterd's files for volume \(volume.name)")
+            throw GD2Error(
+                .unavailable, "no node has glusterd's configuration files for volume \(volume.name)"
+            )
         }
         let records = try answer.get()
         (legacy.info, legacy.clusterOptions) = (records.info, records.options)
@@ -71,7 +73,7 @@ struct ConvertedLegacy {
             guard let device = record.device ?? group.map({ "/dev/\($0)/\(name)_\(position)" })
             else {
                 throw ImportBlocker(
-                    "the LVM volume group of its brick on \(record.host) is unknown")
+                    "gd2 cannot determine which LVM volume group holds its brick on \(record.host)")
             }
             devices[brick.index] = device
         }

@@ -53,7 +53,7 @@ enum PoolHealth {
         var finding = FeatureFinding(
             code: "THIN_POOL_FILLS", isError: fullest.percent >= fullPercent, volume: volume.name,
             why: "thin pool \(uses.joined(separator: ", "))",
-            next: "check for snapshots that you can delete, or add a disk to the volume group "
+            next: "delete snapshots that you no longer need, or add a disk to the volume group "
                 + "on \(fullest.node) (vgextend) so that the pool can grow",
             command: "glustercli snapshot list \(volume.name)")
         if let growth = fullest.growth {

@@ -14,7 +14,8 @@ extension API {
         query: [
             .text(
                 "bricks",
-                "The bricks being removed (`HOST:/PATH,...`). A mismatch fails the request.")
+                "If set, the request fails unless these bricks (`HOST:/PATH,...`) "
+                    + "are being removed.")
         ])
     public static let volumeShrinkStatus = APIRoute<String, Void, RebalanceStatus>(
         "VolumeShrinkStatus", .get, "/v1/volumes/{volume}/shrink",
@@ -22,7 +23,8 @@ extension API {
         query: [
             .text(
                 "bricks",
-                "The bricks being removed (`HOST:/PATH,...`). A mismatch fails the request.")
+                "If set, the request fails unless these bricks (`HOST:/PATH,...`) "
+                    + "are being removed.")
         ])
     public static let replaceBrick = APIRoute<String, ReplaceBrickReq, VolumeInfo>(
         "ReplaceBrick", .post, "/v1/volumes/{volume}/replacebrick",
@@ -35,13 +37,13 @@ extension API {
         "Stop a brick so that its disk can be replaced.", traits: [.job])
     public static let resetBrickStop = APIRoute<String, ResetBrickReq, VolumeInfo>(
         "ResetBrickStop", .post, "/v1/volumes/{volume}/resetbrick/stop",
-        "Cancel the reset of a brick and start the brick again.", traits: [.job])
+        "Cancel a reset-brick operation and start the brick again.", traits: [.job])
     public static let resetBrick = APIRoute<String, ResetBrickReq, VolumeInfo>(
-        "ResetBrick", .post, "/v1/volumes/{volume}/resetbrick", "Finish the reset of a brick.",
+        "ResetBrick", .post, "/v1/volumes/{volume}/resetbrick", "Finish a reset-brick operation.",
         traits: [.job])
     public static let restartBricks = APIRoute<String, Void, Void>(
         "RestartBricks", .post, "/v1/volumes/{volume}/restart-bricks",
-        "Immediately restart the bricks that need a restart, even if this interrupts clients.",
+        "Run the volume's pending brick restarts now, even if this interrupts clients.",
         access: RouteAccess(.operator))
     public static let rebalanceStart = APIRoute<String, RebalanceReq, String>(
         "RebalanceStart", .post, "/v1/volumes/{volume}/rebalance/start",
@@ -56,6 +58,7 @@ extension API {
         query: [
             .flag(
                 "include-reset",
-                "Include a rebalance whose status was reset, for example by replace-brick.")
+                "Report the last rebalance even if a later change, such as replace-brick, "
+                    + "cleared its status.")
         ])
 }

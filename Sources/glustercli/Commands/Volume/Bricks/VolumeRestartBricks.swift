@@ -5,7 +5,7 @@ import RESTAPI
 struct VolumeRestartBricks: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restart-bricks",
-        abstract: "Restart a volume's bricks to apply a brick multiplexing change.",
+        abstract: "Restart a volume's bricks to apply changed brick multiplexing options.",
         discussion: """
             Example:
               glustercli volume restart-bricks gv0 --yes
@@ -39,9 +39,9 @@ struct VolumeRestartBricks: AsyncParsableCommand {
                 try await restart(name, common, step: "restart \(name)")
             } else {
                 writeError(
-                    "note: the change takes effect on volume \(name) the next time it starts; "
-                        + "to apply the change now, which briefly interrupts clients, "
-                        + "run glustercli volume restart-bricks \(name)"
+                    "note: the change takes effect when volume \(name) next starts; "
+                        + "to apply it now, run glustercli volume restart-bricks \(name) "
+                        + "(this briefly interrupts clients)"
                 )
             }
         }

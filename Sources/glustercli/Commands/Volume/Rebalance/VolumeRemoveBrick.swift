@@ -25,8 +25,8 @@ struct VolumeRemoveBrick: AsyncParsableCommand {
             set, and use commit. The remaining bricks must be online and fully healed. If a brick \
             cannot be checked for unhealed changes, for example because its node has failed, use \
             force instead of commit.
-            If gd2 created a removed brick (volume create --size), the brick goes to the trash. \
-            Otherwise, its directory is kept.
+            After removal, bricks that gd2 created (volume create --size) go to the trash. \
+            The directories of other bricks stay on disk.
             If a node with bricks of this volume is unreachable, bring it back online first. A \
             node that misses this change could later direct clients to the removed bricks. If you \
             cannot bring the node back, power it off or block all clients from reaching it, then \
