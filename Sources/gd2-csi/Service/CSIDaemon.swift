@@ -34,8 +34,8 @@ package enum CSIDaemon {
             guard getpid() != 1 else {
                 throw ClaimError(
                     .refused,
-                    "cannot run the node service in its own PID namespace: "
-                        + "mounts would be disconnected when the container exits; set hostPID: true"
+                    "the CSI node service requires hostPID: true in its pod spec; "
+                        + "without it, volume mounts are disconnected when the container exits"
                 )
             }
             let id = configuration.nodeId

@@ -64,7 +64,8 @@ struct GlusterdStandIn: Sendable {
             now: { call in
                 guard let own = messages(for: call.connection.peer) else {
                     throw GD2Error(
-                        .notAllowed, "this node is not a peer of the glusterd that sent the request"
+                        .notAllowed,
+                        "request refused: it came from a glusterd that is not a peer of this node"
                     )
                 }
                 return try answer(own, &call.arguments)

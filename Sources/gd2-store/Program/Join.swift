@@ -11,7 +11,8 @@ extension GD2Store {
         static let configuration = CommandConfiguration(
             abstract: "Join this node to a cluster with a join token.",
             discussion: """
-                Use this on a witness, which has no gd2-rest. Otherwise, use glustercli peer join.
+                Use this command on a witness (a quorum-only node, which does not run gd2-rest). \
+                On other nodes, use glustercli peer join.
                 Example: gd2-store join gd2-1-yG9ENrQ…
                 """)
 

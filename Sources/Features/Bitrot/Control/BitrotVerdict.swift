@@ -38,8 +38,8 @@ enum BitrotVerdict: Equatable {
     ) -> String? {
         // A heal could use this copy as its source, and the result would get a valid signature.
         if let (brick, _) = others.first(where: { $0.1.content == .mismatched }) {
-            return "the copy on \(name(brick)) is also corrupted but is not marked as bad yet; "
-                + "run a scrub first"
+            return "the copy on \(name(brick)) is also corrupted, but no scrub has detected "
+                + "that yet; run glustercli volume bitrot VOLUME scrub ondemand first"
         }
         let needed = Int(topology.layout.sizeFactor)
         guard others.count(where: { !$0.0.isArbiter }) >= needed else {
@@ -54,7 +54,7 @@ enum BitrotVerdict: Equatable {
             let current = others.count { !differs($0.1) && $0.1.version == newest }
             if current >= needed {
                 guard corrupted.contains(where: { differs($0.1) }) else { return nil }
-                return "the corrupted fragments have different file names; "
+                return "the file does not have the same name on all bricks; "
                     + "wait for the heal to finish"
             }
             return "rebuilding the file needs \(needed) up-to-date fragments, "

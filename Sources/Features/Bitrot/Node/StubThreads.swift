@@ -47,7 +47,7 @@ final class StubThreads: Sendable {
             guard clock.now() < end, (try? await clock.sleep(Self.poll)) != nil else {
                 throw GD2Error(
                     .unavailable,
-                    "brick \(unready) has not started its bitrot threads; try again in a minute")
+                    "bitrot detection is not ready on brick \(unready); try again in a minute")
             }
         }
     }

@@ -108,7 +108,8 @@ struct DeviceEdit: AsyncParsableCommand {
             Example:
               glustercli device edit h1 /dev/sdb --state disabled
               glustercli device edit h1 /dev/sdb --tags ssd --overcommit 1.5
-            Only enabled devices get new bricks. Enabling a device cancels its evacuation.
+            Only enabled devices get new bricks. If bricks are being moved off the device \
+            (glustercli device evacuate), enabling the device cancels the evacuation.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -100,7 +100,9 @@ extension ExportChange {
         }
         guard !volume.isSharedStorage else {
             throw GD2Error(
-                .invalid, "\(refusal): gateways keep their own state on this shared storage volume")
+                .invalid,
+                "\(refusal): it is the cluster's shared storage volume, "
+                    + "where the NFS and SMB gateways keep their own state")
         }
         if let other = old.exports[export.name.key] {
             throw GD2Error(
@@ -117,8 +119,8 @@ extension ExportChange {
         if let other = overlapping.min(by: { $0.name < $1.name }) {
             throw GD2Error(
                 .conflict,
-                "\(refusal): gateway \(other.gateway) serves \(other.source) over SMB, "
-                    + "and different gateways do not share SMB locks; "
+                "\(refusal): gateway \(other.gateway) already exports some of these files "
+                    + "(\(other.source)) over SMB, and gateways do not share SMB locks; "
                     + "use --gateway \(other.gateway)"
             )
         }
@@ -149,7 +151,7 @@ extension ExportChange {
         )
         if !outer.isEmpty {
             plan.notes.append(
-                "these files are also available through \(outer.listed), "
+                "the exported files are also available through \(outer.listed), "
                     + "so clients can bypass this export's restrictions")
         }
         if !inner.isEmpty {
@@ -168,8 +170,10 @@ extension ExportChange {
         else {
             throw GD2Error(
                 .invalid,
-                "client address \(text.debugDescription) would allow all of \(subnet); "
-                    + "correct the prefix length, or pass \(subnet) to allow the whole subnet")
+                "client address \(text.debugDescription) would allow access from the whole subnet "
+                    + "\(subnet); correct the prefix length, "
+                    + "or specify \(subnet) if that is intended"
+            )
         }
         return subnet
     }

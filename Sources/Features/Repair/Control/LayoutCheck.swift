@@ -77,8 +77,8 @@ struct LayoutCheck: Sendable {
             code: "SINGLE_POINT_OF_FAILURE", isError: false, volume: volume,
             why: "a failure of \(kind) \(name) would make the volume unavailable, "
                 + "because too many bricks of the same replica or disperse set are on that \(kind)",
-            next: "use replace-brick to move some bricks to other \(kind)s; "
-                + "to see what the failure would affect, run",
+            next: "move some bricks to other \(kind)s with glustercli volume replace-brick; "
+                + "to see what a failure of \(kind) \(name) would affect, run",
             command: "glustercli what-if \(kind) \(name.shellWord)")
     }
 }

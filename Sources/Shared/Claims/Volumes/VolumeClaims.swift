@@ -111,8 +111,8 @@ struct VolumeClaims: Sendable {
         else {
             throw ClaimError(
                 .exists,
-                "cannot create \(request.name): volume \(key) is already used for another "
-                    + "purpose, or was created from a different source")
+                "cannot create \(request.name): volume \(key) already exists, but was created "
+                    + "for another purpose or from a different data source")
         }
         if claim.phase == .ready {
             guard request.size.contains(claim.bytes) else {

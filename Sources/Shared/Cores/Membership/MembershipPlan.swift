@@ -81,7 +81,7 @@ public struct MembershipPlan {
         guard let member = dead.first, dead.count == 1, let peer = member.peer else {
             return wait(
                 "\(roster.names(dead)) are unreachable; "
-                    + "no etcd voter will be replaced until one of these nodes is back online"
+                    + "gd2 does not replace etcd voters while more than one is unreachable"
             )
         }
         let name = roster.name(member)
@@ -92,7 +92,7 @@ public struct MembershipPlan {
             return wait(
                 "\(name) has been unreachable for \(Roster.text(member.unhealthyFor)) "
                     + "and will be replaced as an etcd voter "
-                    + "after \(Roster.text(settings.replaceAfter))"
+                    + "once it has been down for \(Roster.text(settings.replaceAfter))"
             )
         }
         let gone = "it has been unreachable for \(Roster.text(member.unhealthyFor))"
@@ -173,14 +173,14 @@ public struct MembershipPlan {
         let left = roster.voters.count - 1
         if left == 0 {
             return wait(
-                "\(roster.name(member)) is the last etcd voter "
-                    + "and must remain a voter until another node takes over, but \(absent)")
+                "\(roster.name(member)) is the only etcd voter and cannot be replaced yet, "
+                    + "because \(absent)")
         }
         if !isComplete, left.isMultiple(of: 2), left == roster.kept.count {
             return wait(
-                "\(roster.name(member)) must remain an etcd voter because only \(left) would "
-                    + "be left and \(absent); waiting until another node can take over, "
-                    + "or until the unreachable nodes have been down for "
+                "\(roster.name(member)) must remain an etcd voter for now: only \(left) voters "
+                    + "would be left, and \(absent). gd2 is waiting until another node can "
+                    + "become a voter, or the unreachable nodes have been down for "
                     + Roster.text(settings.replaceAfter)
             )
         }

@@ -16,7 +16,7 @@ public enum XlatorTableError: Error, Equatable, CustomStringConvertible {
         case .format(let found):
             "unsupported format \"\(found)\", expected \"\(XlatorTable.format)\""
         case .outOfBounds(let what, let xlator):
-            "xlator \(xlator): \(what) is outside the limits that gd2 supports"
+            "cannot load the xlator options of \(xlator): \(what) exceeds gd2's limits"
         case .repeated(let xlator): "duplicate xlator \(xlator)"
         }
     }
@@ -109,12 +109,12 @@ public struct XlatorTable: Hashable, Sendable, Codable {
 
     private func check() throws(XlatorTableError) {
         guard xlators.count + failures.count <= Limits.filesMax else {
-            throw .outOfBounds("the number", xlator: directory)
+            throw .outOfBounds("the number of xlators", xlator: directory)
         }
         var seen: Set<String> = []
         for failure in failures {
             guard failure.error.utf8.count <= 4 * Limits.failureTextBytes else {
-                throw .outOfBounds("the error", xlator: failure.xlator)
+                throw .outOfBounds("the error message", xlator: failure.xlator)
             }
         }
         for xlator in xlators {

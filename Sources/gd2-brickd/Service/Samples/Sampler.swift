@@ -37,10 +37,11 @@ final class Sampler: Sendable {
             guard (1...SampleLimits.steps).contains(request.count),
                 (1...SampleLimits.keptSeconds).contains(request.stepSeconds),
                 (0...Int64.max / 2).contains(request.start)
-            else { throw GD2Error(.invalid, "the requested range of samples is invalid") }
+            else { throw GD2Error(.invalid, "invalid time range for throughput and usage history") }
             await self.pass(on: node, watched: request)
             guard let history = self.state.withLock({ $0.history }) else {
-                throw GD2Error(.unavailable, "the samples are still being loaded; try again")
+                throw GD2Error(
+                    .unavailable, "throughput and usage history is still loading; try again")
             }
             return await offEventLoops { history.series(request) }
         }

@@ -129,9 +129,8 @@ actor CLIResponder {
     ) async throws -> [String: String] {
         guard !request.isDetailed else {
             throw CLIFailure(
-                "detailed status is not available through the original gluster command; "
-                    + "on a cluster node, run glustercli or the gluster command "
-                    + "that comes with gd2")
+                "detailed status is not supported with this gluster binary; "
+                    + "on a cluster node, use glustercli or gd2's own gluster command")
         }
         guard topologies.isCurrent else { throw CLIFailure.unavailable }
         guard let name = request.volume else {

@@ -107,10 +107,10 @@ final class IdentityController: Sendable {
     static func text(_ duplicate: IdentityClaim.Duplicate, _ name: String, _ peer: PeerID) -> String
     {
         "this machine has the same identity as node \(name) (\(peer)), which is running at "
-            + "\(HostPort(duplicate.place)). If this machine is the clone, stop gd2 here, remove "
-            + "/var/lib/gd2, start gd2 and join with a token (run glustercli peer token create "
-            + "on a cluster node). If the other machine is the clone, "
-            + "follow these steps on that machine, then restart gd2-store on this machine"
+            + "\(HostPort(duplicate.place)), so one of them is a clone. On the clone only, stop "
+            + "gd2, remove /var/lib/gd2, start gd2 and join with a token (run glustercli peer "
+            + "token create on a cluster node). If this machine is the original, "
+            + "restart its gd2-store afterwards"
     }
 
     // MARK: While running

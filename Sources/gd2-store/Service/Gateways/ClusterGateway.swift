@@ -29,7 +29,10 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         let programs = context.localCaller.programs
         guard programs.isDisjoint(with: ["admin", "gd2-rest"]) else { return }
         let who = programs.sorted().joined(separator: ", ")
-        throw GD2Error(.notAllowed, "\(who) may not use the cluster API")
+        throw GD2Error(
+            .notAllowed,
+            "permission denied for \(who): only administrators and gd2-rest "
+                + "can use gd2-store's cluster API")
     }
 
     // MARK: Peers

@@ -140,14 +140,14 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
     var description: String {
         switch self {
         case .badIdentity(let path, let why):
-            "\(path) is corrupt (\(why)); restore it from a backup. The file holds this node's "
-                + "peer ID, and with a new ID the node would no longer own its bricks"
+            "\(path) is corrupt (\(why)); restore it from a backup. The file holds the peer ID "
+                + "that links this node to its bricks"
         case .lostIdentity(let directory, let trace):
-            "\(directory)/identity.json is missing, but \(trace) shows that this node was "
-                + "already set up; restore the file from a backup. The file holds this node's "
-                + "peer ID, and with a new ID the node would no longer own its bricks. To start "
-                + "over as a new node, stop gd2-store and gd2-etcd, delete everything in "
-                + "\(directory) (including any store snapshots), then start both services again"
+            "\(directory)/identity.json is missing, although this node was set up before "
+                + "(found \(trace)). Restore the file from a backup: it holds the peer ID that "
+                + "links this node to its bricks. Alternatively, to start over as a new node, "
+                + "stop gd2-store and gd2-etcd, delete everything in \(directory) "
+                + "(including any store snapshots), then start both services again"
         case .invalidMemberURL(let peer, let url):
             "\(peer) has an invalid etcd peer URL \(url.debugDescription); correct the "
                 + "address or etcd-peer-address setting in gd2-store.toml on that node"
@@ -158,21 +158,20 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
             "cannot restart etcd for the CA rotation: this node does not yet trust the same CAs "
                 + "as the etcd leader; see glustercli cluster ca show"
         case .holderChanged(let peer):
-            "cannot record which CA keys node \(peer) holds: "
-                + "another request updated the node at the same time, "
-                + "or the node was removed; gd2 will retry"
+            "cannot save the CA key status of node \(peer): the node was changed or removed "
+                + "by another request; gd2 will retry"
         case .oldAuthority(let voter):
             "node \(voter) still issues certificates from the old CA; see glustercli cluster "
                 + "ca show"
         case .otherData:
             "cannot start etcd on this node: its etcd data is missing; "
-                + "gd2 will retry, or re-add this node as a new etcd member"
+                + "gd2 will either retry or add this node to etcd again as a new member"
         case .discarded:
-            "this node discarded its etcd data and cannot run etcd until the etcd leader "
-                + "adds it as a new etcd member; see glustercli cluster members"
+            "cannot start etcd on this node: its etcd data was discarded; wait for gd2 to add "
+                + "this node to etcd again as a new member (see glustercli cluster members)"
         case .notPrepared:
-            "cannot start etcd on this node: gd2-store has not created a key for the etcd "
-                + "member yet; the etcd leader will retry"
+            "cannot start etcd on this node: gd2-store has not created etcd's TLS key yet; "
+                + "gd2 will retry"
         case .unreadableIdentity(let path):
             "cannot read \(path); restore its owner and mode (chown gd2-store, chmod 600)"
         }

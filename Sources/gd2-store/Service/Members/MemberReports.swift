@@ -64,15 +64,14 @@ struct MemberReports: Sendable {
         if let member = stored.first(where: { $0.id == leader }) {
             let reported = polled[member.peer].map(\.message) ?? ""
             why =
-                "the etcd leader, \(peers.name(of: member.peer)), "
-                + "has not reported which voters will be added or removed"
+                "the etcd leader, \(peers.name(of: member.peer)), has not reported them"
                 + (reported.isEmpty ? " (it was just elected; try again)" : " (\(reported))")
         } else {
             why = "there is no reachable etcd leader (see glustercli peer status)"
         }
         missing.append(
-            "plan: \(why). The target voter count shown uses the "
-                + "settings of \(peers.name(of: peers.own))"
+            "planned voter changes: \(why). The target number of voters is based on the "
+                + "settings of \(peers.name(of: peers.own)), not the leader's"
         )
         return missing
     }

@@ -131,8 +131,9 @@ final class NodeCallers: Sendable {
                 : RPCError(
                     code: .unavailable,
                     message:
-                        "the node that received the request does not recognize node \(peer) "
-                        + "as a peer yet; try again, or see glustercli peer status")
+                        "the remote node does not yet recognize node \(peer) as "
+                        + "part of the cluster; "
+                        + "try again, or see glustercli peer status")
         }
     }
 }

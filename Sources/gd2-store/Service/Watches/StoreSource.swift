@@ -33,8 +33,8 @@ struct StoreSource: WatchSource {
         guard after <= reply.header.revision else {
             throw RPCError(
                 code: .outOfRange,
-                message: "the local cache (revision \(after)) is newer than the store, so the "
-                    + "cache will be reloaded")
+                message: "the store (etcd) has lost recent changes: it is older than the local "
+                    + "cache (revision \(after)); the cache will be reloaded")
         }
         return reply.header.revision
     }
@@ -110,8 +110,10 @@ struct StoreSource: WatchSource {
         if answer.compactRevision > 0 {
             return RPCError(
                 code: .outOfRange,
-                message: "cannot resume the watch: "
-                    + "etcd has compacted its history up to revision \(answer.compactRevision)")
+                message: "cannot catch up on configuration changes: "
+                    + "etcd has discarded (compacted) those before "
+                    + "revision \(answer.compactRevision)"
+            )
         }
         return RPCError(
             code: .unavailable, message: "etcd closed the watch: \(answer.cancelReason)")

@@ -75,8 +75,8 @@ class Placement:
         if self._renamed_count == 0:
             return f"to {self._place}"
         if self._renamed.startswith(self._place + "/") or self._place == "/":
-            return (f"to {self._place}; {counted(self._renamed_count, 'item')} could not be restored under the "
-                    f"original name and had to be renamed, for example to {self._renamed}")
+            return (f"to {self._place}; {counted(self._renamed_count, 'item')} had to be restored under a new "
+                    f"name (such as {self._renamed}) because the original name is in use")
         return f"to {self._renamed}, because {self._place} already exists"
 
     def publish(self, root: int, staging: str, parts: list[str]) -> None:

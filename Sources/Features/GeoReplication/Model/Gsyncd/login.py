@@ -38,7 +38,7 @@ def main() -> None:
     command = os.environ.get("SSH_ORIGINAL_COMMAND", "").split()
     if command and os.path.basename(command[0]) == "rsync":
         if not is_allowed_rsync(command[1:]):
-            sys.exit("cannot run rsync: its target is not the volume of a geo-replication session")
+            sys.exit("cannot run rsync: this SSH key allows only geo-replication to a secondary volume")
         os.execvp("rsync", ["rsync", *command[1:]])
     os.execve(sys.argv[1], sys.argv[1:2], {**os.environ, "PYTHONPATH": os.path.dirname(__file__)})
 

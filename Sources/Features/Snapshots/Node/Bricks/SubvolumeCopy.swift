@@ -71,7 +71,7 @@ struct SubvolumeCopy: BrickCopy {
         if try !pathExists(old.path) {
             guard copy.isThere else {
                 throw GD2Error(
-                    .notFound, "brick \(brick.path): snapshot copy \(copy.path) is missing")
+                    .notFound, "brick \(brick.path): snapshot data \(copy.path) is missing")
             }
             guard rename(brick.path, old.path) == 0 else {
                 throw failed("move the brick to \(old.path)")

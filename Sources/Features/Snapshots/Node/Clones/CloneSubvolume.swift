@@ -24,7 +24,7 @@ struct CloneSubvolume {
                 "the path already exists; move it elsewhere, or choose another volume name")
         }
         guard Subvolume(copy).isThere else {
-            throw GD2Error(.notFound, "snapshot copy \(copy) is missing")
+            throw GD2Error(.notFound, "snapshot data \(copy) is missing")
         }
         // An interrupted run may have left it behind.
         guard unfinished.remove() == 0 else { throw failed("remove \(unfinished.path)") }

@@ -72,8 +72,8 @@ struct BarrierOff: StepAction {
         guard early.isEmpty else {
             throw GD2Error(
                 .unavailable,
-                "writes to \(early.joined(separator: ", ")) did not stay paused "
-                    + "while the snapshot was being taken; try again"
+                "writes to \(early.joined(separator: ", ")) resumed before the snapshot "
+                    + "was complete, which could make it inconsistent; try again"
             )
         }
     }

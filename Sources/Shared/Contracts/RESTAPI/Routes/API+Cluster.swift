@@ -21,10 +21,10 @@ extension API {
         "Start rotating the cluster's CAs.", status: [202])
     public static let clusterRoles = APIRoute<Void, Void, RolesInfo>(
         "ClusterRoles", .get, "/v1/cluster/roles",
-        "List which node runs each node role, such as a snapshot schedule or a full heal.")
+        "List which node runs each per-volume task, such as scheduled snapshots or a full heal.")
     public static let clusterRolesExclude = APIRoute<Void, RoleExclusionReq, Void>(
         "ClusterRolesExclude", .post, "/v1/cluster/roles",
-        "Exclude a node from node roles, such as running snapshot schedules, or include it again.",
+        "Exclude a node from per-volume tasks, such as scheduled snapshots, or include it again.",
         status: [204])
     public static let opVersion = APIRoute<Void, Void, OpVersionInfo>(
         "OpVersion", .get, "/v1/cluster/op-version",

@@ -46,9 +46,9 @@ struct VolumeRename: Sendable {
             guard volume.allNames.count < Limits.namesPerVolume else {
                 throw GD2Error(
                     .conflict,
-                    "cannot rename volume \(volume.name): a volume keeps its former names and "
-                        + "can have at most \(Limits.namesPerVolume) names in total; "
-                        + "reuse one of its former names"
+                    "cannot rename volume \(volume.name): it has reached the limit of "
+                        + "\(Limits.namesPerVolume) names (old names remain as aliases); "
+                        + "you can only rename it back to an old name"
                 )
             }
         }

@@ -28,7 +28,7 @@ struct BrickReplacement: Sendable {
         _ name: String, _ request: ReplaceBrickReq, _ changeRequest: ChangeRequest
     ) async throws -> ChangedVolume {
         guard request.sourceOnly != true else {
-            throw GD2Error(.invalid, "src-only is valid only in a dry run")
+            throw GD2Error(.invalid, "the src-only field is allowed only in a dry run")
         }
         let plan = try await replacing(name, request)
         var change = plan.change
@@ -145,8 +145,8 @@ struct BrickReplacement: Sendable {
         guard let peer = request.newPeer, let path = request.newPath else {
             throw GD2Error(
                 .invalid,
-                "dst-peerid and dst-brickpath are required; they can be omitted only for "
-                    + "a brick on a device that gd2 manages"
+                "specify the new brick (dst-peerid and dst-brickpath); gd2 can choose one "
+                    + "only if the old brick is on a device that gd2 manages"
             )
         }
         let place = try state.brick(BrickReq(peerid: peer, path: path))

@@ -104,9 +104,9 @@ extension TopologyChanges {
                 .map(\.name).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
-                "cannot fence \(names): unreachable from this node, but still connected to the "
-                    + "store (etcd). Use --fence only for nodes that the whole cluster cannot "
-                    + "reach, and check this node's network"
+                "cannot fence \(names): still connected to the store (etcd), although "
+                    + "unreachable from this node. Check this node's network. "
+                    + "Use --fence only for nodes that no other node can reach"
             )
         }
     }

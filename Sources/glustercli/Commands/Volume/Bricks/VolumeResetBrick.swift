@@ -17,8 +17,8 @@ struct VolumeResetBrick: AsyncParsableCommand {
               stop     cancel the reset: start the brick with its existing files
             If the brick is already offline, for example after a disk failure, skip start and run \
             commit. The other bricks in the same replica or disperse set must have all the data.
-            With force, the brick is stopped even if that makes files unavailable. Adding force \
-            does not allow data loss; that requires --discard-data.
+            With force, the brick is stopped even if that makes files unavailable. A reset that \
+            could lose data is still refused unless you add --discard-data.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
@@ -30,7 +30,7 @@ struct VolumeResetBrick: AsyncParsableCommand {
     @Argument(
         help: ArgumentHelp(
             "The action: start, stop or commit. "
-                + "As in gluster, you can repeat the brick before commit.",
+                + "The gluster syntax BRICK BRICK commit is also accepted.",
             valueName: "action"))
     var arguments: [String]
 
