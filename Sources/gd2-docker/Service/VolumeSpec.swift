@@ -16,7 +16,10 @@ enum VolumeSpec: Equatable {
                     .invalid, "invalid volume \"\(volume)\": expected NAME or NAME/PATH")
             }
             if let key = options.keys.min() {
-                throw ClaimError(.invalid, "option \(key) cannot be used with an existing volume")
+                throw ClaimError(
+                    .invalid,
+                    "option \(key) cannot be combined with option \"volume\", "
+                        + "which selects an existing GlusterFS volume")
             }
             self = .existing(handle, servers: try MountSource.servers(servers))
             return

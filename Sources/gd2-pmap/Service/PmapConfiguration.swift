@@ -50,8 +50,8 @@ public struct PmapConfiguration: DaemonConfiguration {
             + "off (no queries), volume-info (only gluster volume info VOLUME), "
             + "or all (also volume names, access lists, status and peers).",
         "callers":
-            "Table of additional Unix users that may send requests to gd2-pmap. Each entry gives "
-            + "a user the same access as the gd2 program that it names, such as gd2-rest.",
+            "Table of additional Unix users that may call gd2-pmap. Each entry maps a user to "
+            + "a gd2 program, such as gd2-rest, and gives the user that program's permissions.",
     ]
 
     public init() {}

@@ -18,7 +18,8 @@ struct BackupTargetCommand: AsyncParsableCommand {
         _ request: APIRequest<BackupTargetInfo>, _ verb: String, _ common: CommonOptions,
         _ change: ChangeOptions
     ) async throws {
-        try common.refuseKey(because: "a hash of the credentials would be saved with the key")
+        try common.refuseKey(
+            because: "gd2 would then save a hash of the request, including any credentials")
         if change.dryRun { return try await common.plan(request) }
         let info = try await common.client.send(request).value
         try render(info, as: common.output, names: [info.name]) {
@@ -38,17 +39,20 @@ struct BackupTargetFlags: ParsableArguments {
             valueName: "file"), completion: .file())
     var credentials: String?
     @Option(
-        help: ArgumentHelp("SFTP: a private key without a passphrase.", valueName: "file"),
+        help: ArgumentHelp(
+            "For an SFTP target, the SSH private key. It must not have a passphrase.",
+            valueName: "file"),
         completion: .file())
     var sshKey: String?
     @Option(
-        help: ArgumentHelp("S3: the CA that signs the server's certificate.", valueName: "file"),
+        help: ArgumentHelp(
+            "For an S3 target, the CA certificate used to verify the server.", valueName: "file"),
         completion: .file())
     var caCert: String?
     @Option(
         help: ArgumentHelp(
-            "The nodes that can reach the target, separated by commas (default: all nodes; for a "
-                + "directory, this node)."), completion: .peers)
+            "The nodes that can reach the target, separated by commas. Defaults to all nodes, "
+                + "or to this node if the target is a directory."), completion: .peers)
     var nodes: String?
 
     func options() throws(GD2Error) -> BackupTargetOptions {
@@ -93,7 +97,8 @@ struct BackupTargetFlags: ParsableArguments {
 
 struct BackupTargetAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "add", abstract: "Add a target, and create its repository if there is none.",
+        commandName: "add",
+        abstract: "Add a backup target, and create its restic repository if needed.",
         discussion: """
             Example:
               glustercli backup target add offsite s3:https://s3.example.net/gluster \
@@ -109,9 +114,12 @@ struct BackupTargetAdd: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The target's name.") var name: String
-    @Argument(help: "s3:https://HOST/BUCKET, sftp:USER@HOST:/PATH or /PATH.") var url: String
+    @Argument(
+        help: "Where to store backups: s3:https://HOST/BUCKET, sftp:USER@HOST:/PATH or /PATH.")
+    var url: String
     @OptionGroup var flags: BackupTargetFlags
-    @Flag(help: "Allow a directory on the root file system.") var allowRootDir = false
+    @Flag(help: "Allow the target to be a directory on the root file system.")
+    var allowRootDir = false
 
     func run() async throws {
         try await running {
@@ -161,13 +169,15 @@ struct BackupTargetSet: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The target's name.", completion: .backupTargets) var name: String
     @OptionGroup var flags: BackupTargetFlags
-    @Flag(help: "SFTP: trust the server's current host key.") var newHostKey = false
+    @Flag(help: "For an SFTP target, accept the server's new SSH host key.")
+    var newHostKey = false
 
     func run() async throws {
         try await running {
             var options = try flags.options()
             guard options != BackupTargetOptions() || newHostKey else {
-                throw GD2Error(.invalid, "pass an option to change, such as --credentials")
+                throw GD2Error(
+                    .invalid, "nothing to change; specify a flag such as --credentials or --nodes")
             }
             options.newHostKey = newHostKey
             try await BackupTargetCommand.apply(
@@ -189,8 +199,8 @@ struct BackupTargetRemove: AsyncParsableCommand {
         try await running {
             try await common.apply(
                 API.backupTargetRemove(name), change,
-                confirming: "Remove backup target \(name)? Its backups are kept, but can be read "
-                    + "only with your own copy of the password.",
+                confirming: "Remove backup target \(name)? Its backups are kept, but gd2 deletes "
+                    + "its copy of the repository password, which you need to read them.",
                 outcome: "backup target \(name) removed")
         }
     }

@@ -119,6 +119,8 @@ extension BackupRun {
     static func valid(limit: UInt64?) throws(GD2Error) -> UInt64? {
         guard let limit, !(1_024...1 << 40).contains(limit) else { return limit }
         throw GD2Error(
-            .invalid, "invalid limit of \(limit) bytes per second: expected 1K to 1T, such as 10M")
+            .invalid,
+            "invalid bandwidth limit of \(limit) bytes per second: "
+                + "expected 1K to 1T, such as 10M")
     }
 }

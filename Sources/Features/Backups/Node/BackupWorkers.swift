@@ -70,7 +70,8 @@ struct BackupWorkers {
 
     func call(_ spec: BackupSpec) async throws(GD2Error) -> BackupReport {
         guard spec.run == nil, [.open, .list, .voters].contains(spec.operation) else {
-            throw GD2Error(.invalid, "\(spec.operation) must run as a job")
+            throw GD2Error(
+                .invalid, "backup operation \"\(spec.operation)\" can run only as a background job")
         }
         let name = Self.callPrefix + UUID().uuidString.lowercased()
         defer { remove(name) }

@@ -84,8 +84,8 @@ package struct GeoSessions: Hashable, Sendable, Codable {
         let sessions = GeoSessions(of: volume)
         if sessions.isUnreadable == true {
             return volumeOptions.mapValues { _ in
-                "the volume's geo-replication sessions cannot be read, "
-                    + "and they may require this option"
+                "cannot check whether geo-replication needs this option, "
+                    + "because the volume's geo-replication sessions cannot be read"
             }
         }
         guard let session = sessions.all.first else { return [:] }

@@ -56,7 +56,7 @@ enum SiteHandlers {
         let remote = try RemoteAddress(visit.address)
         for program in ["ssh", "rsync"]
         where !FileManager.default.isExecutableFile(atPath: "/usr/bin/\(program)") {
-            throw GD2Error(.unavailable, "\(program) is not installed on that node")
+            throw GD2Error(.unavailable, "\(program) is not installed on the primary site's node")
         }
         try await Gsyncd.prepare(on: node)
         let login =

@@ -50,8 +50,8 @@ enum WhatIf {
             if seesAll { return (.automatic, nil) }
             return (
                 .unknown,
-                "cannot tell whether there is enough space for a rebuild "
-                    + "without permission to view all volumes"
+                "cannot check whether there is enough space to rebuild the bricks: "
+                    + "you need permission to view all volumes"
             )
         }
         switch blocker.kind {

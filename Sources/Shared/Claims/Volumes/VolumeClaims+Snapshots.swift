@@ -11,7 +11,8 @@ extension VolumeClaims {
         let mark = ClaimMark(owner: owner.name, name: name, origin: "\(source)")
         let info = try await whileLocked { try await take(owner.key(name), of: source, mark) }
         guard let snapshot = snapshot(info) else {
-            throw ClaimError(.unavailable, "snapshot \(name) has no size or creation time")
+            throw ClaimError(
+                .unavailable, "cannot determine the size or creation time of snapshot \(name)")
         }
         return snapshot
     }
@@ -73,8 +74,8 @@ extension VolumeClaims {
             throw ClaimError(
                 .invalid,
                 "cannot copy \(origin) to a separate volume: "
-                    + "the source is a directory in a pool (shared volume); "
-                    + "set the pool parameter to create the copy in a pool")
+                    + "a directory in a pool (a shared volume) can be copied only into a pool; "
+                    + "set the \"pool\" parameter")
         case .snapshot(let handle):
             guard case .snapshot(let volume, let name, _) = handle,
                 try await api.volume(volume, isFresh: true) != nil,

@@ -110,8 +110,8 @@ public struct APIClient: Sendable {
             "warning: the store has been unreachable \(time); showing its last known state"
         guard let laterEpoch else { return warning }
         return warning
-            + ", which may include changes that were rolled back when the store was later "
-            + "recovered or restored (recovery epoch \(laterEpoch))"
+            + ". The store has since been recovered or restored (recovery epoch \(laterEpoch)), "
+            + "so some of the changes shown may have been rolled back"
     }
 
     private static let hasNoted = Mutex(false)

@@ -37,7 +37,7 @@ struct Roster {
             } else if !candidate.mayVote {
                 going.append((member, "the node is configured not to be an etcd voter"))
             } else if !seen.insert(peer).inserted {
-                going.append((member, "the node already has another etcd member"))
+                going.append((member, "the node has more than one etcd member"))
             } else if member.isLearner {
                 learners.append(member)
             } else {

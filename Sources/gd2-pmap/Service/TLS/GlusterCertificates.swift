@@ -21,7 +21,8 @@ final class GlusterCertificates: Sendable {
         let missing = names.filter { !isThere(directory + "/" + $0) }
         guard missing.count < names.count else { return nil }
         guard missing.isEmpty else {
-            throw Fault(description: "missing or empty: \(missing.joined(separator: ", "))")
+            throw Fault(
+                description: "TLS files are missing or empty: \(missing.joined(separator: ", "))")
         }
         return try GlusterCertificates(names, in: directory)
     }

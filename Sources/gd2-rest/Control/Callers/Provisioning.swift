@@ -61,7 +61,8 @@ enum Provisioning {
     }
 
     private static func requireSize(_ size: UInt64?, hasBricks: Bool) throws(GD2Error) {
-        try refuse("a list of bricks; specify a size instead", if: hasBricks || size ?? 0 == 0)
+        try refuse(
+            "choosing bricks manually; specify a size instead", if: hasBricks || size ?? 0 == 0)
     }
 
     private static func check(options requested: [String: String]?) throws(GD2Error) {

@@ -11,9 +11,9 @@ extension NetworkMap {
         guard !volume.usesIPv6, volume.topology.thinArbiter == nil else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) uses IPv6 or a thin arbiter, so it cannot use TLS only "
-                    + "between nodes (network \"back\"); turn on client.ssl and server.ssl to "
-                    + "encrypt all of its traffic"
+                "volume \(volume.name) uses IPv6 or a thin arbiter, so TLS between nodes "
+                    + "(network \"back\") works only if its clients also use TLS; "
+                    + "turn on the volume options client.ssl and server.ssl"
             )
         }
     }

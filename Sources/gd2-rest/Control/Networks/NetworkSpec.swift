@@ -89,8 +89,8 @@ struct NetworkSpec {
         guard !isBack || network.hostName == nil else {
             throw GD2Error(
                 .invalid,
-                "cannot set a host name on network \"back\": "
-                    + "nodes connect to each other by IP address so that heals do not depend on DNS"
+                "cannot set a host name on network \"back\": it carries the traffic between "
+                    + "nodes, which always uses IP addresses so that heals do not depend on DNS"
             )
         }
         let others = map.networks.filter { $0.name != network.name }
@@ -160,8 +160,8 @@ struct NetworkSpec {
         {
             throw GD2Error(
                 .conflict,
-                "cannot delete network \"back\": the nodes need a separate network for their own "
-                    + "traffic as long as network \(other.name) requires TLS"
+                "cannot delete network \"back\" while network \(other.name) requires TLS: "
+                    + "that setting needs a separate network for traffic between nodes"
             )
         }
         return map.networks.filter { $0 != network }

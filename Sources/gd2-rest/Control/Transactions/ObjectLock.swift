@@ -141,7 +141,7 @@ extension ObjectLock.Holder {
         if seconds >= 0 {
             details.append("started \(seconds) s ago\(isOurs ? "" : " by that node's clock")")
         } else {
-            details.append("just started, but that node's clock is \(-seconds) s ahead")
+            details.append("start time unknown because that node's clock is \(-seconds) s ahead")
         }
         if let job { details.append("job \(job)") }
         var fields = [

@@ -108,8 +108,8 @@ struct PeerChanges: Sendable {
         guard !node.state.isExternal else {
             guard node.peers.isMember(peer) else { return "" }
             return
-                "; the node held the CA key that secures traffic between nodes (TCP port 24008). "
-                + "Keep the node's disk secure, because that CA cannot be rotated in a cluster "
+                "; keep the node's disk secure, because it held the CA key for traffic between "
+                + "nodes (TCP port 24008). That CA cannot be rotated in a cluster "
                 + "that uses an external etcd"
         }
         guard try !holders.had(by: peer).isEmpty else { return "" }

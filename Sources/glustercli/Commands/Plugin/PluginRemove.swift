@@ -5,7 +5,7 @@ import RESTAPI
 struct PluginRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove",
-        abstract: "Unregister a plugin. This does not prevent it from registering again.",
+        abstract: "Unregister a plugin. The plugin can still register itself again.",
         discussion: "Example: glustercli plugin remove tally")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -15,8 +15,8 @@ struct PluginRemove: AsyncParsableCommand {
         try await running {
             try common.refuseKey(
                 because:
-                    "the option applies only to changes saved in etcd, and plugins are not saved "
-                    + "there")
+                    "the flag works only for changes that are saved in etcd, "
+                    + "and plugin registrations are not")
             let request = API.pluginRemove().query("name", name)
             if change.dryRun { return try await common.plan(request) }
             try await common.client.send(request)

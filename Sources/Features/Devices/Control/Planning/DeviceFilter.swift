@@ -34,7 +34,7 @@ struct DeviceFilter: Sendable {
     /// Returns the reason that `device` in `zone` is not allowed, or nil if it is allowed.
     func objection(to device: Device, in zone: @autoclosure () -> String) -> String? {
         if let kind, device.kind != kind {
-            return "provisioner is \(device.kind.rawValue), not \(kind.rawValue)"
+            return "device type is \(device.kind.rawValue), but \(kind.rawValue) is required"
         }
         if needsSnapshots, !device.kind.takesSnapshots { return "snapshots are not supported" }
         if let tag = tags.first(where: { !device.tags.contains($0) }) {

@@ -48,7 +48,9 @@ struct EmptiedBrick: BrickCopy {
         }
         guard gd2_is_mounted(path) == 0 else {
             throw GD2Error(
-                .conflict, "\(path) is a mount point and cannot be emptied; replace the brick first"
+                .conflict,
+                "brick \(path) has no snapshot data and must be emptied for the restore, "
+                    + "which is not possible for a mount point; replace the brick first"
             )
         }
     }

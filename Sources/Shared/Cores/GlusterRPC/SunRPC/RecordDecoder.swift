@@ -5,8 +5,8 @@ public enum RecordError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .tooLong(let limit): "a record is longer than \(limit) bytes"
-        case .tooManyFragments(let limit): "a record has more than \(limit) fragments"
+        case .tooLong(let limit): "an RPC message is longer than \(limit) bytes"
+        case .tooManyFragments(let limit): "an RPC message has more than \(limit) fragments"
         }
     }
 }

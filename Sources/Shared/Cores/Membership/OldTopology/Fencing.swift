@@ -50,9 +50,9 @@ public struct Fencing: Hashable, Sendable {
                     isOne ? ("has", "it", "it") : ("have", "they", "them")
                 return
                     "\(Refusal.list(holders)); \(they) \(has) bricks of this volume and could "
-                    + "serve an outdated brick list to clients, whose writes could then be lost; "
-                    + "bring \(them) back first, or make sure that no client can reach \(them) "
-                    + "(for example by powering \(them) off) and retry with \(flags)"
+                    + "serve an outdated brick list to clients, causing lost writes. "
+                    + "Either bring \(them) back first, or make sure that no client can "
+                    + "reach \(them) (for example by powering \(them) off) and retry with \(flags)"
             case .withoutStore(let holders):
                 let names = holders.map(\.name).joined(separator: ", ")
                 return

@@ -61,8 +61,8 @@ extension TopologyChange {
         fencing.fenced.map { holder in
             PendingChange(
                 .fence, "peer/\(holder.name)",
-                "\(holder.name) would be fenced (prevented from serving the volume) "
-                    + "until it has received the change")
+                "\(holder.name) would be fenced: when the node returns, it cannot serve "
+                    + "the volume until it has received the new brick list")
         }
     }
 

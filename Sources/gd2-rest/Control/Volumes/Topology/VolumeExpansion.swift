@@ -139,8 +139,8 @@ struct VolumeExpansion: Sendable {
             } else if wantsArbiter, copies > 2 || ![0, 2, 3].contains(replica) {
                 "an arbiter requires exactly two data bricks per replica set (replica 3 arbiter 1)"
             } else if !wantsArbiter, replica < copies {
-                "it already has \(copies.counted("replica")); to reduce the replica count, use "
-                    + "glustercli volume remove-brick"
+                "the volume already has \(copies.counted("replica")); "
+                    + "to reduce the replica count, use glustercli volume remove-brick"
             } else if replica > SubvolumeLayout.copiesMax {
                 "the replica count must be at most \(SubvolumeLayout.copiesMax)"
             } else {

@@ -38,7 +38,7 @@ export async function grow(name) {
         label: "New number of sets (distribute count)",
         isOptional: true,
         when: isBySize,
-        hint: `A number above ${sets} adds bricks instead of enlarging the existing ones.`,
+        hint: `Currently ${sets}. Increase it to add bricks instead of enlarging the existing ones.`,
       },
       bricksField(`One NODE:/PATH per line, in multiples of ${count(setSize, "brick")}.`, isFromBricks),
       ...flagFields(isFromBricks),

@@ -21,7 +21,7 @@ enum CAText {
 
     /// Describes a removed node that may still have the CA keys on its disk.
     static func text(_ removed: RemovedHolderInfo) -> String {
-        "\(removed.name) at \(TimeText.utc(removed.removed)) (held the CA keys); "
+        "\(removed.name) at \(TimeText.utc(removed.removed)) (the node held the CA keys); "
             + removed.message
     }
 

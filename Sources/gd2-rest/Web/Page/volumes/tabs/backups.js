@@ -129,7 +129,7 @@ function startBackup(name, initial) {
 
 function restore(name, { id, target, time, volume }) {
   open({
-    title: `Restore the backup of ${moment(time)}`,
+    title: `Restore the backup from ${moment(time)}`,
     verb: "Start restore",
     intro: "Existing files are kept, and the restored copies are saved next to them under new names.",
     fields: [

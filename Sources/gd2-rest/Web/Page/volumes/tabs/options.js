@@ -92,7 +92,14 @@ function resetOption(name, key) {
   open({
     title: `Reset ${key}`,
     verb: "Reset option",
-    fields: [{ name: "force", label: "Reset even if protected (like features.shard)", type: "check", hint: "--force" }],
+    fields: [
+      {
+        name: "force",
+        label: "Allow resetting a protected option, such as features.shard",
+        type: "check",
+        hint: "--force",
+      },
+    ],
     request: ({ force }) => ({
       method: "DELETE",
       path: at`volumes/${name}/options`,
