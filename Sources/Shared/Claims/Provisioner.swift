@@ -170,6 +170,7 @@ package struct Provisioner: Sendable {
     private static func notAClaim(_ handle: ClaimHandle) -> ClaimError {
         ClaimError(
             .invalid,
-            "volume \(handle) was not created by the plugin; manage it with glustercli instead")
+            "volume \(handle) was not created by gd2's volume plugin; "
+                + "manage it with glustercli instead")
     }
 }

@@ -15,10 +15,11 @@ extension GD2Brickd {
                 """)
 
         @Option(help: "The volfile ID that clients use for the volume.") var volfileId: String
-        @Option(help: "The empty brick's client xlator name.") var client: String
+        @Option(help: "The empty brick's name in the volfile, such as gv0-client-2.")
+        var client: String
         @Option(help: "The host of the empty brick, as written in the volfile.") var host: String
         @Option(help: "The empty brick's path.") var brick: String
-        @Option(help: "The client xlator name of a brick to heal from. Can be repeated.")
+        @Option(help: "A brick to heal from, as named in the volfile. Can be repeated.")
         var source: [String] = []
         @Option(
             name: [.long, .customLong("folder")],

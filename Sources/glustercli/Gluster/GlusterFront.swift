@@ -68,10 +68,9 @@ package enum GlusterFront {
             if let host = call.remoteHost, host != "localhost", await cluster.peer(host) == nil {
                 runOriginal(arguments)
                 throw Refusal(
-                    "\(host) is not in this cluster; to reach another cluster, --remote-host "
-                        + "needs the original gluster program (\(original)), which is not "
-                        + "installed. For a gd2 cluster, use "
-                        + "glustercli --endpoint https://HOST:PORT"
+                    "cannot use --remote-host: \(host) is not in this cluster. "
+                        + "If it runs glusterd, install GlusterFS's own CLI (\(original)). "
+                        + "If it runs gd2, use glustercli --endpoint https://HOST:PORT"
                 )
             }
             let verb = try GlusterVerb.find(call.arguments)

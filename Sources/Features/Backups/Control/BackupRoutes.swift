@@ -123,7 +123,8 @@ enum BackupRoutes {
         do throws(GD2Error) {
             guard operation == .backup || plan.good != nil else {
                 throw GD2Error(
-                    .conflict, "there is no good backup to test; run glustercli backup create")
+                    .conflict, "there is no successful backup to test; run glustercli backup create"
+                )
             }
             _ = try await BackupNodes(target: target, core: core).choose(near: volume)
             let notes = operation == .backup ? records.sharingNotes(for: plan) : []

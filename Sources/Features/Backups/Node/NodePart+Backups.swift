@@ -29,7 +29,7 @@ extension NodePart {
         reconcilers: [
             NodeReconciler(
                 "backup-workers",
-                summary: "Renews the leases of backup workers and stops those no longer needed.",
+                summary: "Keeps backup processes running, and stops those no longer needed.",
                 schedule: .every(.seconds(15)), deadline: .seconds(60)
             ) { node in
                 guard !BackupWorkers(node: node).names.isEmpty else { return [] }

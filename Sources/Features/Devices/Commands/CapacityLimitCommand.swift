@@ -22,7 +22,8 @@ struct CapacityLimitSetCommand: AsyncParsableCommand {
         commandName: "set", abstract: "Set a capacity limit for a volume name or pattern.",
         discussion: """
             Example: glustercli device limit set 'web-*' --size 2T --count 50
-            Creating or growing a volume by size fails if the group would exceed its limit.
+            The limit applies to all matching volumes together. Creating or expanding a volume \
+            with --size fails if it would exceed the limit.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -87,7 +87,8 @@ struct TrashRetention: AsyncParsableCommand {
             """, aliases: ["keep"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "A duration such as 30m, 48h or 7d, or 0 to keep no bricks.") var time: String
+    @Argument(help: "A duration such as 30m, 48h or 7d, or 0 to disable the trash.")
+    var time: String
 
     func run() async throws {
         try await running {

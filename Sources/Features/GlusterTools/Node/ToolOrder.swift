@@ -89,7 +89,9 @@ struct ToolOrder: Sendable, Codable {
         guard order.atMs > now - ToolLimits.signatureMs, order.atMs < now + ToolLimits.signatureMs
         else {
             throw GD2Error(
-                .notAllowed, "the command's signature has expired; synchronize the nodes' clocks")
+                .notAllowed,
+                "rejected a command from another node because its timestamp is too far "
+                    + "from this node's time; synchronize the nodes' clocks")
         }
         return (order, origin)
     }

@@ -7,6 +7,6 @@ extension API {
         defaultBody: AttachReq())
     public static let volumeAbandon = APIRoute<String, AttachReq, Void>(
         "VolumeAbandon", .post, "/v1/former-volumes/{name}/abandon",
-        "After restoring the store (etcd) from a backup, discard the bricks added since then.",
+        "After restoring the store (etcd), discard the bricks added since the backup was taken.",
         defaultBody: AttachReq())
 }

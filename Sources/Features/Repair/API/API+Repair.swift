@@ -15,8 +15,8 @@ extension API {
         "WhatIf", .get, "/v1/what-if",
         "List the started volumes that the failure of a node, zone or device would affect.",
         query: [
-            .text("node", "ID, name or address of the node that fails."),
-            .text("device", "The path of the device that fails. Requires `node`."),
-            .text("zone", "The zone that fails. Cannot be combined with `node`."),
+            .text("node", "ID, name or address of the node whose failure to simulate."),
+            .text("device", "Path of the device whose failure to simulate. Requires `node`."),
+            .text("zone", "Zone whose failure to simulate. Cannot be combined with `node`."),
         ], access: RouteAccess(.viewer))
 }

@@ -86,8 +86,8 @@ struct RepairRecord: Sendable {
         do { return try JSONDecoder().decode(type, from: Data(text.utf8)) } catch {
             throw GD2Error(
                 .internal,
-                "cannot decode the automatic repair data (key \(key)); "
-                    + "run glustercli repair disable, then enable repair again")
+                "the saved state of automatic repair is unreadable (key \(key)); "
+                    + "run glustercli repair disable, then glustercli repair enable")
         }
     }
 }

@@ -100,8 +100,8 @@ enum RepairRoutes {
                 + "\(config.atOnce ?? RepairLimits.atOnceDefault) at a time")
         let lost = try await FailureSurvey(core).failures.values.reduce(0, +)
         let note =
-            "\(lost.counted("brick")) found on nodes or devices that have already failed; "
-            + "see glustercli repair plan"
+            "some nodes or devices have already failed, affecting \(lost.counted("brick")); "
+            + "to see what would be rebuilt, run glustercli repair plan"
         return DryRunInfo(changes: [change], notes: lost == 0 ? [] : [note])
     }
 

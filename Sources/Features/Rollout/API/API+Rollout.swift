@@ -2,7 +2,7 @@ public import RESTAPI
 
 extension API {
     public static let rolloutStatus = APIRoute<Void, Void, RolloutInfo>(
-        "RolloutStatus", .get, "/v1/rollout", "Get the progress of the rollout.")
+        "RolloutStatus", .get, "/v1/rollout", "Get the progress of the rolling GlusterFS upgrade.")
     public static let rolloutStart = APIRoute<Void, Void, Void>(
         "RolloutStart", .post, "/v1/rollout/start", "Start upgrading GlusterFS, one node at a time."
     )

@@ -72,7 +72,7 @@ struct SnapshotRestoration {
         for old in snapshot.topology.bricks {
             let (index, place) = (old.index, core.name(of: old))
             if current[index]?.peer != old.peer || current[index]?.path != old.path {
-                causes[index] = "\(place) is no longer in the volume"
+                causes[index] = "brick \(place) is no longer in the volume"
             } else if try answers[old.peer]?.get()[index]?.isThere != true {
                 causes[index] = "the snapshot data of brick \(place) is missing"
             } else if let problem = offers[index]?.problem {
@@ -96,7 +96,8 @@ struct SnapshotRestoration {
             if snapshot.isComplete(set, with: left) { continue }
             let reasons = set.compactMap { causes[$0.index] }.joined(separator: ", ")
             let rest =
-                left.isEmpty ? "" : ", and the snapshot's remaining bricks may be missing files"
+                left.isEmpty
+                ? "" : ", and the other bricks in the snapshot may not have all the files"
             throw GD2Error(
                 .conflict,
                 "\(refusal): \(reasons)\(rest); try cloning the snapshot instead "

@@ -39,7 +39,8 @@ struct PoolArea: Sendable {
         guard let mark = ClaimMark.decoded(text) else {
             throw ClaimError(
                 .refused,
-                "cannot parse the plugin's metadata in \(directory.label) (symbolic link \"mark\")")
+                "the volume plugin's metadata in \(directory.label) is invalid: "
+                    + "cannot parse the target of the symbolic link named \"mark\"")
         }
         let bytes = try directory.link(Self.size).flatMap { UInt64($0.text) }
         let phase: Claim.Phase =
@@ -139,7 +140,8 @@ struct PoolArea: Sendable {
         guard let id = id(ofDirectory: target), id.key == key else {
             throw ClaimError(
                 .exists,
-                "\(pool):/\(area.rawValue)/\(key) already exists but was not created by the plugin")
+                "\(pool):/\(area.rawValue)/\(key) already exists "
+                    + "but was not created by gd2's volume plugin")
         }
         return id
     }

@@ -30,8 +30,8 @@ extension MembershipPlan {
         let left = Roster.arithmetic(roster.voters.count - 1, roster.healthy - 1)
         return
             "cannot remove \(name) while \(roster.names(dead)) \(dead.count == 1 ? "is" : "are") "
-            + "unreachable: the store (etcd) would be left with \(left); "
-            + "bring back or remove \(roster.names(dead)) first, "
-            + "or use --force to remove \(name) as soon as quorum no longer depends on it"
+            + "unreachable: the store (etcd) would be left with \(left). "
+            + "Bring \(roster.names(dead)) back online, or remove \(roster.names(dead)) first. "
+            + "With --force, \(name) is removed as soon as the store can keep quorum without it"
     }
 }

@@ -144,7 +144,7 @@ final class SharedProcess: Sendable {
             guard brick(at: path) != nil, await multiplexer.has(path, in: place) == false else {
                 return
             }
-            await close(path, "the shared brick process stopped serving this brick")
+            await close(path, "the multiplexed brick process stopped serving this brick")
         case .reload: send(.reload)
         }
     }
@@ -179,7 +179,7 @@ final class SharedProcess: Sendable {
                 .unavailable,
                 isOpen
                     ? "no volfile is available for the brick; check that gd2-pmap is running"
-                    : "the shared brick process has exited")
+                    : "the multiplexed brick process has exited")
         }
         do {
             try multiplexer.list(paths, in: place)

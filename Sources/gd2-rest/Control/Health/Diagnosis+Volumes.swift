@@ -97,8 +97,9 @@ extension Diagnosis {
             why:
                 "this brick of volume \(volume.name) is stopped, and is on the same node as "
                 + "another brick in its replica or disperse set",
-            next: "to start the brick where it is, use glustercli volume reset-brick; to move it "
-                + "to another node for full redundancy, run",
+            next: "you can start the brick with glustercli volume reset-brick, but a failure of "
+                + "\(brick.node) would then take both bricks offline; "
+                + "to rebuild the brick on another node instead, run",
             command: "glustercli volume replace-brick \(volume.name) \(place) NODE:/PATH")
     }
 
@@ -143,7 +144,8 @@ extension Diagnosis {
         }
         guard hasCopies else {
             return (
-                "the brick has no replica to heal from; mount its disk on \(brick.node), then run",
+                "the brick has no replica, so it cannot be rebuilt; "
+                    + "mount its original disk on \(brick.node), then run",
                 start
             )
         }

@@ -130,7 +130,7 @@ struct JobRoutes: Sendable {
                 .cancel, "job/\(id)",
                 what
                     + (isWait
-                        ? "would be cancelled, but the nodes would still apply the change"
+                        ? "would be cancelled, but the volume would still start or stop"
                         : "would be rolled back"),
                 from: job.state.rawValue, to: "cancelled")
         ])
@@ -145,8 +145,8 @@ struct JobRoutes: Sendable {
                 error: JobRecord.Failure(
                     code: ErrorCode.conflict.rawValue,
                     message:
-                        "the job was cancelled by \(by), but the nodes will still apply the "
-                        + "change, because \(object) is already marked as \(verb)",
+                        "\(by) cancelled the job, but \(object) will still be \(verb), "
+                        + "because the change was already saved",
                     fields: ["job": job.id.description]),
                 atMs: Date.nowMs)
         }
@@ -171,8 +171,9 @@ struct JobRoutes: Sendable {
         if job.task != nil {
             return GD2Error(
                 .conflict,
-                "cannot cancel job \(job.id) (\(what)): the operation cannot be rolled back; "
-                    + "use its stop command, such as glustercli volume rebalance VOLUME stop"
+                "cannot cancel job \(job.id) (\(what)): it cannot be rolled back; "
+                    + "stop the operation instead, for example with "
+                    + "glustercli volume rebalance VOLUME stop"
             )
         }
         guard job.isCommitted else { return nil }

@@ -34,7 +34,10 @@ extension NodeBricks {
         switch await directoryState(of: brick) {
         case .missing, .empty: return []
         case .unreadable, nil:
-            return ["\(place) must be empty; this will be checked when you make the change"]
+            return [
+                "\(place) must be empty, but the dry run could not read it; "
+                    + "it will be checked when you make the change"
+            ]
         case .populated:
             throw GD2Error(.conflict, "brick \(place) is not empty; use an empty directory")
         }

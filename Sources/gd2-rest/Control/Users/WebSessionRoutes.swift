@@ -46,7 +46,8 @@ struct WebSessionRoutes: Sendable {
         // A session could otherwise renew itself forever.
         guard caller.token.map(WebSessions.owns) != true else {
             throw GD2Error(
-                .notAllowed, "a web session cannot create sign-in links; run glustercli web")
+                .notAllowed,
+                "cannot create a sign-in link from the web page; run glustercli web on a node")
         }
         var (user, role, parent) = (caller.user, caller.grant.role, caller.token?.digest)
         if let name = body.user, name.lowercased() != caller.user {
@@ -100,8 +101,8 @@ struct WebSessionRoutes: Sendable {
         guard let session = caller.token, WebSessions.owns(session) else {
             throw GD2Error(
                 .notAllowed,
-                "cannot sign out: the request is not part of a web session; "
-                    + "to revoke a token, see glustercli user token revoke"
+                "cannot sign out: you are not signed in through a sign-in link; "
+                    + "to revoke a user's token, see glustercli user token revoke"
             )
         }
         try await update(session.user, isDryRun: isDryRun) { old in

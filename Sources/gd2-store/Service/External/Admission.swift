@@ -52,24 +52,24 @@ enum Admission: Hashable {
     }
 
     private static func notCopied(_ node: Node) -> String {
-        "cluster \(node.cluster) is stored in this node's local etcd, not in the external etcd; "
-            + "copy the data to the external etcd first (see docs/operators/external-etcd.md). "
+        "the configuration of cluster \(node.cluster) is still in this node's local etcd; "
+            + "copy it to the external etcd first (see docs/operators/external-etcd.md). "
             + "To discard the cluster instead, stop gd2-store and gd2-etcd, delete everything in "
             + "\(node.stateDirectory) (including any store snapshots), then start both services "
             + "again"
     }
 
     private static func unknown(_ found: Found, _ node: Node) -> String {
-        "the external etcd (ID \(found.etcd)) does not hold cluster \(node.cluster)"
-            + "\(node.etcd.map { ", which is stored in etcd \($0)" } ?? ""); point etcd-endpoints "
-            + "at the etcd that holds the cluster"
+        "the external etcd (ID \(found.etcd)) has no data for gd2 cluster \(node.cluster); "
+            + "set etcd-endpoints to the etcd that this cluster uses"
+            + "\(node.etcd.map { " (ID \($0))" } ?? "")"
     }
 
     private static func another(_ found: Found, _ node: Node) -> String {
-        let from = node.etcd.map { "etcd \($0)" } ?? "the etcd managed by gd2"
+        let from = node.etcd.map { "the etcd with ID \($0)" } ?? "the etcd managed by gd2"
         let next = Epoch(node.epoch.number + 1)
         return
-            "the cluster was stored in \(from), but etcd-endpoints points to "
+            "the cluster's configuration was stored in \(from), but etcd-endpoints points to "
             + "a different etcd (ID \(found.etcd)); see docs/operators/external-etcd.md. "
             + "If you moved all of the cluster's data to the new etcd, confirm the move with: "
             + "etcdctl put /gluster/\(node.cluster)/cluster/epoch "

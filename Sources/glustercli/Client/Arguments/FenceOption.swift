@@ -4,9 +4,9 @@ package import ArgumentParser
 package struct FenceOption: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Make the change even though the given host is unreachable. Keep the host "
-                + "powered off or cut off from clients until it can receive the change from the "
-                + "other nodes; otherwise, writes can be lost. Can be repeated.",
+            "Make the change without this unreachable host. Writes can be lost if clients "
+                + "use the host before it receives the change, so keep it powered off or blocked "
+                + "from clients until it can reach the other nodes again. Can be repeated.",
             valueName: "host"))
     package var fence: [String] = []
 

@@ -44,7 +44,8 @@ CAUSES = [
     ("damaged", r"ciphertext verification failed|invalid data returned|hash does not match|ID does not match|"
      r"not found in (the )?(repository|index)|repository contains errors|is damaged|unexpected EOF|"
      r"key does not exist|Load\(.*(no such file|not exist)",
-     "the repository is damaged", "run restic check --read-data, and back up to another target meanwhile"),
+     "the repository is damaged",
+     "run restic check --read-data, and use another target until the repository is repaired"),
 ]
 
 

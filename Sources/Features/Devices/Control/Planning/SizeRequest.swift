@@ -26,8 +26,8 @@ struct SizeRequest: Sendable {
         guard bytes <= Self.sizeMax, (1...Self.setsMax).contains(sets ?? 1) else {
             throw GD2Error(
                 .invalid,
-                "a volume created with --size must be at most \(ByteSize.text(Self.sizeMax)) "
-                    + "and have 1 to \(Self.setsMax) sets of bricks (--distribute)"
+                "--size must be at most \(ByteSize.text(Self.sizeMax)), "
+                    + "and --distribute must be between 1 and \(Self.setsMax)"
             )
         }
         let least = bytes.dividedRoundingUp(by: layout.sizeFactor)
@@ -35,7 +35,7 @@ struct SizeRequest: Sendable {
         guard least <= Self.setsMax else {
             throw GD2Error(
                 .invalid,
-                "the volume would need more than \(Self.setsMax) sets of bricks; "
+                "the volume would need a distribute count above the limit of \(Self.setsMax); "
                     + "increase the maximum brick size (--max-brick-size)"
             )
         }

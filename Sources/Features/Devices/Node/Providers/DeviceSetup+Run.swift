@@ -79,7 +79,9 @@ extension DeviceSetup {
                 continue
             }
             throw GD2Error(
-                .conflict, "the directory is on the same file system as device \(other.path)")
+                .conflict,
+                "the directory is on the same file system as \(other.path), "
+                    + "which has already been added as a device")
         }
         if let brick = await node.brickPaths().first(where: { (path + "/").hasPrefix("\($0)/") }) {
             throw GD2Error(.conflict, "the directory is inside brick \(brick)")
@@ -105,7 +107,10 @@ extension DeviceSetup {
         for other in others where other.kind == .zfs {
             // This pool is available, so a device that cannot be queried is in another pool.
             guard (try? await datasets.device(other.path))?.pool.name == pool else { continue }
-            throw GD2Error(.conflict, "the dataset is in the same ZFS pool as device \(other.path)")
+            throw GD2Error(
+                .conflict,
+                "the dataset is in the same ZFS pool as \(other.path), "
+                    + "which has already been added as a device")
         }
     }
 

@@ -14,6 +14,7 @@ enum SyncTime {
             GeoCalls.resetSyncTime,
             GeoCalls.Reset(volume: volume.id, remote: remote, session: session),
             on: Set(volume.topology.bricks.map(\.peer)))
-        try core.requireAll(answers, or: "cannot reset the sync time of volume \(volume.name)")
+        try core.requireAll(
+            answers, or: "cannot reset the geo-replication sync time of volume \(volume.name)")
     }
 }

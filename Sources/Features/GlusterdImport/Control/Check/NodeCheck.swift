@@ -63,8 +63,9 @@ struct NodeCheck: Sendable {
             .filter { $0.count > 1 }.sorted { $0[0] < $1[0] }.map { names in
                 .node(
                     .idTwice, names[1],
-                    "its glusterd UUID (glusterd.info) is also used by \(names[0])",
-                    next: "to find the host with this UUID, run this command on another node",
+                    "the node has the same UUID in glusterd.info as \(names[0])",
+                    next: "to see which of the two nodes the UUID belongs to, "
+                        + "run this command on a third node",
                     "gluster pool list")
             }
     }
@@ -127,8 +128,8 @@ struct NodeCheck: Sendable {
                 kind: "cluster",
                 name: nil,
                 why:
-                    "cluster.brick-multiplex is on, but gd2 cannot import this option "
-                    + "or take over multiplexed brick processes",
+                    "cluster.brick-multiplex is on, but gd2 cannot take over multiplexed brick "
+                    + "processes; the option will be off after the import",
                 next: "check that each node has enough memory for one process per brick",
                 command: "gluster volume status all mem")
         ]

@@ -38,8 +38,8 @@ extension TakeOver {
             $0.head.state == .started && $0.topology.bricks.contains { new.contains($0.peer) }
         }) {
             throw refusal(
-                "a live import is not possible, because gd2 already serves volume \(used.name) "
-                    + "on these nodes; use glustercli import volumes instead"
+                "cannot import from glusterd without downtime, because gd2 already serves "
+                    + "volume \(used.name) on these nodes; use glustercli import volumes instead"
             )
         }
         if isMixed, let name = changed(own.filter { $0.head.credentials != nil }) {
@@ -55,7 +55,7 @@ extension TakeOver {
         else {
             throw refusal(
                 "a cluster with more than \(Self.volumesMax) volumes or \(Self.bricksMax) bricks "
-                    + "cannot be converted node by node; run glustercli import start --all"
+                    + "cannot move to gd2 one node at a time; run glustercli import start --all"
             )
         }
         try await checkQuorum()
@@ -112,8 +112,8 @@ extension TakeOver {
             guard let connected = connections[name] else {
                 throw refusal(
                     "cannot check the server quorum of glusterd on \(name); "
-                        + "run gluster pool list on \(name), "
-                        + "or pass --all to convert all nodes at once")
+                        + "check that gluster pool list works on \(name), "
+                        + "or pass --all to switch all nodes at once")
             }
             let ratio = records[name]?.options["cluster.server-quorum-ratio"].flatMap {
                 Double($0.prefix { $0 != "%" })
@@ -125,9 +125,9 @@ extension TakeOver {
                 continue
             }
             throw refusal(
-                "glusterd on \(name) would lose server quorum during the conversion, "
-                    + "and would then stop the bricks of volume \(guarded.info.name); "
-                    + "wait until all nodes are up, or pass --all to convert all nodes at once"
+                "glusterd on \(name) would lose server quorum during the switch between "
+                    + "glusterd and gd2, and would stop the bricks of volume \(guarded.info.name); "
+                    + "wait until all nodes are up, or pass --all to switch all nodes at once"
             )
         }
     }

@@ -72,9 +72,9 @@ struct ScheduleChange {
             else { continue }
             throw GD2Error(
                 .conflict,
-                "volume \(other.name) already has a schedule named \(schedule.name); snapshots are "
-                    + "named after their schedule and must have unique names in the cluster, "
-                    + "so choose another name"
+                "volume \(other.name) already has a schedule named \(schedule.name); "
+                    + "choose a name that no other volume uses, "
+                    + "because snapshots are named after their schedule"
             )
         }
         // Check now, because otherwise the first snapshot would fail unattended.

@@ -52,8 +52,8 @@ struct OfferFinder {
             else { return Self.unfit(brick) }
             let disk = BrickDisk(group: volume.group, volume: volume.name, mount: mount)
             let problem = neighbour.map {
-                "\(brick.path) shares the thin volume \(disk.name) with \($0), so restoring a "
-                    + "snapshot would roll back both"
+                "\(brick.path) shares the thin volume \(disk.name) with brick \($0), "
+                    + "so restoring a snapshot would roll back both bricks"
             }
             let pool = volumes.first { $0.group == volume.group && $0.name == poolName }
             var offer = SnapshotSupport(
@@ -75,14 +75,14 @@ struct OfferFinder {
             } else if hasChildren {
                 "has child datasets"
             } else if dataset.mountPoint != mount.directory {
-                "is not mounted automatically at \(mount.directory)"
+                "is not configured with mountpoint=\(mount.directory) and canmount=on"
             } else {
                 neighbour.map { "also holds brick \($0)" }
             }
         if let cause {
             return SnapshotSupport(
-                problem: "\(brick.path) is on ZFS dataset \(dataset.name), which \(cause) "
-                    + "(not supported for snapshots)")
+                problem: "\(brick.path) does not support snapshots, "
+                    + "because its ZFS dataset \(dataset.name) \(cause)")
         }
         let volume = String(dataset.name.dropFirst(dataset.pool.count + 1))
         return SnapshotSupport(disk: BrickDisk(group: dataset.pool, volume: volume, mount: mount))

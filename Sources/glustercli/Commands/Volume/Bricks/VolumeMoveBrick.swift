@@ -26,7 +26,9 @@ struct VolumeMoveBrick: AsyncParsableCommand {
     var old: String
     @Argument(help: ArgumentHelp("The brick's new location.", valueName: "new HOST:/PATH"))
     var new: String
-    @Argument(help: ArgumentHelp("Same as --force; see replace-brick --help.", valueName: "force"))
+    @Argument(
+        help: ArgumentHelp(
+            "Same as --force, which is described in replace-brick --help.", valueName: "force"))
     var arguments: [String] = []
 
     func run() async throws {
