@@ -23,8 +23,9 @@ public struct BrickConfiguration: DaemonConfiguration {
 
     public static let meanings = [
         "state-directory":
-            "Directory for gd2-brickd's state, such as its cache of the cluster's configuration, "
-            + "geo-replication state, and the records used to reject outdated brick operations.",
+            "Directory for gd2-brickd's state, such as its cache of the cluster's "
+            + "configuration, geo-replication state, and the files that prevent brick "
+            + "operations from running out of order.",
         "store-socket": "gd2-store's socket.",
         "brickd-socket": "The socket that gd2-rest and gd2-pmap connect to.",
         "local-socket": "gd2-pmap's root-only socket, from which bricks fetch their volfiles.",
@@ -57,8 +58,9 @@ public struct BrickConfiguration: DaemonConfiguration {
             + "as with glusterd, until you run glustercli volume start --force or restart "
             + "gd2-brickd.",
         "callers":
-            "Table of additional Unix users that may call gd2-brickd. Each entry maps a user to "
-            + "a gd2 program, such as gd2-rest, and gives the user that program's permissions.",
+            "Additional Unix users that may connect to gd2-brickd. Each entry maps a user "
+            + "to a gd2 program, such as gd2-rest, and gives the user that program's "
+            + "permissions.",
     ]
 
     public init() {}

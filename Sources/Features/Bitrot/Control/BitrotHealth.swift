@@ -88,7 +88,9 @@ enum BitrotHealth {
             case .success(.disconnected?):
                 cause = "its scrubber is not connected to all bricks"
                 if BitrotOption.isScrubbed(volume) {
-                    (next, action) = ("start a scrub, which restarts the scrubber", "ondemand")
+                    (next, action) = (
+                        "restart the scrubber by starting an on-demand scrub", "ondemand"
+                    )
                 }
             case .failure(let error): cause = error.message
             }

@@ -47,7 +47,8 @@ final class Scrubber: Sendable {
 
     var reconciler: NodeReconciler {
         .forEachVolume(
-            "bitrot-scrubbing", summary: "Restarts a scrubber that has skipped a brick.",
+            "bitrot-scrubbing",
+            summary: "Restarts the bitrot scrubber if it is not connected to all bricks.",
             where: { BitrotOption.isOn($0) }, run: { await self.reconcile($0, on: $1) })
     }
 

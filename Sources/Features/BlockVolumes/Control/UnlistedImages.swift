@@ -23,8 +23,8 @@ enum UnlistedImages {
                 code: "IMAGE_UNLISTED", isError: false, volume: volume.name,
                 why: "the volume contains disk images that are not listed as block volumes: "
                     + names.prefix(10).joined(separator: ", "),
-                next: "register each image again by creating a block volume "
-                    + "with the same name, size and type (the data is preserved)",
+                next: "register each image again by creating a block volume with the same "
+                    + "name, size and file system type (the image's data is preserved)",
                 command:
                     "glustercli block create \(first) --hosting-volume \(volume.name) --size SIZE")
         }

@@ -166,7 +166,9 @@ extension ExportChange {
                 address: site?.address.flatMap(IPAddress.init)?.description ?? "")
             guard member.isValid else {
                 let cause =
-                    site?.interface.map { "has the unsupported interface name \($0)" }
+                    site?.interface.map {
+                        "has a network interface with an unsupported name (\($0))"
+                    }
                     ?? "has no address in \(gateway.address.subnet)"
                 throw GD2Error(.invalid, "\(refusal): \(peer.name) \(cause)")
             }

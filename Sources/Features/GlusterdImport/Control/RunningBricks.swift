@@ -24,8 +24,8 @@ struct RunningBricks {
             where records.runningBricks?.contains(brick.path) == true {
                 return .volume(
                     .notPossible, "\(volume.name)",
-                    "brick \(peer.name):\(brick.path) is still running, and gd2 cannot take over "
-                        + "a running brick on a node where it already serves other volumes",
+                    "brick \(peer.name):\(brick.path) is still running, and must be stopped "
+                        + "before the import because \(peer.name) already serves gd2 volumes",
                     next: "find the brick's process ID, then stop that process",
                     "pgrep -a glusterfsd")
             }

@@ -97,19 +97,19 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
             considerCache(cache, options, cacheablePercent: summary.cacheablePercent)
         case .vmImages:
             reasons.append(
-                "no option group improved random I/O in gd2's benchmark: "
-                    + "requests to the bricks rose by 6% with the virt group, "
-                    + "and did not drop with the db-workload group")
+                "no option group improved random I/O in gd2's benchmark: the virt group "
+                    + "caused 6% more requests to the bricks, and the db-workload group did not "
+                    + "reduce them")
             guard options["features.shard"] != "on" else { return }
             caveats.append(
-                "the virt and distributed-virt groups also enable sharding, which lets VM images "
-                    + "heal one shard at a time; only new files are sharded, and disabling "
-                    + "sharding later makes those files unreadable")
+                "the virt and distributed-virt option groups enable sharding for new files, "
+                    + "which lets VM images heal one shard at a time; if you disable sharding "
+                    + "later, the sharded files become unreadable")
         case .largeFiles:
             reasons.append(
-                "no option group improved sequential I/O in gd2's benchmark: "
-                    + "requests to the bricks rose by 79% with the virt group, "
-                    + "and did not drop with the db-workload group")
+                "no option group improved sequential I/O in gd2's benchmark: the virt group "
+                    + "caused 79% more requests to the bricks, and the db-workload group did not "
+                    + "reduce them")
         }
     }
 
@@ -127,8 +127,8 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
         reasons.append("\(cacheablePercent)% of the requests are lookups that caching could avoid")
         if cacheablePercent < Self.worthwhilePercent {
             reasons.append(
-                "in gd2's benchmark, no option group reduced the number of requests "
-                    + "that clients send to bricks to create or write files")
+                "in gd2's benchmark, no option group reduced the number of requests needed "
+                    + "to create or write files")
         } else if let blocker = Self.blocker(cache, disabled: disabled, options) {
             verdict = .keepOptions
             reasons.append(blocker)
@@ -161,19 +161,20 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
             undo = "glustercli volume set \(volume) profile.\(Self.cache) off"
         }
         reasons.append(
-            "in gd2's benchmark, the \(Self.cache) group cut requests to the bricks "
-                + "by 8% on a small-file workload; "
-                + "repeating a stat of 200 files took 3 requests instead of 618")
+            "in gd2's benchmark, the \(Self.cache) group cut requests to the bricks by 8% "
+                + "on a small-file workload, and from 618 to 3 when running stat on the same 200 "
+                + "files again")
         caveats += [
-            "the group helps only if clients access the same files again within 10 min; "
-                + "the profile does not show whether they do",
-            "clients can see stale data for up to 10 min if they are not notified of a change "
-                + "(for example, when a rename replaces a file that has hard links); "
-                + "do not apply the group if clients must see each other's changes immediately",
+            "the \(Self.cache) group helps only if clients access the same files again "
+                + "within 10 min, which profiling does not measure",
+            "do not apply the \(Self.cache) group if clients must see each other's changes "
+                + "immediately: after some changes, such as a rename that replaces a hard-linked "
+                + "file, clients can see stale data for up to 10 min",
         ]
         for option in cache {
             guard let value = options[option.name], value != option.onValue else { continue }
-            caveats.append("the group changes \(option.name) from \(value) to \(option.onValue)")
+            caveats.append(
+                "applying the group changes \(option.name) from \(value) to \(option.onValue)")
         }
     }
 
@@ -189,8 +190,8 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
         }
         if summary.hasOlderBlocks {
             caveats.append(
-                "most of the block size statistics cover the time before profiling was enabled; "
-                    + "to reset them, run glustercli volume profile \(volume) info clear")
+                "the block size statistics mostly reflect I/O from before profiling was "
+                    + "enabled; to reset them, run glustercli volume profile \(volume) info clear")
         }
     }
 }

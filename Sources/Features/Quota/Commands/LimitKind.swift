@@ -105,8 +105,8 @@ extension QuotaStatus {
         guard !bricks.isEmpty else { return "Quota is not enabled on volume \(volume).\n" }
         let what =
             isEnabled
-            ? "enabled. Progress of counting existing files"
-            : "disabled. Progress of removing quota metadata"
+            ? "enabled. Scan of existing files, by brick"
+            : "disabled. Cleanup of quota metadata, by brick"
         let rows = bricks.map { brick in
             [
                 brick.brick, brick.state.rawValue, "\(brick.files)", "\(brick.seconds) s",

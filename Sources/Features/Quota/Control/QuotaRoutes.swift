@@ -121,8 +121,8 @@ enum QuotaRoutes {
         return DryRunInfo(changes: [
             PendingChange(
                 .set, "option/\(QuotaOption.enabled)",
-                "quota would be enabled on volume \(volume.name), and its existing files would be "
-                    + "counted",
+                "quota would be enabled on volume \(volume.name), and its existing files "
+                    + "would be scanned to calculate usage",
                 from: volume.options[QuotaOption.enabled], to: "on")
         ])
     }

@@ -76,7 +76,7 @@ struct SavedVolume: Sendable {
         guard ids.count == 1 else {
             throw GD2Error(
                 .conflict,
-                "several deleted or outdated volumes are named \(name); specify one by ID ("
+                "more than one restorable volume is named \(name); specify one by ID ("
                     + ids.map(\.description).joined(separator: ", ") + ")")
         }
         return id
@@ -102,9 +102,9 @@ struct SavedVolume: Sendable {
         }) {
             throw GD2Error(
                 .conflict,
-                "cannot attach volume \(volume.name): its name is in use by volume "
-                    + "\(other.name); if you no longer need the files of the existing volume, "
-                    + "delete it, then run glustercli volume attach \(volume.id)")
+                "cannot attach volume \(volume.name): its name is in use by another volume. "
+                    + "If you no longer need the files in the existing volume \(other.name), "
+                    + "delete that volume, then run glustercli volume attach \(volume.id)")
         }
         let peers = try await core.allPeers()
         let losses = try losses(outside: peers, isAccepted: discardsData)
@@ -148,7 +148,8 @@ struct SavedVolume: Sendable {
         let left = newest.topology.bricks.filter { !owned.contains($0.id) }.map(core.name(of:))
         let loss =
             left.isEmpty
-            ? "files written since the store (etcd) was backed up may be missing or outdated"
+            ? "the volume would keep the configuration from the store (etcd) backup, so "
+                + "files written after that backup may be missing or outdated"
             : "the files on \(left.joined(separator: ", ")) would no longer be part of any volume"
         return DryRunInfo(changes: [.loss(in: "\((stored ?? newest).name)", loss)])
     }
@@ -178,8 +179,9 @@ struct SavedVolume: Sendable {
         }
         let losses =
             running.map {
-                "attaching would remove brick \(core.name(of: $0)), "
-                    + "which may contain files written since the store (etcd) was restored"
+                "attaching would remove brick \(core.name(of: $0)) from the volume, but "
+                    + "clients may have written files to that brick since the store (etcd) was "
+                    + "restored"
             }
             + newest.topology.bricks.filter { !peers.contains($0.peer) }.map {
                 "brick \($0.path) is on a node that is not in the cluster, "
@@ -188,13 +190,13 @@ struct SavedVolume: Sendable {
         guard let loss = losses.first, !isAccepted else { return losses }
         let next =
             running.isEmpty
-            ? "add the node back to the cluster first"
-            : "to keep that brick and discard the bricks added since the store was backed up, "
-                + "run glustercli volume abandon \(newest.name)"
+            ? "Add the node back to the cluster first"
+            : "To keep that brick, run glustercli volume abandon \(newest.name), which "
+                + "instead discards the bricks that were added after the store was backed up"
         throw GD2Error(
             .conflict,
-            "cannot attach volume \(newest.name): \(loss); \(next); "
-                + "to attach anyway, pass --discard-data")
+            "cannot attach volume \(newest.name): \(loss). \(next). To attach anyway, pass "
+                + "--discard-data")
     }
 
     /// The stored bricks that may have accepted writes since the restore. A node that missed the

@@ -37,11 +37,11 @@ struct SnapshotCreation {
         }
         volume = try await core.volume(spec.volume)
         if let served = volume.head.snapshot {
-            let cause = "it is the read-only volume of snapshot \(served.name)"
+            let cause = "it is itself a snapshot (\(served.name))"
             throw GD2Error(
                 .invalid,
-                "cannot take a snapshot of volume \(spec.volume): \(cause); clone that snapshot "
-                    + "first (glustercli snapshot clone NAME \(served.name))")
+                "cannot take a snapshot of volume \(spec.volume): \(cause); run glustercli "
+                    + "snapshot clone NAME \(served.name), then take a snapshot of the clone")
         }
         config = try await SnapshotSettings.config(of: [volume], core)
         var generator = SystemRandomNumberGenerator()
@@ -156,8 +156,8 @@ struct SnapshotCreation {
         } catch {
             throw GD2Error(
                 error.code,
-                "snapshot \(name) was created, but a follow-up operation "
-                    + "(activation, or auto-delete of an older snapshot) failed: \(error.message)")
+                "snapshot \(name) was created, but activating it or auto-deleting an older "
+                    + "snapshot failed: \(error.message)")
         }
     }
 

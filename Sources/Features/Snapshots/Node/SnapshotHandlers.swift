@@ -58,7 +58,8 @@ enum SnapshotHandlers {
                 if error.code == .conflict, spec.isExclusive == true { return false }
                 let why =
                     error.code == .conflict && !spec.isUp
-                    ? "the write barrier was not enabled, or has timed out" : error.message
+                    ? "writes were not paused for the whole snapshot (the write barrier "
+                        + "was not enabled, or has timed out)" : error.message
                 failures.append("\(brick.path): \(why)")
             }
         }

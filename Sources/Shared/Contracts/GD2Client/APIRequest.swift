@@ -45,7 +45,7 @@ extension APIResponse where Answer: Decodable {
 
 extension APIClient {
     public func get<Answer: Decodable>(_ request: APIRequest<Answer>) async throws -> Answer {
-        precondition(request.route.method == .get, "\(request.route.name) is a change")
+        precondition(request.route.method == .get, "\(request.route.name) is not a GET route")
         return try await get(request.path, as: Answer.self)
     }
 

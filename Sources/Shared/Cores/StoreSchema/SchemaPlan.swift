@@ -47,8 +47,7 @@ public enum SchemaPlan {
     ) -> String? {
         guard present < gate.schema || build.newest < gate.schema else { return nil }
         let reason =
-            "\(gate.name) requires store schema \(gate.schema) "
-            + "(a newer format for the cluster's configuration)"
+            "\(gate.name) requires store schema \(gate.schema) (a newer configuration format)"
         guard build.newest >= gate.schema else {
             return
                 "\(reason), but gd2 \(build.version) on this node "
@@ -61,9 +60,8 @@ public enum SchemaPlan {
                 + "again shortly"
         }
         return
-            "\(reason), but the store must stay at schema \(present) "
-            + "until gd2 is upgraded on \(old.joined(separator: ", ")); "
-            + "if a listed node is permanently lost, remove it from the cluster "
-            + "(see glustercli cluster version)"
+            "\(reason), but the store must stay at schema \(present) until gd2 is upgraded "
+            + "on \(old.joined(separator: ", ")). If a listed node is permanently lost, "
+            + "remove it from the cluster. For details, run glustercli cluster version"
     }
 }

@@ -109,10 +109,11 @@ public struct BuildReport: Hashable, Sendable, Codable {
         }
         if present < lowest {
             return
-                "\(program) \(version) is too new for this cluster: it supports \(schemas), but "
-                + "the cluster's configuration still uses schema \(present); go back to the "
-                + "version that the other nodes run (see glustercli cluster version), then upgrade "
-                + "all nodes through an intermediate version that enables schema \(lowest)"
+                "\(program) \(version) is too new for this cluster: it supports \(schemas), "
+                + "but the cluster's configuration still uses schema \(present). Reinstall "
+                + "the version that the other nodes run (see glustercli cluster version), "
+                + "then upgrade all nodes to an intermediate version that supports schema "
+                + "\(lowest)"
         }
         return nil
     }

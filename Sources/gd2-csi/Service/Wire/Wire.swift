@@ -126,7 +126,8 @@ extension CSIListRequest {
     ) {
         guard maxEntries >= 0 else { throw ClaimError(.invalid, "max_entries is negative") }
         guard startingToken.isEmpty || startingToken.hasPrefix(Self.tokenPrefix) else {
-            throw ClaimError(.busy, "invalid starting token; restart from the first page")
+            throw ClaimError(
+                .busy, "invalid starting_token; restart the listing from the first page")
         }
         let last = String(startingToken.dropFirst(Self.tokenPrefix.count))
         let rest = items.filter { id($0) > last }

@@ -27,16 +27,17 @@ struct RestorePreview {
         let volumes = state.volumes.values.filter { $0.head.snapshot == nil }
         let notes = volumes.sorted { $0.name < $1.name }.compactMap { volume in
             change(of: volume, view, identity.keys).map {
-                "volume \(volume.name) \($0) since the snapshot, so the restore may stop the "
-                    + "volume; to bring it back, run glustercli volume attach \(volume.name)"
+                "restoring the store may stop volume \(volume.name), because \($0) after "
+                    + "the snapshot was taken; if the volume stops, run glustercli volume attach "
+                    + "\(volume.name)"
             }
         }
         // Revision numbers are reused after a restore, so a later change can have a lower revision
         // than the snapshot.
         guard identity.epoch != epoch else { return notes }
         return notes + [
-            "this preview may be incomplete, because the store has been restored or recovered "
-                + "since the snapshot was taken; \(unknown)"
+            "the restore may stop volumes that are not listed here, because the snapshot "
+                + "predates an earlier restore or recovery of the store; \(unknown)"
         ]
     }
 
@@ -44,10 +45,10 @@ struct RestorePreview {
         let head = view.values[keys.volumeHead(volume.id)]
         let layout = view.values[keys.generationLayout(volume.id, volume.head.generation)]
         let options = view.values[keys.volumeOptions(volume.id)]
-        if head?.createRevision ?? 0 > revision { return "was created" }
-        if layout?.modRevision ?? 0 > revision { return "has had brick changes" }
+        if head?.createRevision ?? 0 > revision { return "the volume was created" }
+        if layout?.modRevision ?? 0 > revision { return "its brick list changed" }
         if volume.options["features.shard"] == "on", options?.modRevision ?? 0 > revision {
-            return "is sharded and has had option changes"
+            return "it is sharded and its options changed"
         }
         return nil
     }

@@ -17,9 +17,9 @@ enum DefaultsNote {
             .map { "\($0.key) \($0.value)" }.joined(separator: " ")
         return FindingInfo(
             code: "OLD_DEFAULTS", severity: "note", kind: "cluster", name: nil,
-            why: "\(older.count.counted("volume uses", "volumes use")) older default options, "
-                + "which slow down failover or healing "
-                + "(\(names)\(more > 0 ? " and \(more) more" : ""))",
+            why: "\(older.count.counted("volume uses", "volumes use")) older default "
+                + "options, which slow down failover or healing: "
+                + "\(names)\(more > 0 ? " and \(more) more" : "")",
             next: "to update \(first.name), run this command and then remount its clients",
             command: "glustercli volume set \(first.name) \(pairs)")
     }

@@ -95,8 +95,8 @@ enum ShrinkRoutes {
         guard !reduction.hasFewerCopies else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): there is no migration to start when you reduce the replica count; "
-                    + "use commit instead of start (with the gluster command, use force)"
+                "\(refusal): reducing the replica count does not migrate any files, so use "
+                    + "commit instead of start (or force, if you use the gluster command)"
             )
         }
         try RebalanceRoutes.requireStarted(volume)
@@ -178,9 +178,10 @@ enum ShrinkRoutes {
         guard status.nodes.allSatisfy({ $0.failures == "0" && $0.skipped == "0" }) else {
             throw GD2Error(
                 .conflict,
-                "cannot remove bricks from volume \(volume.name): some files were not migrated "
-                    + "and may still be on the bricks (the check timed out); run the migration "
-                    + "again (\(start)), or use force to remove the bricks and lose the files"
+                "cannot remove bricks from volume \(volume.name): some files were not "
+                    + "migrated, and the search for files remaining on the bricks timed out; run "
+                    + "the migration again (\(start)), or use force to remove the bricks and lose "
+                    + "the files"
             )
         }
     }

@@ -57,7 +57,9 @@ struct ClusterTasks: Sendable {
         guard let node else { return servers(state) }
         let peer = try await cluster.local.names.peer(node, in: state)
         guard !peer.isWitness else {
-            throw GD2Error(.invalid, "\(peer.name) is a witness and runs no background tasks")
+            throw GD2Error(
+                .invalid,
+                "\(peer.name) is a witness (a quorum-only node) and runs no background tasks")
         }
         return [peer.id]
     }

@@ -63,7 +63,7 @@ struct Authorizer: Sendable {
     private static func checkSite(_ request: Request) throws(GD2Error) {
         let site = HTTPField.Name("Sec-Fetch-Site").flatMap { request.headers[$0] }
         guard site == "cross-site" || site == "same-site" else { return }
-        throw GD2Error(.unauthenticated, "cross-site requests require a token")
+        throw GD2Error(.unauthenticated, "cross-site browser requests require a token")
     }
 
     private func checkUser(_ uid: UInt32, _ gid: UInt32) throws {

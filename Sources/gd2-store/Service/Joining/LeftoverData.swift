@@ -30,7 +30,8 @@ enum LeftoverData {
         throw GD2Error(
             .conflict,
             "cannot add the new node with a probe token: the node has \(data). To add it "
-                + "anyway, use a pairing code (run glustercli peer pair on it) or a join token",
+                + "anyway, use a join token, or get a pairing code by running glustercli peer "
+                + "pair on the new node",
             because: .inUse)
     }
 

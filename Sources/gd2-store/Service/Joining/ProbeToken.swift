@@ -99,7 +99,8 @@ final class ProbeTokenFile: Sendable {
         }
         guard let token = ProbeToken(Array(contents)) else {
             throw unusable(
-                "it must have at least \(Limits.probeTokenLengthMin) random characters; \(generate)"
+                "the token must have at least \(Limits.probeTokenLengthMin) random "
+                    + "characters; \(generate)"
             )
         }
         return token

@@ -156,7 +156,8 @@ final class MembershipController: Service {
         case .promote(let member, let peer):
             let name = node.peers.name(of: peer)
             leadership.plan(
-                "waiting for \(name) to sync its copy of the store before it counts toward quorum")
+                "waiting for \(name) to sync its copy of the store (etcd) so that it can "
+                    + "become a voter")
             guard try await engine.promote(member) else { return }
             node.log.notice("voter added", metadata: ["peer": "\(name)"])
         case .remove(let member, let peer, let reason):

@@ -212,9 +212,8 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
         guard node.peers.isMember(peer) || !node.peers.isCurrent else {
             throw GD2Error(
                 .notAllowed,
-                "node \(peer) is not an etcd member, "
-                    + "so it is not allowed to manage etcd on other nodes or remove them from "
-                    + "the cluster")
+                "request denied: node \(peer) is not an etcd member, and only members can "
+                    + "manage etcd or remove nodes from the cluster")
         }
     }
 

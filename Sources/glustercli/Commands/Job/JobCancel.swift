@@ -4,7 +4,7 @@ import RESTAPI
 
 struct JobCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "cancel", abstract: "Cancel a job and undo what it did.",
+        commandName: "cancel", abstract: "Cancel a job, and roll it back where possible.",
         discussion: """
             Example: glustercli job cancel 3f1c0f0e-5d57-4f0e-9d0a-0f3c5d8e7a11
             Cancelling a volume creation rolls it back. A deletion cannot be cancelled. Cancelling \

@@ -46,10 +46,10 @@ enum PeerText {
     /// Describes the volumes that were changed while the node was unreachable.
     private static func fences(_ peer: PeerInfo) -> [String] {
         (peer.fences ?? []).map { fence in
-            "fenced because \(fence.by) changed volume \(fence.volume) at \(fence.since) "
-                + "while this node was unreachable (job \(fence.job)). A fenced node must not "
-                + "serve the volume until it has received the change. Before you start the node, "
-                + "make sure that it can reach the other nodes"
+            "fenced because this node was unreachable when \(fence.by) changed volume "
+                + "\(fence.volume) at \(fence.since) (job \(fence.job)). The node must not serve "
+                + "the volume until it has received the change. Before you start the node, make "
+                + "sure that it can reach the other nodes"
         }
     }
 

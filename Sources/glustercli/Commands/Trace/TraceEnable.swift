@@ -9,7 +9,7 @@ struct TraceEnable: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Option(help: "The fraction of commands to trace, from 0 to 1.") var fraction = 1.0
-    @Argument(help: "The collector's URL for OTLP over HTTP.") var url: String
+    @Argument(help: "The OTLP/HTTP URL of the OpenTelemetry collector.") var url: String
 
     func run() async throws {
         try await running {

@@ -103,8 +103,8 @@ final class CopyInspector: Sendable {
             copy.names.count + 1 == Int(status.st_nlink)
         else {
             return ScrubbedCopy(
-                failure: "cannot list all of the file's hard links, which a repair needs; "
-                    + "restore the file from a backup through a client mount")
+                failure: "cannot list all of the file's hard links; restore the file from a "
+                    + "backup instead, through a client mount")
         }
         // If a directory is healed from the brick that has lost a name, the name is deleted on the
         // other bricks (afr-self-heal-name.c, `__afr_selfheal_name_do`).

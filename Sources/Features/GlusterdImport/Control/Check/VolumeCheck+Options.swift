@@ -28,8 +28,9 @@ extension VolumeCheck {
         return errors + [
             finding(
                 .optionsLeft,
-                "some of its options cannot be imported: " + others.joined(separator: "; "),
-                next: "check whether the volume needs them", "gluster volume info \(name)",
+                "some of the volume's options cannot be imported: "
+                    + others.joined(separator: "; "),
+                next: "check whether the volume needs these options", "gluster volume info \(name)",
                 isError: false)
         ]
     }
@@ -44,9 +45,10 @@ extension VolumeCheck {
         guard !dropped.isEmpty else { return nil }
         return finding(
             .sessionOptionsLeft,
-            "its geo-replication session to \(session.remote) will lose these options: "
+            "the import will drop these options from the geo-replication session to "
+                + "\(session.remote): "
                 + dropped.keys.sorted().joined(separator: ", "),
-            next: "check whether the session needs them",
+            next: "check whether the session needs these options",
             "gluster volume geo-replication \(name) \(session.remote) config", isError: false)
     }
 

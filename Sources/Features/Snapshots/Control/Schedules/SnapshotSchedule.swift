@@ -27,8 +27,8 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
         guard offset < minutes else {
             throw GD2Error(
                 .invalid,
-                "invalid --at \(spec.at ?? ""): expected the time of the day's first snapshot, "
-                    + "which must be before \(Self.clock(minutes)) with --every \(spec.every)")
+                "invalid --at \(spec.at ?? ""): with --every \(spec.every), the first "
+                    + "snapshot of the day must be before \(Self.clock(minutes))")
         }
         guard (1...SnapshotCreation.perVolumeMax).contains(spec.keep) else {
             throw GD2Error(

@@ -54,7 +54,7 @@ struct ThinCopy: BrickCopy {
         var volumes = try await volumes()
         if !volumes.contains(aside) {
             guard volumes.contains(name) else {
-                throw GD2Error(.notFound, "snapshot copy \(disk.group)/\(name) is missing")
+                throw GD2Error(.notFound, "LVM snapshot \(disk.group)/\(name) is missing")
             }
             try await unmount()
             try await group.rename(disk.volume, to: aside)

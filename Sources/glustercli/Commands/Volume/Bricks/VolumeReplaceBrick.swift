@@ -37,7 +37,8 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
     var new: String
     @Argument(
         help: ArgumentHelp(
-            "Same as --force. The word commit is optional.", valueName: "commit force"))
+            "Typing \"force\" or \"commit force\" is the same as --force.",
+            valueName: "commit force"))
     var arguments: [String] = []
 
     func run() async throws {
