@@ -41,7 +41,7 @@ bad 7 "cannot connect to" cli volume list --endpoint unix:/run/nothing.sock
 
 bad 2 "split brain" cli volume create gv2 replica 2 localhost:/run/bricks/b3 localhost:/run/bricks/b4
 mkdir -p /run/bricks/x/y /run/bricks/x-y
-bad 2 "both use the internal name" cli volume create gv2 localhost:/run/bricks/x/y localhost:/run/bricks/x-y force
+bad 2 "converts both paths to the name" cli volume create gv2 localhost:/run/bricks/x/y localhost:/run/bricks/x-y force
 
 say "clients"
 cli volume start gv0 || fail start

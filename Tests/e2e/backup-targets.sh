@@ -28,11 +28,11 @@ nothing_left() {
 test_mistakes() {
     volume
     add() { cli backup target add "$V" "$1" --credentials "${2:-$CREDENTIALS}"; }
-    refused "no backup target\|pass --target" cli backup create --store --yes
+    refused "no backup target\|specify a backup target with --target" cli backup create --store --yes
     refused "root file system" add /var/tmp/gd2-no-such-repository
     refused "is not a directory" add /run/missing/deeper
     refused "inside brick" add "$B/brick/backups"
-    refused "contains files" add /run/gd2
+    refused "is not empty" add /run/gd2
     refused "s3:https://HOST/BUCKET" add s3://bucket/path
     refused "RESTIC_PASSWORD" add /run/new /dev/null
     refused "--ssh-key" add sftp:root@127.0.0.1:/run/new
@@ -44,7 +44,7 @@ test_mistakes() {
     prints "is on volume $V" target "$M/repository"
     refused "is on the volume being backed up" backup
     prints "glustercli backup unschedule $V" cli doctor
-    refused "there is no good backup" drill
+    refused "there is no successful backup" drill
     refused "password is wrong" cli backup target set "$V" --credentials <(echo RESTIC_PASSWORD=other)
     refused "same repository" cli backup target add twin "$M/repository" --credentials "$CREDENTIALS"
 }

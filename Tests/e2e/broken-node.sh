@@ -188,7 +188,7 @@ lost_identity() {
     cp $identity /run/identity.json
     mark; node_hold gd2-store; rm $identity
     node_release gd2-store
-    says gd2-store "$store/identity.json is missing, but $store/"
+    says gd2-store "$store/identity.json is missing, although this node was set up before (found $store/"
     run_on "a lost identity"
     cat /run/identity.json >$identity
     well "an identity that was put back"

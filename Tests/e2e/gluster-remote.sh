@@ -39,7 +39,7 @@ prints '^gv0$' remote volume list
 prints '<count>1</count>' remote volume info --xml
 prints '<nodeCount>1</nodeCount>' remote volume status gv0 127.0.0.1:/run/bricks/b1 --xml
 prints 'no active volume tasks' remote volume status gv0 tasks
-prints 'detailed status is not available' remote volume status gv0 detail
+prints 'detailed status is not supported' remote volume status gv0 detail
 prints 'Number of Peers: 0' remote peer status
 prints 'localhost.*Connected' remote pool list
 prints '^UUID: ' remote system:: uuid get

@@ -99,7 +99,7 @@ node_hold gd2-brickd
 id=$(cli volume start gv0 --async) || fail "start without gd2-brickd"
 [ "$(job "$id" .state)" = running ] || fail "state: $(job "$id" .)"
 job "$id" '.progress.missing[]' | grep -q "has not confirmed the change" || fail "missing: $(job "$id" .)"
-cli job cancel "$id" | grep -q "gv0 is already marked as started" || fail "cancel of a wait"
+cli job cancel "$id" | grep -q "gv0 will still be started" || fail "cancel of a wait"
 [ "$(job "$id" .state)" = cancelled ] || fail "state: $(job "$id" .)"
 id=$(cli volume stop gv0 --yes --async) && cli job cancel "$id" >/dev/null || fail "cancel of a stop"
 id=$(cli volume delete gv0 --yes --async) || fail "delete without gd2-brickd"

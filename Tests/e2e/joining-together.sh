@@ -21,7 +21,7 @@ for i in 2 3 4 5 6; do
     if [ "$(cat "$E2E_DISK/status$i")" = 0 ]; then in=$((in + 1)); else out=$i; fi
 done
 [ $in = 4 ] || fail "$in of five have joined by a token for four"
-grep -q "the token has expired or is used up\|the cluster rejected the token\|cannot connect to any node of the cluster" "$E2E_DISK/said$out" || fail "h$out is not told why: $(cat "$E2E_DISK/said$out")"
+grep -q "the join token has expired or has no uses left\|the cluster rejected the token\|cannot connect to any node of the cluster" "$E2E_DISK/said$out" || fail "h$out is not told why: $(cat "$E2E_DISK/said$out")"
 none() { [ "$(cli_on 1 peer token list -o json | jq length)" = 0 ]; }
 wait_for 20 "no token" none || { cli_on 1 peer token list; fail "the token is still good"; }
 all() { [ "$(cli_on 1 peer list -o json | jq 'map(select(.online)) | length')" = 5 ]; }

@@ -53,7 +53,7 @@ wait_for 30 h4 ready || fail "h4 does not start"
 refused() { # WHAT COMMAND...: expects a rejection that names the clone
     local what=$1; shift
     "$@" 2>"$E2E_DISK/error"; [ $? = 6 ] || fail "$what: $(cat "$E2E_DISK/error")"
-    grep -q "h4 is a clone of h1 (both have peer ID $id)" "$E2E_DISK/error" || fail "$what, another reason: $(cat "$E2E_DISK/error")"
+    grep -q "h4 has the same peer ID as h1 ($id)" "$E2E_DISK/error" || fail "$what, another reason: $(cat "$E2E_DISK/error")"
 }
 line=$(cli_on 1 peer token create) || fail "peer token create"
 refused "a copy would join" cli_on 4 ${line#glustercli } --dry-run

@@ -97,7 +97,7 @@ cli_on 1 volume start gv1 || fail start
 refused 6 "it has no replicas, so its files would be unavailable" gv1 h2:$B/s start
 reset gv1 h2:$B/s start force
 on 2 bash -c "rm -rf $B/s"
-refused 6 "the brick had the only copy of its files" gv1 h2:$B/s commit force --create-brick-dir --allow-root-dir
+refused 6 "no other brick has a copy of this brick's files" gv1 h2:$B/s commit force --create-brick-dir --allow-root-dir
 reset gv1 h2:$B/s commit --discard-data --yes --create-brick-dir --allow-root-dir
 wait_for 30 online online gv1 || fail "not all bricks are online"
 on 1 bash -c 'mount -t glusterfs h1:/gv1 /run/mnt && for f in $(seq 30); do echo $f >/run/mnt/f$f || exit 1; done' || fail write

@@ -122,7 +122,7 @@ case_stale() {
     must volume stop stale --yes
     must snapshot create stale stale
     lose_copy 0
-    must_not "may be missing files" snapshot restore stale --yes
+    must_not "may not have all the files" snapshot restore stale --yes
 }
 
 # The last case, because it removes h2.

@@ -1,10 +1,10 @@
 #pragma once
 
-// Lets a thread run Swift's tasks by itself, in an order of its choice.
+// Runs Swift tasks on one thread, in an order that the caller controls.
 
 typedef void (*gd2_job_sink)(void *_Nonnull job, void *_Nonnull context);
 
-// From now on, what this thread hands to the global executor goes to `sink`. NULL ends that.
+// Redirects this thread's jobs from the global executor to `sink`. Pass NULL to stop.
 void gd2_jobs_divert(gd2_job_sink _Nullable sink, void *_Nullable context);
 
 void gd2_job_run(void *_Nonnull job);

@@ -136,7 +136,7 @@ import Testing
             ($0.records, $0.report) = (["gfid": Array(json.utf8)], Self.success)
         }
         let state = await site.runner().advance(try await site.begin(), site)
-        #expect("\(state)".contains("quota limits may have outdated paths"))
+        #expect("\(state)".contains("may list quota limits under the old names"))
         let saved = site.state.withLock { $0.started.first?.spec.definition }
         #expect(saved?.quota.map(\.path) == ["/home"] && saved?.quotaProblem != nil)
     }

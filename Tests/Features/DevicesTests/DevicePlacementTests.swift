@@ -54,7 +54,8 @@ import Testing
         let site = DeviceSite()
         for node in 1...4 { try await site.add(node, "/d1", 100 * gib, zone: node < 4 ? "a" : "b") }
         let output = await site.refusal { _ = try await site.plan("v", gib) }
-        #expect(output.contains("the volume would not survive the loss of zone a (use --force"))
+        #expect(output.contains("in zone a, the volume would not survive the loss of that zone"))
+        #expect(output.contains("that zone (use --force"))
         let forced = try await site.plan("v", gib) { $0.force = true }.topology
         #expect(site.places(forced.bricks).contains("n4:/d1"))
     }
@@ -129,7 +130,7 @@ import Testing
         let site = try await DeviceSite(nodes: 3)
         let specs: [(String, (inout VolCreateReq) -> Void)] = [
             ("minimum of 300.0 MiB", { $0.size = 1 }), ("at most", { $0.size = .max }),
-            ("1 to 256 sets", { $0.distribute = -1 }),
+            ("between 1 and 256", { $0.distribute = -1 }),
             ("increase the maximum brick size", { $0.maxBrickSize = 1 }),
             ("invalid count", { $0.replica = .max }), ("together", { $0.disperse = 3 }),
             ("valid values: lvm", { $0.provisioner = "ufs" }),

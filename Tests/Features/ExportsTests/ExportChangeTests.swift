@@ -195,7 +195,7 @@ import VolumeOptions
         let cases: [(ExportCreateReq, String)] = [
             (nfs { _ in }, "requires a list of allowed clients"),
             (nfs { $0.clients = ["*"] }, "invalid subnet"),
-            (nfs { $0.clients = ["10.0.0.9/3"] }, "would allow all of 0.0.0.0/3"),
+            (nfs { $0.clients = ["10.0.0.9/3"] }, "from the whole subnet 0.0.0.0/3"),
             (nfs { $0.clients = ["fd00::/64"] }, "same IP version"),
             (nfs { $0.clients = ["10.0.0.0/8", "fd00::/112"] }, "/100 to /127"),
             (nfs { ($0.clients, $0.guest) = (["10.0.0.9"], true) }, "only to SMB"),

@@ -39,7 +39,7 @@ import Testing
                 _ = try await ImportVolumesRoute.route.answer(
                     ImportVolumesReq(volumes: ["gv0"]), call, nodes)
             }
-            #expect(error?.message.contains("is also used by h1") == true)
+            #expect(error?.message.contains("same UUID in glusterd.info as h1") == true)
         }
     }
 

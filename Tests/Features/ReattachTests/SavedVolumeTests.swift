@@ -105,7 +105,7 @@ private final class Core: QuietCore {
     @Test func aBrickOfAnUnknownNodeBecomesAStoppedPlaceholder() async throws {
         let core = Core([1: record(try gv0(), on: 1)])
         let error = await #expect(throws: GD2Error.self) { try await core.attach() }
-        #expect(error?.message.contains("add the node back to the cluster first") == true)
+        #expect(error?.message.contains("Add the node back to the cluster first") == true)
         let volume = try await core.attach(discardsData: true)
         #expect(volume?.head.resetting == [1] && volume?.topology.bricks[1].peer.low == 1)
     }
@@ -175,6 +175,6 @@ private final class Core: QuietCore {
             [1: record(old, on: 1), 2: FormerVolume(id: old.id, name: old.name)],
             stored: [try gv0(bricks: 4, generation: 2)])
         let error = await #expect(throws: GD2Error.self) { try await core.attach() }
-        #expect(error?.message.contains("h2:/b3, which may contain files written since") == true)
+        #expect(error?.message.contains("h2:/b3 from the volume, but clients may have") == true)
     }
 }

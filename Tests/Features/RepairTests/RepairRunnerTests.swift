@@ -176,7 +176,7 @@ import Testing
         ("maintenance", "node n4 is in maintenance", "peer maintenance exit n4"),
         ("rollout", "a GlusterFS upgrade (rollout) is in progress", "rollout stop"),
         ("space", "not enough space", "device list"),
-        ("responding", "n3 still responds at 10.1.0.3", "peer show n3"),
+        ("responding", "n3 seems to have failed but still responds at 10.1.0.3", "peer show n3"),
         ("refusal", "it has missed changes", "repair plan"),
     ])
     func aStopIsReportedOnceAndEndsWithItsCause(cause: String, reason: String, command: String)

@@ -45,7 +45,7 @@ struct IncompleteSnapshotTests {
     func aPossiblyStaleCopyIsNotAHealSource(isHealed: Bool?) async throws {
         core.state.withLock { ($0.isHealed, $0.goneCopies) = (isHealed, [0]) }
         let error = await #expect(throws: GD2Error.self) { try await restore(take()) }
-        #expect(error?.message.contains("may be missing files") == true)
+        #expect(error?.message.contains("may not have all the files") == true)
     }
 
     @Test func anArbiterIsNotAHealSource() async throws {

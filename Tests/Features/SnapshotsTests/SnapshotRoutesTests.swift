@@ -212,7 +212,7 @@ struct SnapshotRoutesTests {
             origin: VolumeID(high: 0, low: 8))
         core.change { $0.head.snapshot = served }
         let why = await refusal { _ = try await create("s1", core) }
-        #expect(why?.contains("read-only volume of snapshot s0") == true)
+        #expect(why?.contains("it is itself a snapshot (s0)") == true)
     }
 
     @Test func unknownSnapshotsAreRejected() async throws {

@@ -35,7 +35,8 @@ import Testing
             #expect(try GlusterCertificates.load(from: directory) != nil)
             // The systemd unit substitutes "-" for a missing file.
             for (text, reason) in [
-                ("-", "missing or empty: glusterfs.key"), ("no key", "glusterfs.key:"),
+                ("-", "TLS files are missing or empty: glusterfs.key"),
+                ("no key", "glusterfs.key:"),
             ] {
                 let file = try #require(fopen(directory + "/glusterfs.key", "w"))
                 fputs(text, file)

@@ -93,13 +93,13 @@ struct ExternalEtcdTests {
     @Test func foundsAClusterOnlyIfNoDataCanBeLost() throws {
         #expect(try Self.admission(stored: nil) == .founding)
         let own = Self.refusal(try Self.admission(ownData: true, stored: nil))
-        #expect(own.contains("copy the data to the external etcd first"))
+        #expect(own.contains("copy it to the external etcd first"))
         #expect(own.contains("delete everything in /s"))
         #expect(
             Self.refusal(try Self.admission(joined: true, stored: nil)).contains(
-                "the external etcd (ID aa) does not hold"))
+                "the external etcd (ID aa) has no data for"))
         #expect(
-            Self.refusal(try Self.admission("bb", stored: nil)).contains("is stored in etcd bb"))
+            Self.refusal(try Self.admission("bb", stored: nil)).contains("cluster uses (ID bb)"))
         #expect(
             Self.refusal(try Self.admission("aa", stored: nil)).contains(
                 "is missing from the external etcd"))

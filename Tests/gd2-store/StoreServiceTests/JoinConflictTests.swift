@@ -22,7 +22,7 @@ import Testing
 
     @Test func aCopyOfAPeerIsTheOthersId() throws {
         let output = try #require(refusal(1, "h4", "10.0.0.4"))
-        #expect(output.contains("h4 is a clone of h1 (both have peer ID"))
+        #expect(output.contains("h4 has the same peer ID as h1 ("))
         #expect(output.contains("identity.json"))
     }
 

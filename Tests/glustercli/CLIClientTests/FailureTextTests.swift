@@ -117,7 +117,8 @@ import Testing
                 + "showing its last known state")
         #expect(
             APIClient.staleness("42", laterEpoch: "3").hasSuffix(
-                "rolled back when the store was later recovered or restored (recovery epoch 3)"
+                "recovered or restored (recovery epoch 3), "
+                    + "so some of the changes shown may have been rolled back"
             ))
         #expect(!APIClient.staleness("unknown", laterEpoch: nil).contains("unknown"))
     }

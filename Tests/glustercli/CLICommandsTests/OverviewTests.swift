@@ -40,7 +40,7 @@ import Testing
             overview.text == """
                 cluster is healthy: 2 nodes up, 1 volume started, 1 not started
                 volume gv0: healthy, can tolerate 1 more node failure; 1.0 GiB of 4.0 GiB used, \
-                full by 2033-05-18 at the current rate
+                will be full by 2033-05-18 at the current rate
 
                 """)
         let busy = Overview(

@@ -50,7 +50,7 @@ import Testing
         ]
         let line =
             "will clean up /b/1, /b/2 of volume gv0 when the node is back online "
-                + "(job j1, pending since "
+            + "(job j1, pending since "
             + "2026-11-21T17:00:00Z)\n"
         #expect(PeerText.status([dead]).hasSuffix("\nh3: " + line))
         #expect(PeerText.show(dead).contains("\nCleanup: " + line))
@@ -64,8 +64,9 @@ import Testing
                 since: "2026-11-21T17:00:00Z")
         ]
         let line =
-            "fenced because uid 0 changed volume gv0 at 2026-11-21T17:00:00Z while this node was "
-            + "unreachable (job j1). A fenced node must not serve the volume until it has received "
+            "fenced because this node was unreachable when uid 0 changed volume gv0 at "
+            + "2026-11-21T17:00:00Z (job j1). The node must not serve the volume "
+            + "until it has received "
             + "the change. Before you start the node, make sure that it can reach the "
             + "other nodes\n"
         #expect(PeerText.status([dead]).hasSuffix("\nh3: " + line))

@@ -151,9 +151,11 @@ struct BackupRestoration {
         if let id = request.id?.lowercased() {
             let found = entries.filter { id.count >= 4 && $0.id.hasPrefix(id) }
             guard found.count == 1 else {
-                throw GD2Error(
-                    .notFound,
-                    "target \(target.name) has no backup of \(subject) with that ID; \(see)")
+                let cause =
+                    id.count < 4 || found.count > 1
+                    ? "backup ID \(id.debugDescription) is too short to identify one backup"
+                    : "target \(target.name) has no backup of \(subject) with that ID"
+                throw GD2Error(.notFound, "\(cause); \(see)")
             }
             return found[0]
         }

@@ -70,7 +70,7 @@ struct ViewFile: Sendable {
     }
 
     /// Saves `view`, which covers `prefixes`. `changed` lists the keys that differ from the file;
-    /// nil rewrites the whole file. Returns what remains of `appendBudget`, the bytes that may be appended.
+    /// nil rewrites the whole file. Returns what remains of `appendBudget`, in bytes.
     func save(
         _ view: MirrorView, of prefixes: [String], changed: Set<String>?, appendBudget: Int
     ) throws -> Int {

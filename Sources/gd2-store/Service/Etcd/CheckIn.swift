@@ -55,8 +55,8 @@ struct CheckIn: Sendable {
         }
     }
 
-    /// Returns when the stream closes or `shouldContinue` is false. Throws if a renewal is still pending,
-    /// unless the route has changed.
+    /// Returns when the stream closes or `shouldContinue` is false. Throws if a renewal is still
+    /// pending, unless the route has changed.
     private func renew(
         _ lease: Int64, through client: Upstream.Client,
         while shouldContinue: @escaping @Sendable () -> Bool

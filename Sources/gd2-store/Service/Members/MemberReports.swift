@@ -70,8 +70,9 @@ struct MemberReports: Sendable {
             why = "there is no reachable etcd leader (see glustercli peer status)"
         }
         missing.append(
-            "planned voter changes: \(why). The target number of voters is based on the "
-                + "settings of \(peers.name(of: peers.own)), not the leader's"
+            "plan: cannot list the planned voter changes, because \(why). The target number of "
+                + "voters is based on the settings of \(peers.name(of: peers.own)), not the "
+                + "leader's"
         )
         return missing
     }

@@ -18,8 +18,8 @@ import Testing
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).dead(3, 40),
-            "h3 has been unreachable for 40 s and will be replaced as an etcd voter after 10 min "
-                + "(2 of 3 voters healthy, 2 needed for quorum)"
+            "h3 has been unreachable for 40 s and will be replaced as an etcd voter once it has "
+                + "been down for 10 min (2 of 3 voters healthy, 2 needed for quorum)"
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).dead(2).dead(3),
@@ -33,8 +33,9 @@ import Testing
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).leaving(3).gone(4, 5),
-            "h3 must remain an etcd voter because only 2 would be left and h4 is unreachable; "
-                + "waiting until another node can take over, or until the unreachable nodes have "
+            "h3 must remain an etcd voter for now: only 2 voters would be left, "
+                + "and h4 is unreachable. gd2 is waiting until another node can become a voter, "
+                + "or the unreachable nodes have "
                 + "been down for 10 min (3 of 3 voters healthy, 2 needed for quorum)"
         ),
         (
@@ -62,8 +63,9 @@ import Testing
             (
                 Cluster(peers: 3, voters: [1, 2, 3]).dead(3), 2,
                 "cannot remove h2 while h3 is unreachable: the store (etcd) would be left with "
-                    + "1 of 2 voters healthy, 2 needed for quorum; bring back or remove h3 first, "
-                    + "or use --force to remove h2 as soon as quorum no longer depends on it"
+                    + "1 of 2 voters healthy, 2 needed for quorum. "
+                    + "Bring h3 back online, or remove h3 first. "
+                    + "With --force, h2 is removed as soon as the store can keep quorum without it"
             ),
             (
                 Cluster(peers: 3, voters: [1, 2, 3]).dead(2).dead(3), 3,

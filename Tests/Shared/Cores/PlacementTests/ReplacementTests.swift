@@ -55,7 +55,7 @@ import Testing
         (2, "/b/2/sub", true, "use a separate directory"),
         (2, "/b", true, "use a separate directory"),
         (1, "/b/1", true, "use a separate directory"),
-        (2, "/b-2", true, "would both use the internal name b-2"),
+        (2, "/b-2", true, "converts both paths to the name b-2"),
         (1, "/n", false, "several bricks on the same node"),
     ]) func impossiblePlacesAreRefused(
         host: UInt64, path: String, force: Bool, says: String

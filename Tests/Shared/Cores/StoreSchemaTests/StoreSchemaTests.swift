@@ -74,7 +74,8 @@ import Testing
         #expect(
             older?.hasPrefix(
                 "gd2-store 2.0 is too old for this cluster: it supports schemas 2 to 3") == true)
-        #expect(build.report.refusal(of: "gd2-rest", at: 1)?.contains("enables schema 2") == true)
+        #expect(
+            build.report.refusal(of: "gd2-rest", at: 1)?.contains("that supports schema 2") == true)
     }
 
     @Test func callerBuildRoundTripsThroughText() {

@@ -42,7 +42,8 @@ struct HostileXlatorTests {
             #expect(
                 errors["test/b-aborts"]
                     == "the process loading the xlator was killed by signal 6")
-            #expect(errors["test/c-hangs"] == "loading timed out after \(Limits.xlatorTime)")
+            #expect(
+                errors["test/c-hangs"] == "loading the xlator timed out after \(Limits.xlatorTime)")
             #expect(errors["test/d-exits"] == "the process loading the xlator exited with status 0")
             #expect(
                 errors["test/e-crashes"]

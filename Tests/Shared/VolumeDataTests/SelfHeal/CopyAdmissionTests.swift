@@ -145,7 +145,7 @@ import Testing
         let refusal = try await review(.resetCommit, wiped, layout: .distribute, isStopped: true)
         #expect(
             refusal.hasPrefix(
-                "cannot reset brick h1:/b0 of volume gv0: the brick had the only copy"))
+                "cannot reset brick h1:/b0 of volume gv0: no other brick has a copy"))
     }
 
     @Test func aCorruptedCopyDoesNotCount() async throws {

@@ -52,7 +52,7 @@ import Testing
             #expect(found.notes?.map(\.code) == ["OLD_DEFAULTS"])
             #expect(!found.findings.contains { $0.code == "OLD_DEFAULTS" })
             let note = try #require(found.notes?.first)
-            #expect(note.why.hasSuffix("(gv0, gv1, gv2, gv3, gv4 and 2 more)"))
+            #expect(note.why.hasSuffix(": gv0, gv1, gv2, gv3, gv4 and 2 more"))
             #expect(
                 note.command == "glustercli volume set gv0 client.keepalive-time 10 "
                     + "client.tcp-user-timeout 22 server.keepalive-time 10 "

@@ -40,8 +40,10 @@ import Testing
             let epoch = try await rest.store.identity().epoch.number
             let notes = try await notes(rest, epoch: epoch, revision: revision)
             #expect(
-                notes.map { $0.split(separator: " since").first } == [
-                    "volume late is sharded and has had option changes", "volume new was created",
+                notes.map { $0.split(separator: " after").first } == [
+                    "restoring the store may stop volume late, "
+                        + "because it is sharded and its options changed",
+                    "restoring the store may stop volume new, because the volume was created",
                 ])
         }
     }
@@ -52,7 +54,7 @@ import Testing
             let epoch = try await rest.store.identity().epoch.number
             let notes = try await notes(rest, epoch: epoch - 1, revision: 1_000)
             #expect(notes.count == 1)
-            #expect(notes.first?.contains("has been restored or recovered") == true)
+            #expect(notes.first?.contains("an earlier restore or recovery") == true)
         }
     }
 }

@@ -188,7 +188,8 @@ import Testing
             #expect(answer.status == 503)
             let message = try answer.error().errors.first?.message ?? ""
             #expect(
-                message.contains("only 1 of 2 etcd voters is reachable (quorum is 2; unreachable: n2)"),
+                message.contains(
+                    "only 1 of 2 etcd voters is reachable (quorum is 2; unreachable: n2)"),
                 "\(message)")
         }
     }

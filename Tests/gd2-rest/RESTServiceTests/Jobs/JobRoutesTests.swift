@@ -165,7 +165,7 @@ import Transaction
             #expect(answer.status == 200)
             let ended = try Self.job(answer)
             #expect(ended.state == .cancelled)
-            #expect(ended.error?.message.contains("gv0 is already marked as started") == true)
+            #expect(ended.error?.message.contains("gv0 will still be started") == true)
             let volume = try await rest.send(.get, "/v1/volumes/gv0").value(VolumeInfo.self)
             #expect(volume.state == .started)
         }

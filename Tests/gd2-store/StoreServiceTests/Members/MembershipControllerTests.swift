@@ -68,7 +68,7 @@ import Testing
             node.time.advance(by: .seconds(590))
             try await node.settle()
             #expect(node.etcd.voters.contains(voters[0]), "it was replaced too early")
-            #expect(node.leadership.plan.contains("will be replaced as an etcd voter after"))
+            #expect(node.leadership.plan.contains("will be replaced as an etcd voter once"))
             node.time.advance(by: .seconds(11))
             try await node.settle()
             #expect(node.etcd.voters == [node.own, voters[1], client])

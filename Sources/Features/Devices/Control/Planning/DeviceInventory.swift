@@ -46,8 +46,8 @@ struct DeviceInventory: Sendable {
             if isInMaintenance { return "node is in maintenance" }
             if let problem = usage?.problem { return problem }
             guard bytes <= availableBytes else {
-                return
-                    "not enough space (\(ByteSize.text(availableBytes)) free, \(ByteSize.text(bytes)) needed)"
+                return "not enough space (\(ByteSize.text(availableBytes)) free, "
+                    + "\(ByteSize.text(bytes)) needed)"
             }
             // Snapshots and files from other programs use space that is not allocated to any brick.
             guard let usage,

@@ -11,7 +11,7 @@ extension CloneDataset {
         let pool = ZFSPool(pool, on: node)
         guard let parts = DatasetCopy.parts(of: copy),
             let snapshot = try await pool.snapshot(named: parts.name)
-        else { throw GD2Error(.notFound, "snapshot copy \(copy) is missing") }
+        else { throw GD2Error(.notFound, "ZFS snapshot \(copy) is missing") }
         let origin = ZFSPool.holder(of: snapshot)
         let dataset = ZFSDataset.sibling(of: origin, name)
         if try await pool.datasets()[dataset] == nil {

@@ -96,7 +96,7 @@ function create(name) {
         label: "Allow a secondary volume that is not empty",
         type: "check",
         isAdvanced: true,
-        hint: "--force",
+        hint: "--force: also skips the free space check and replaces an existing session",
       },
     ],
     request: ({ remote, force }) => {
