@@ -30,8 +30,8 @@ public struct BrickConfiguration: DaemonConfiguration {
         "brickd-socket": "The socket that gd2-rest and gd2-pmap connect to.",
         "local-socket": "gd2-pmap's root-only socket, from which bricks fetch their volfiles.",
         "rest-tasks-socket":
-            "The socket for listing and running gd2-rest's background tasks. "
-            + "Must match tasks-socket in gd2-rest.toml.",
+            "The socket that gd2-brickd connects to in order to list and run gd2-rest's "
+            + "background tasks. Must match tasks-socket in gd2-rest.toml.",
         "run-directory": "Directory for the sockets and PID files of bricks and self-heal daemons.",
         "log-directory": "Directory for GlusterFS logs. Brick logs are in its bricks subdirectory.",
         "gluster-directory":

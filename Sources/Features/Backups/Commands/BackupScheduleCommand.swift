@@ -24,8 +24,8 @@ struct BackupScheduleCommand: AsyncParsableCommand {
     @Option(help: "The time between backups, such as 6h, 1d or 1w.") var every: String
     @Option(
         help: ArgumentHelp(
-            "When to start the first backup of each day, as HH:MM in UTC. "
-                + "Without this option, one backup runs now and the schedule starts from 00:00."))
+            "When to start the first backup of each day, as HH:MM in UTC. Without this option, "
+                + "one backup runs now, and later intervals are counted from 00:00."))
     var at: String?
     @Option(help: "How often to test restoring a backup, such as 30d or \"never\" (default: 1w).")
     var drillEvery: String?

@@ -130,8 +130,8 @@ struct BackupRestoration {
         guard request.bricks?.isEmpty != false, request.size == nil else {
             throw GD2Error(
                 .conflict,
-                "volume \(name) already exists; choose a new name with --to, or omit --bricks and "
-                    + "--size to restore into it")
+                "volume \(name) already exists; choose a new name with --to, or omit --bricks "
+                    + "and --size to restore into the existing volume")
         }
         guard volume.head.snapshot == nil, volume.options["features.read-only"] != "on" else {
             throw GD2Error(

@@ -146,7 +146,7 @@ struct SnapshotAdmission: Admission {
         let effect =
             removal.kind == .wholeSets
             ? "cannot be restored after the removal, but can still be cloned"
-            : "may become incomplete, because part of their data is stored with the removed bricks"
+            : "may become incomplete, because they share storage with the bricks being removed"
         return ["snapshots that include \(places) \(effect)"]
     }
 

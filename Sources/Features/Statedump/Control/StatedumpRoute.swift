@@ -65,9 +65,9 @@ enum StatedumpRoute {
         return StatedumpInfo(
             node: client.host, process: "\(client.pid)",
             message:
-                "statedump requested; look in \(StatedumpCalls.directory) on the client. "
-                + "If the client is a FUSE mount, you must trigger the statedump yourself: "
-                + "run kill -USR1 \(client.pid) on the client")
+                "statedump requested, but only libgfapi clients act on the request. For a FUSE "
+                + "mount, run kill -USR1 \(client.pid) on the client. The dump is written to "
+                + "\(StatedumpCalls.directory) on the client")
     }
 
     static func spec(

@@ -4,9 +4,9 @@ package import ArgumentParser
 package struct FenceOption: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Make the change without this unreachable host. Writes can be lost if clients "
-                + "use the host before it receives the change, so keep it powered off or blocked "
-                + "from clients until it can reach the other nodes again. Can be repeated.",
+            "Make the change even though HOST is unreachable. First power it off or block "
+                + "clients from reaching it. Writes can be lost if clients use HOST before it "
+                + "has reconnected to the other nodes. Can be repeated.",
             valueName: "host"))
     package var fence: [String] = []
 

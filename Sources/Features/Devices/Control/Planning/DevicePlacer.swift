@@ -79,7 +79,7 @@ struct DevicePlacer: Sendable {
                 why = "the node already has a brick of the same replica or disperse set"
             } else if why == nil, !allowsOneZone, inZone[zone, default: 0] >= perZone {
                 why =
-                    "with another brick in zone \(zone), the volume would not survive "
+                    "if another brick were placed in zone \(zone), the volume would not survive "
                     + "the loss of that zone (use --force to override)"
             }
             if let why {

@@ -49,8 +49,8 @@ struct EmptiedBrick: BrickCopy {
         guard gd2_is_mounted(path) == 0 else {
             throw GD2Error(
                 .conflict,
-                "brick \(path) has no snapshot data and must be emptied for the restore, "
-                    + "which is not possible for a mount point; replace the brick first"
+                "the snapshot has no copy of brick \(path), so the restore must empty that "
+                    + "brick, but gd2 does not empty mount points; replace the brick first"
             )
         }
     }

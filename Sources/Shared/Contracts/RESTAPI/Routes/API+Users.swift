@@ -17,7 +17,7 @@ extension API {
         query: [
             .text(
                 "user",
-                "Check this user instead of yourself. Requires a cluster-wide admin role."),
+                "Check this user's permissions. Requires a cluster-wide admin role."),
             .text("volume", "Check the user's permissions on the named volume."),
         ], access: RouteAccess(.viewer))
     public static let auditList = APIRoute<Void, Void, [AuditInfo]>(
