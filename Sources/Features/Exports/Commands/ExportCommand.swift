@@ -63,8 +63,8 @@ struct ExportCreate: AsyncParsableCommand {
         commandName: "create", abstract: "Export a volume or a directory.",
         discussion: """
             Example: glustercli export create gv0 --gateway office --nfs --clients 192.168.7.0/24
-            The directory is created if it does not exist. For faster failover, the volume's TCP \
-            timeouts are shortened to 5 s, unless you have set them yourself.
+            If you export a directory that does not exist, gd2 creates it. For faster failover, \
+            the volume's TCP timeouts are shortened to 5 s, unless you have set them yourself.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -119,7 +119,7 @@ struct ExportSet: AsyncParsableCommand {
         commandName: "set", abstract: "Change the options of an export.",
         discussion: """
             Example: glustercli export set projects --read-only --users ann,bob
-            Omitted options are unchanged. The export's SMB clients are disconnected.
+            Omitted options are unchanged. Changing an export disconnects its SMB clients.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

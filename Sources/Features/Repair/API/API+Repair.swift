@@ -13,10 +13,10 @@ extension API {
         "RepairDisable", .post, "/v1/repair/disable", "Disable automatic repair.")
     public static let whatIf = APIRoute<Void, Void, WhatIfInfo>(
         "WhatIf", .get, "/v1/what-if",
-        "List the started volumes that the failure of a node, zone or device would affect.",
+        "List the started volumes that would be affected if a node, zone or device failed.",
         query: [
-            .text("node", "ID, name or address of the node whose failure to simulate."),
-            .text("device", "Path of the device whose failure to simulate. Requires `node`."),
-            .text("zone", "Zone whose failure to simulate. Cannot be combined with `node`."),
+            .text("node", "Simulate the failure of this node (ID, name or address)."),
+            .text("device", "Simulate the failure of the device at this path. Requires `node`."),
+            .text("zone", "Simulate the failure of this zone. Cannot be combined with `node`."),
         ], access: RouteAccess(.viewer))
 }

@@ -171,8 +171,8 @@ struct JobRoutes: Sendable {
         if job.task != nil {
             return GD2Error(
                 .conflict,
-                "cannot cancel job \(job.id) (\(what)): it cannot be rolled back; "
-                    + "stop the operation instead, for example with "
+                "cannot cancel job \(job.id) (\(what)): this type of job cannot be rolled back; "
+                    + "use its stop command instead, such as "
                     + "glustercli volume rebalance VOLUME stop"
             )
         }

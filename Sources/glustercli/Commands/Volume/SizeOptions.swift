@@ -12,7 +12,7 @@ struct SizeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "With --size, the number of replica or disperse sets to distribute files over. "
-                + "By default, gd2 uses as few sets as the space on its devices allows."))
+                + "By default, gd2 uses the fewest sets that fit on the available devices."))
     var distribute: Int?
     @Option(help: "With --size, the maximum size of a brick.", transform: { try SizeArgument($0) })
     var maxBrickSize: SizeArgument?

@@ -141,7 +141,7 @@ extension GlusterVerb {
         }
         return Refusal(
             "\(failure.message); the volume has been stopped; "
-                + "use force to start it without the failed brick")
+                + "to start it without the failed brick, run gluster volume start \(name) force")
     }
 
     private static func done(

@@ -56,7 +56,7 @@ def list_backups(job: Job) -> Json:
                if not (host or origin) or backup["host"] == host or backup["tags"]["origin"] == origin]
     if len(backups) > LISTED_MAX:
         raise Failure(f"there are too many backups to list (more than {LISTED_MAX:,})",
-                      "specify a volume, or run restic snapshots to list all backups")
+                      'specify a volume, or run "restic snapshots" to list all backups')
     return {"backups": backups}
 
 

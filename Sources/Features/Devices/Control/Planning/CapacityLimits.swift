@@ -21,7 +21,8 @@ struct CapacityLimits: Sendable {
                 throw GD2Error(
                     .conflict,
                     "cannot allocate \(ByteSize.text(bytes)) to volume \(name): the capacity "
-                        + "limit for \(limit.volumes) would be exceeded (\(ByteSize.text(used)) "
+                        + "limit for volumes matching \(limit.volumes) would be exceeded "
+                        + "(\(ByteSize.text(used)) "
                         + "of \(ByteSize.text(size)) used); see glustercli device limit list"
                 )
             }
@@ -31,7 +32,7 @@ struct CapacityLimits: Sendable {
                 throw GD2Error(
                     .conflict,
                     "cannot create volume \(name): "
-                        + "the capacity limit for \(limit.volumes) allows only "
+                        + "the capacity limit for volumes matching \(limit.volumes) allows only "
                         + "\(count.counted("volume")); "
                         + "see glustercli device limit list"
                 )

@@ -10,7 +10,8 @@ struct TokenCreate: AsyncParsableCommand {
             Example:
               glustercli peer token create
               glustercli peer token create --valid 30m --uses 5
-            The token is only shown once. Anyone who has it can join, so treat it like a password.
+            The token is only shown once. Anyone who has it can add a node to the cluster, so \
+            treat it like a password.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -13,14 +13,14 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
               glustercli volume replace-brick gv0 h3:/disk1/b h4:/disk1/b --fence h3 --yes
             The volume must be started, and the other bricks in the same replica or disperse set \
             must have all the data. The command returns when the new brick is online; healing \
-            continues in the background. Files on the old brick are kept, unless gd2 created the \
-            brick (volume create --size). The new directory must be empty, even with \
-            --reuse-bricks.
+            continues in the background. If gd2 created the old brick (volume create --size), \
+            its files are deleted; otherwise, they are kept. The new directory must be empty, \
+            even with --reuse-bricks.
             If a node with bricks of this volume is unreachable, bring it back online first. A \
             node that misses this change could later direct clients to the old brick. If you \
             cannot bring the node back, power it off or block all clients from reaching it, then \
             add --fence HOST.
-            The force argument allows two bricks of the same set on one node, but never discards \
+            The --force flag allows two bricks of the same set on one node, but never discards \
             data. It also implies --reuse-bricks, --allow-root-dir, --allow-mount-as-brick and \
             --create-brick-dir.
             """)
@@ -37,7 +37,7 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
     var new: String
     @Argument(
         help: ArgumentHelp(
-            "Typing \"force\" or \"commit force\" is the same as --force.",
+            "The keywords \"force\" and \"commit force\" are equivalent to --force.",
             valueName: "commit force"))
     var arguments: [String] = []
 
