@@ -37,10 +37,11 @@ public struct StoreConfiguration: DaemonConfiguration {
             "Directory for the node's identity, certificates, etcd startup settings (role.json) "
             + "and etcd data. Pass the same path to gd2-etcd as --state-directory.",
         "store-socket":
-            "Path of the socket that the other daemons and etcdctl connect to. At most 107 bytes.",
+            "Path of the socket that the other daemons and etcdctl connect to. "
+            + "The path must not exceed 107 bytes.",
         "address":
             "IP address or host name that clients and volfiles use for this node, without a port "
-            + "or prefix length. If empty, the first non-loopback address is used. Set it "
+            + "or prefix length. If empty, the first non-loopback address is used. Set the address "
             + "before you create volumes.",
         "name": "Name of this node. If empty, the host name is used.",
         "client-port":
@@ -49,52 +50,57 @@ public struct StoreConfiguration: DaemonConfiguration {
         "node-listen": "HOST:PORT to listen on for mTLS connections from other nodes.",
         "gluster-events":
             "Receive events from GlusterFS processes on loopback UDP port 55555. glustereventsd "
-            + "needs the same port, so turn this off if you start glustereventsd without systemd. "
-            + "If systemd starts glustereventsd, gd2-store releases the port automatically.",
+            + "needs the same port, so disable this setting if you start glustereventsd without "
+            + "systemd. If systemd starts glustereventsd, gd2-store releases the port "
+            + "automatically.",
         "open-join":
             "Allow nodes to join without a pairing code or token, as glusterd and GlusterD2 do. "
             + "Anyone who can reach the node-listen port (24008 by default) can then join this "
-            + "node's cluster or, if this node has no peers, add it to their own. To add a node "
-            + "without a code, enable open-join on both nodes.",
+            + "node's cluster. If this node has no peers, they can also add this node to their "
+            + "own cluster. To add a node without a code, enable open-join on both nodes.",
         "probe-token-file":
             "Path of the file with the probe token, a shared secret of at least 32 random "
             + "characters. A node with the same secret can add this node without a pairing code, "
-            + "as long as this node has no volumes or peers. Use owner root:gd2-store and mode "
-            + "640. The file is optional, and changes to it take effect without a restart.",
+            + "as long as this node has no volumes or peers. Set the file's owner to "
+            + "root:gd2-store and its mode to 640. The file is optional, and changes to it "
+            + "take effect without a restart.",
         "voters-max":
             "Maximum number of etcd voters (nodes that count toward quorum): 3, 5 or 7. "
             + "A cluster with fewer than five nodes has at most three voters. "
             + "Only the etcd leader's value is used, so set the same value on every node.",
         "replace-voter-after-seconds":
             "Seconds to wait before replacing an unreachable etcd voter with another node. "
-            + "At least 10.",
+            + "Must be at least 10.",
         "exchange-after-removal-seconds":
-            "Seconds (0 to 86400) to wait before rotating the CAs after a node that held "
-            + "the CA keys is removed. Each membership change restarts the timer, so several "
-            + "removals cause only one rotation. Only the etcd leader's value is used, so "
-            + "set the same value on every node.",
+            "Seconds (0 to 86400) between the removal of a node that held the CA keys "
+            + "and the automatic CA rotation. Each membership change restarts "
+            + "the timer, so several removals cause only one rotation. Only the etcd leader's "
+            + "value is used, so set the same value on every node.",
         "snapshot-hours":
-            "Hours between store snapshots, or 0 to disable them. "
-            + "Each node that runs etcd keeps them "
+            "Hours between store snapshots (backups of the cluster's configuration), or 0 to "
+            + "disable them. Each node that runs etcd keeps them "
             + "in the snapshots subdirectory of its state directory.",
         "witness":
-            "Run this node as a witness, which counts toward the store's quorum but has no bricks. "
+            "Run this node as a witness, which counts toward etcd quorum but has no bricks. "
             + "A witness needs only gd2-store and gd2-etcd.",
-        "brickd-socket": "Path of gd2-brickd's socket, used to relay requests from other nodes.",
-        "sender-socket": "Path of gd2-sender's socket, used to post to webhooks and send traces.",
+        "brickd-socket":
+            "Path of gd2-brickd's socket. Requests from other nodes are forwarded to this socket.",
+        "sender-socket":
+            "Path of gd2-sender's socket. gd2-sender delivers webhook events and traces.",
         "etcdctl-binary":
-            "Path of etcdctl, used to restore snapshots. If etcdutl is in the same directory, "
-            + "gd2-store uses etcdutl instead.",
+            "Path of etcdctl, used to restore etcd from a snapshot. If etcdutl is in the same "
+            + "directory, gd2-store uses etcdutl instead.",
         "etcd-binary":
-            "Path of etcd. Changes to this and the other etcd settings take effect after you "
-            + "restart gd2-store and then gd2-etcd.",
+            "Path of the etcd executable. Changes to this and the other etcd settings take effect "
+            + "after you restart gd2-store and then gd2-etcd.",
         "etcd-client-address": "IP:PORT where etcd listens for gd2-store.",
         "etcd-peer-address": "IP:PORT where etcd listens for other etcd members.",
         "etcd-quota-bytes":
-            "Maximum size of the etcd database in bytes. At least 67108864 (64 MiB).",
+            "Maximum size of the etcd database in bytes. Must be at least 67108864 (64 MiB).",
         "callers":
-            "Table of additional Unix users that may call gd2-store. Each entry maps a user to "
-            + "a gd2 program, such as gd2-rest, and gives the user that program's permissions.",
+            "Table of additional Unix users that may connect to gd2-store. Each entry maps a "
+            + "user to a gd2 program, such as gd2-rest, and gives the user that program's "
+            + "permissions.",
     ].merging(externalMeanings) { own, _ in own }
 
     public init() {}
@@ -138,7 +144,8 @@ public struct StoreConfiguration: DaemonConfiguration {
         for (user, program) in callers where !AccessTable.programs.contains(program) {
             let known = AccessTable.programs.sorted().joined(separator: ", ")
             problems.append(
-                "callers: invalid program \"\(program)\" for user \(user); expected one of \(known)"
+                "callers table has an invalid program \"\(program)\" for user \(user): "
+                    + "expected one of \(known)"
             )
         }
         return problems + externalProblems()

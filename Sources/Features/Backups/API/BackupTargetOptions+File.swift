@@ -25,7 +25,7 @@ extension BackupTargetOptions {
                 )
             }
             guard let value = Self.unquoted(Self.trimmed(parts[1])) else {
-                throw invalid("has spaces or special characters; put its value in single quotes")
+                throw invalid("has spaces or special characters; put the value in single quotes")
             }
             guard !value.isEmpty else { throw invalid("has an empty value") }
             guard values.updateValue(value, forKey: name) == nil else {

@@ -20,7 +20,8 @@ struct SMBUserCommand: AsyncParsableCommand {
         _ verb: String, _ common: CommonOptions, _ change: ChangeOptions,
         _ request: (_ password: String) throws -> APIRequest<SMBUserInfo>
     ) async throws {
-        try common.refuseKey(because: "gd2 would store a hash of the password to detect retries")
+        try common.refuseKey(
+            because: "detecting retries would require storing a hash of the password")
         let request = try request(password())
         if change.dryRun { return try await common.plan(request) }
         let info = try await common.client.send(request).value

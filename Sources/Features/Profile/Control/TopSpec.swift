@@ -36,15 +36,15 @@ struct TopSpec {
         guard name.hasSuffix("-perf"), let size, let blocks, size > 0, blocks > 0 else {
             throw GD2Error(
                 .invalid,
-                "bs and count must both be greater than 0, and apply only to read-perf and "
-                    + "write-perf"
+                "the bs and count options apply only to read-perf and write-perf, and "
+                    + "must both be greater than 0"
             )
         }
         guard size * blocks <= ProfileLimits.measured else {
             throw GD2Error(
                 .invalid,
-                "the benchmark is too large: bs times count must not exceed "
-                    + "\(ProfileLimits.measured) bytes"
+                "the benchmark is too large: block size (bs) multiplied by block count (count) "
+                    + "must not exceed \(ProfileLimits.measured) bytes"
             )
         }
         input["blk-size"] = "\(size)"

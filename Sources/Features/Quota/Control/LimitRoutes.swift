@@ -80,7 +80,8 @@ enum LimitRoutes {
             throw GD2Error(
                 .conflict,
                 "cannot limit the number of files in volume \(volume.name): inode quota is off; "
-                    + "disable and re-enable quota, then set all limits again")
+                    + "disable quota (this removes all limits), enable it again, "
+                    + "then set the limits again")
         }
         let path = try LimitText.path(body.path)
         let gfid = try await LimitList(volume, core).gfid(of: path)

@@ -32,12 +32,13 @@ struct RepairEnable: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @Option(
         help: ArgumentHelp(
-            "Delay between a failure and the rebuild (default: 30m). Allow time for a reboot.",
+            "Delay between a failure and the rebuild (default: 30m). "
+                + "Choose a delay longer than a node takes to reboot.",
             valueName: "duration"))
     var after: String?
     @Option(
         help: ArgumentHelp(
-            "Maximum number of new bricks that heal at the same time (default: 2).",
+            "Maximum number of replacement bricks that can heal at the same time (default: 2).",
             valueName: "count"))
     var atOnce: Int?
 
@@ -104,7 +105,7 @@ struct RepairPlanCommand: AsyncParsableCommand {
         commandName: "plan", abstract: "List the bricks that automatic repair would rebuild.",
         discussion: """
             Example: glustercli repair plan
-            The list assumes that the failed nodes and devices do not recover. This command also \
+            The plan assumes that the failed nodes and devices do not recover. This command also \
             works while automatic repair is disabled.
             """)
     @OptionGroup var common: CommonOptions

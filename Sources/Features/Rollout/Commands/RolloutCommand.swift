@@ -77,7 +77,7 @@ struct RolloutStatus: AsyncParsableCommand {
         commandName: "status", abstract: "Show the rollout's progress and what it is waiting for.",
         discussion: "Example: glustercli rollout status --wait")
     @OptionGroup var common: CommonOptions
-    @Flag(help: "Wait for the rollout to finish or stop. Fails if any node was not upgraded.")
+    @Flag(help: "Wait until the rollout finishes or stops. Fails if any node was not upgraded.")
     var wait = false
 
     func run() async throws {

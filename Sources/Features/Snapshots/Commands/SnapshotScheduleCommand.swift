@@ -25,7 +25,8 @@ struct ScheduleSetCommand: AsyncParsableCommand {
               glustercli snapshot schedule set nightly gv0 --every 1d --at 02:30 --keep 7
               glustercli snapshot schedule set weekly gv0 --every 1w --keep 4
             Times are in UTC, and weeks begin on Sunday. Each snapshot is named after the schedule \
-            and the time when it was due. Snapshots beyond the limit are deleted, oldest first.
+            and the time when it was due. Snapshots beyond the --keep limit are deleted, \
+            oldest first.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -49,7 +50,7 @@ struct ScheduleSetCommand: AsyncParsableCommand {
 
 struct ScheduleListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List schedules, and when the next snapshots are due.",
+        commandName: "list", abstract: "List schedules and their next snapshot times.",
         discussion: "Example: glustercli snapshot schedule list gv0")
     @OptionGroup var common: CommonOptions
     @Argument(help: "List only this volume's schedules.", completion: .volumes) var volume: String?

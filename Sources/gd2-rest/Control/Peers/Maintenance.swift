@@ -98,7 +98,7 @@ struct Maintenance {
         let needed = voters.count / 2 + 1
         guard left < needed, voters.count > 1 else { return nil }
         return
-            "the store would lose quorum "
+            "the configuration store would lose quorum "
             + "(\(left.counted("other etcd voter is", "other etcd voters are")) reachable, "
             + "but quorum requires \(needed))"
     }

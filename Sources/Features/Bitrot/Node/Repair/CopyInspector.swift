@@ -103,8 +103,8 @@ final class CopyInspector: Sendable {
             copy.names.count + 1 == Int(status.st_nlink)
         else {
             return ScrubbedCopy(
-                failure: "cannot list all of the file's hard links; restore the file from a "
-                    + "backup instead, through a client mount")
+                failure: "cannot list all of the file's hard links; use a client mount to "
+                    + "restore the file from a backup instead")
         }
         // If a directory is healed from the brick that has lost a name, the name is deleted on the
         // other bricks (afr-self-heal-name.c, `__afr_selfheal_name_do`).
@@ -124,7 +124,7 @@ final class CopyInspector: Sendable {
         guard Double(system.f_bavail) * Double(system.f_frsize) > Double(status.st_blocks) * 512
         else {
             return ScrubbedCopy(
-                failure: "does not have enough space for both the corrupted and the repaired copy")
+                failure: "does not have enough space for both the corrupted and repaired copies")
         }
         return copy
     }

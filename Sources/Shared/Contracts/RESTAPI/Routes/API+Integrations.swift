@@ -3,10 +3,10 @@ extension API {
         "EventsList", .get, "/v1/events", "List recent events.",
         query: [
             .text(
-                "after", "List up to 1000 events that follow this ID, instead of the newest 1000."),
+                "after", "List up to 1000 events after this event ID, instead of the newest 1000."),
             .text("since", "List only events at or after this time (RFC 3339)."),
             .text("until", "List only events before this time (RFC 3339)."),
-            .text("volume", "List only the events of the volume with this name."),
+            .text("volume", "List only events for the named volume."),
             .number("limit", "Maximum number of events, up to 1000."),
         ],
         access: RouteAccess(.viewer))
