@@ -23,7 +23,7 @@ extension GD2Brickd {
         @Option(help: "The client's log file.") var logFile: String
         @Option(
             parsing: .unconditionalSingleValue,
-            help: "An extra argument for the client. Can be repeated.")
+            help: "An extra argument for the glusterfs client. Can be repeated.")
         var option: [String] = []
         @Option(help: "The path of the glusterfs executable.") var glusterfs = "/usr/sbin/glusterfs"
         @Option(help: "gd2-pmap's root-only socket.") var socket = "/run/glusterd.socket"

@@ -27,11 +27,11 @@ public struct BrickConfiguration: DaemonConfiguration {
             + "configuration, geo-replication state, and the files that prevent brick "
             + "operations from running out of order.",
         "store-socket": "gd2-store's socket.",
-        "brickd-socket": "The socket that gd2-rest and gd2-pmap connect to.",
+        "brickd-socket": "The socket on which gd2-brickd listens for gd2-rest and gd2-pmap.",
         "local-socket": "gd2-pmap's root-only socket, from which bricks fetch their volfiles.",
         "rest-tasks-socket":
-            "The socket that gd2-brickd connects to in order to list and run gd2-rest's "
-            + "background tasks. Must match tasks-socket in gd2-rest.toml.",
+            "The socket that gd2-brickd uses to list and run gd2-rest's background tasks. Must "
+            + "match tasks-socket in gd2-rest.toml.",
         "run-directory": "Directory for the sockets and PID files of bricks and self-heal daemons.",
         "log-directory": "Directory for GlusterFS logs. Brick logs are in its bricks subdirectory.",
         "gluster-directory":
@@ -44,15 +44,15 @@ public struct BrickConfiguration: DaemonConfiguration {
             + "(as background processes, without systemd), or auto (systemd if it is running).",
         "firewall-hook":
             "Program that updates the firewall when the list of required ports changes. It "
-            + "receives one argument per port, such as 24007/tcp=10.0.1.0/24,10.0.2.0/24. Leave "
-            + "empty to disable.",
+            + "receives one argument per port, listing the port and the allowed source "
+            + "networks, such as 24007/tcp=10.0.1.0/24,10.0.2.0/24. Leave empty to disable.",
         "port-range":
-            "Port range for bricks, in the form LOW-HIGH (1 to 65535). "
-            + "GlusterFS's firewalld service opens only the default range. "
-            + "Running bricks keep their ports until they restart.",
+            "Port range for bricks, in the form LOW-HIGH, with ports from 1 to 65535. "
+            + "GlusterFS's firewalld service opens only the default range. Running bricks "
+            + "keep their ports until they restart.",
         "starts-at-once":
-            "Maximum number of processes that can be starting at the same time, from 1 to 1000. "
-            + "Further processes are queued.",
+            "Maximum number of bricks and other GlusterFS processes to start in parallel, from 1 "
+            + "to 1000. The rest are queued.",
         "restart-bricks":
             "Whether to restart a brick that exits unexpectedly. If false, the brick stays down, "
             + "as with glusterd, until you run glustercli volume start --force or restart "

@@ -15,7 +15,7 @@ enum LocalPmap {
             procedure: Programs.Handshake.getSpec)
         let reply = try call(header, GetSpecRequest.query(id, opVersion: Int(Int32.max)))
         guard let text = try GetSpecReply.text(of: reply) else {
-            throw Refusal("cannot get the volfile of \(id); see gluster volume info")
+            throw Refusal("cannot get the volfile for \(id); see gluster volume info")
         }
         return text
     }

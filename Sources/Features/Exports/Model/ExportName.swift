@@ -29,7 +29,9 @@ package struct ExportName: Hashable, Sendable, Comparable, CustomStringConvertib
                     + "\"\(marks)\", starting with a letter\(kind == .user ? "" : " or digit")")
         }
         guard Self.reserved[kind]?.contains(text.lowercased()) != true else {
-            throw GD2Error(.invalid, "\(kind.rawValue) name \(text) is reserved; choose another")
+            throw GD2Error(
+                .invalid,
+                "\(kind.rawValue) name \"\(text)\" is reserved; choose another")
         }
         description = kind == .export ? text : text.lowercased()
     }
@@ -79,8 +81,8 @@ package struct FloatingAddress: Hashable, Sendable, CustomStringConvertible, Cod
         guard subnet.length > 0, host != subnet.address, !isBroadcast, !isSpecial else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): expected a unicast host address, "
-                    + "followed by the subnet's prefix length, such as 192.168.7.50/24")
+                "\(refusal): expected a unicast host address with its prefix length, such as "
+                    + "192.168.7.50/24")
         }
         (self.host, self.subnet) = (host, subnet)
     }

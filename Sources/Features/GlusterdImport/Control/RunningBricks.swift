@@ -24,8 +24,8 @@ struct RunningBricks {
             where records.runningBricks?.contains(brick.path) == true {
                 return .volume(
                     .notPossible, "\(volume.name)",
-                    "brick \(peer.name):\(brick.path) is still running, and must be stopped "
-                        + "before the import because \(peer.name) already serves gd2 volumes",
+                    "brick \(peer.name):\(brick.path) is still running; on a node that already "
+                        + "serves gd2 volumes, bricks must be stopped before they are imported",
                     next: "find the brick's process ID, then stop that process",
                     "pgrep -a glusterfsd")
             }

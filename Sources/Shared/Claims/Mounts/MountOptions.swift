@@ -35,7 +35,8 @@ package struct MountOptions: Hashable, Sendable {
                 let known = Self.flagNames + ["acl"] + Self.clientOptions.map { $0 + "=VALUE" }
                 throw ClaimError(
                     .invalid,
-                    "invalid mount option \"\(option)\": expected \(known.joined(separator: ", "))")
+                    "invalid mount option \"\(option)\": expected one of "
+                        + known.joined(separator: ", "))
             }
         }
         arguments.sort()

@@ -13,27 +13,27 @@ enum TLSFailure {
         let reasons = Self.reasons(in: "\(error)")
         if let error = error as? NIOSSLExtraError, error == .failedToValidateHostname {
             return
-                "the certificate of \(endpoint) is for a different host; use a name or address "
-                + "from the certificate\(skip)"
+                "the certificate presented by \(endpoint) is for a different host; use a host "
+                + "name or address listed in the certificate\(skip)"
         }
         // Only NIOSSL's text contains the reason.
         if reasons.contains("CERTIFICATE_VERIFY_FAILED") {
-            return "the certificate of \(endpoint) is not trusted; "
-                + "specify its CA with \(option)\(skip)"
+            return "the certificate presented by \(endpoint) is not trusted; specify the CA "
+                + "certificate with \(option)\(skip)"
         }
         if let alert = reasons.first(where: {
             $0.contains("ALERT_") && ($0.contains("CERTIFICATE") || $0.hasSuffix("_CA"))
         }) {
             return
                 "\(endpoint) rejected the client certificate (\(alert)); the certificate must be "
-                + "valid and signed by the CA that is configured in gd2-rest (tls-client-ca)"
+                + "valid and signed by the CA in gd2-rest's tls-client-ca setting"
         }
         let isOfTLS =
             error is NIOSSLError || error is NIOSSLExtraError || error is BoringSSLError
         guard isOfTLS || !reasons.isEmpty else { return nil }
         let why = reasons.isEmpty ? "" : " (\(reasons.joined(separator: ", ")))"
         return "the TLS handshake with \(endpoint) failed\(why); check that the server uses "
-            + "HTTPS, and specify its CA with \(option)\(skip)"
+            + "HTTPS, and specify the CA certificate with \(option)\(skip)"
     }
 
     /// Finds BoringSSL's reasons, as in "…:OPENSSL_internal:WRONG_VERSION_NUMBER at FILE:LINE".

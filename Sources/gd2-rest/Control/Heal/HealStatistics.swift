@@ -12,8 +12,8 @@ enum HealStatistics {
         guard case .replicate = volume.topology.layout else {
             throw GD2Error(
                 .invalid,
-                "GlusterFS keeps no crawl statistics for dispersed volumes; use glustercli volume "
-                    + "heal \(volume.name) statistics heal-count"
+                "GlusterFS does not keep crawl statistics for dispersed volumes; use glustercli "
+                    + "volume heal \(volume.name) statistics heal-count"
             )
         }
         let size = volume.topology.layout.bricksCount

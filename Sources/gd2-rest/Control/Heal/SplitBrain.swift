@@ -14,8 +14,8 @@ enum SplitBrain {
         guard case .replicate = volume.topology.layout else {
             throw GD2Error(
                 .invalid,
-                "volume \(volume.name) is not replicated; split brain applies only to replicated "
-                    + "volumes"
+                "volume \(volume.name) is not replicated; split brain can occur only in "
+                    + "replicated volumes"
             )
         }
         return volume

@@ -165,7 +165,9 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         case .createToken(let token):
             try tokens.check(seconds: token.validSeconds, uses: token.uses)
             let nodes = token.uses == 1 ? "one node" : "\(token.uses) nodes"
-            text = "a token would be created for \(nodes), valid for \(token.validSeconds) s"
+            text =
+                "a join token for \(nodes) would be created and would expire after "
+                + "\(token.validSeconds) s"
         case .revokeToken(let revocation):
             let token = try await tokens.token(revocation.id)
             text =
@@ -173,8 +175,8 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         case .pair(let pair):
             try await tokens.checkPair(seconds: pair.validSeconds)
             text =
-                "a pairing code for this node would be created, valid for \(pair.validSeconds) s; "
-                + "it would replace any previous code"
+                "a pairing code for this node would be created, replacing any previous code; the "
+                + "new code would expire after \(pair.validSeconds) s"
         case .join(let join):
             let cluster = try await joins.checkJoin(JoinSecret(join.token))
             text = "this node would join cluster \(cluster)"
@@ -247,8 +249,8 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         guard await node.role.record?.member != nil else {
             throw GD2Error(
                 .conflict,
-                "cannot save a snapshot: this node does not run etcd; "
-                    + "run the command on an etcd voter (see glustercli cluster members)"
+                "cannot save a store snapshot: this node does not run etcd; run the command on "
+                    + "an etcd voter (see glustercli cluster members)"
             )
         }
     }

@@ -2,7 +2,8 @@ import ArgumentParser
 import RESTAPI
 
 package struct DiscardOption: ParsableArguments {
-    @Flag(help: "Continue even if files may be lost. Shows what is at risk and prompts first.")
+    @Flag(
+        help: "Continue even if files may be lost. Shows what is at risk and asks you to confirm.")
     package var discardData = false
 
     package init() {}

@@ -16,7 +16,7 @@ def open_target(job: Job) -> Json:
     if restic.location["kind"] == "directory" and not os.path.isfile(path + "/config"):
         if not creation:
             raise Failure(f"{path} has no repository",
-                          "all nodes that use the target must mount the same directory, for example over NFS"
+                          "all nodes that use this backup target must mount the same directory, for example over NFS"
                           if len(restic.target["nodes"]) > 1 else "check that its disk is mounted")
         check_new_directory(job, path)
     volume = None
@@ -51,7 +51,8 @@ def check_new_directory(job: Job, path: str) -> None:
     if existing == real and set(os.listdir(real)) - {"lost+found"}:
         raise Failure(f"{path} is not empty and is not a backup repository", "choose a new or empty directory")
     if os.stat(existing).st_dev == os.stat("/").st_dev and not job.spec.get("allowsRootDir"):
-        raise Failure(f"{path} is on the root file system", "mount the backup disk there, or add --allow-root-dir")
+        raise Failure(f"{path} is on the root file system",
+                      "mount the backup disk there, or add --allow-root-dir to use the directory anyway")
 
 
 def mounted_volume(path: str) -> str:

@@ -83,8 +83,8 @@ struct MovePlan: Sendable {
         var move = Move(volume: volume, brick: brick, from: entry)
         if volume.topology.layout == .distribute, entry.device.state == .failed {
             move.blocker =
-                "the device is marked as failed, and the files on this brick are the only "
-                + "copy; to discard the files, run glustercli volume remove-brick \(name) "
+                "the device is marked as failed, and this brick has the only copy of its files; "
+                + "to discard the files, run glustercli volume remove-brick \(name) "
                 + "\(entry.node):\(brick.path) force"
         } else if volume.head.state != .started {
             move.blocker = "the volume is not started; run glustercli volume start \(name)"

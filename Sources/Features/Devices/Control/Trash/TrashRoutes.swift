@@ -36,7 +36,8 @@ enum TrashRoutes {
                     let place = "\(core.peerName(peer)):\(entry.brick.path)"
                     return PendingChange(
                         .delete, "brick/\(place)",
-                        "brick \(place) of volume \(volume.name) would be deleted with its files")
+                        "brick \(place) of volume \(volume.name) would be deleted, including all "
+                            + "its files")
                 }
             }
             return DryRunInfo(changes: changes)
@@ -66,7 +67,8 @@ enum TrashRoutes {
         guard survey.records.isEmpty, survey.failures.isEmpty else { return survey }
         throw GD2Error(
             .notFound,
-            "the trash has no bricks of volume \(name.prefix(130)); see glustercli trash list")
+            "the trash contains no bricks from volume \(name.prefix(130)); "
+                + "see glustercli trash list")
     }
 
     private static let configure = API.trashConfigure.change(

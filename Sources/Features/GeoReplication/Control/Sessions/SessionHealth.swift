@@ -67,7 +67,7 @@ enum SessionHealth {
                 "geo-replication to \(session.remote) is failing on "
                 + "\(core.name(of: first))\(others)",
             next:
-                "check that the secondary is reachable, and see gsyncd.log under "
+                "check that the secondary cluster is reachable, and see gsyncd.log under "
                 + "/var/log/glusterfs/geo-replication on \(core.peerName(first.peer))",
             command: "glustercli geo-replication status \(volume.name)")
     }

@@ -57,7 +57,9 @@ extension NodeTools {
         let json = try call.encode(argument)
         guard let answer = try await runMounted(call.name, json, on: mount, waits: true) else {
             throw GD2Error(
-                .timedOut, "timed out mounting the volume; see \(mount.logName).log")
+                .timedOut,
+                "timed out mounting the volume; see \(mount.logName).log in the "
+                    + "GlusterFS log directory")
         }
         return try call.answer(answer)
     }

@@ -29,8 +29,8 @@ struct CommonSettings: DaemonConfiguration {
             "Seconds (1 to 300) to wait for running requests after SIGTERM. Remaining connections "
             + "are then closed, and clients reconnect after the restart.",
         "metrics-socket":
-            "Path of the Unix socket that serves metrics, used if systemd does not provide one. "
-            + "An empty path disables the socket.",
+            "Path of the Unix socket that serves metrics. Leave empty to disable. Ignored if "
+            + "systemd provides the socket.",
     ]
 
     /// Ignores case, and accepts the level names that syslog and other loggers use.

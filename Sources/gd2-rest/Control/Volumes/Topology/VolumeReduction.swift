@@ -83,7 +83,7 @@ struct VolumeReduction: Sendable {
             throw GD2Error(
                 .conflict,
                 "\(refusal): \(state.place(of: brick)) is offline, and the bricks that remain in "
-                    + "replica set \(number + 1) must be online; start that brick first "
+                    + "replica set \(number + 1) must be online; start the offline brick first "
                     + "(see glustercli volume status \(volume.name))"
             )
         }
@@ -98,7 +98,7 @@ struct VolumeReduction: Sendable {
             let place = plan.state.place(of: brick)
             return PendingChange(
                 .release, "brick/\(place)",
-                "\(place) would no longer be a brick of \(plan.volume.name); "
+                "brick \(place) would be removed from volume \(plan.volume.name); "
                     + brick.fate
             )
         }
