@@ -29,7 +29,7 @@ extension API {
 
     public static let backupStatusList = APIRoute<Void, Void, [BackupStatus]>(
         "BackupStatusList", .get, "/v1/backups",
-        "List the schedule, last backup and last drill (test restore) of each volume and target.")
+        "List every volume's schedule, last backup and last drill (test restore) for each target.")
     public static let backupScheduleSet = APIRoute<Void, BackupScheduleReq, BackupStatus>(
         "BackupScheduleSet", .post, "/v1/backup-schedules", "Create or replace a backup schedule.")
     public static let backupScheduleDelete = APIRoute<String, Void, Void>(
@@ -37,7 +37,8 @@ extension API {
         "Stop backing up a volume or the configuration store to a target. The backups are kept.",
         query: [
             .text("volume", "Name of the volume."),
-            .text("store", "If `true`, stop backing up the configuration store, not a volume."),
+            .text(
+                "store", "If `true`, stop backing up the configuration store instead of a volume."),
         ], status: [204])
 
     public static let volumeBackupStatus = APIRoute<String, Void, [BackupStatus]>(

@@ -16,8 +16,9 @@ struct VolumeTop: AsyncParsableCommand {
               open, read, write, opendir, readdir
                         list the files or directories with the most calls
               read-perf, write-perf
-                        list the files with the highest throughput, in MB/s; with bs and
-                        count, also benchmark each brick's disk with a file of that size
+                        list the files with the highest throughput, in MB/s; add
+                        "bs SIZE count N" to also benchmark each brick's disk with
+                        N blocks of SIZE bytes
               clear     reset the counters
             """)
     @OptionGroup var common: CommonOptions
@@ -53,8 +54,8 @@ package struct TopArguments {
             else {
                 throw GD2Error(
                     .invalid,
-                    "invalid argument \"\(word)\": expected bs, count, brick or list-cnt, "
-                        + "followed by a value"
+                    "invalid argument \"\(word)\": expected \"bs\", \"count\", \"brick\" "
+                        + "or \"list-cnt\", followed by a value"
                 )
             }
             parameters.append((word, value))

@@ -96,8 +96,8 @@ enum RepairRoutes {
         let delay = Int64(config.afterSeconds).durationText
         let change = PendingChange(
             .set, "cluster",
-            "the bricks of failed nodes and devices would be rebuilt after \(delay), "
-                + "\(config.atOnce ?? RepairLimits.atOnceDefault) at a time")
+            "the bricks of failed nodes and devices would be rebuilt \(delay) after "
+                + "the failure, \(config.atOnce ?? RepairLimits.atOnceDefault) at a time")
         let lost = try await FailureSurvey(core).failures.values.reduce(0, +)
         let note =
             "some nodes or devices have already failed, affecting \(lost.counted("brick")); "

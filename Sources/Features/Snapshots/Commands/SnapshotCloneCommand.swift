@@ -10,8 +10,8 @@ struct SnapshotCloneCommand: AsyncParsableCommand {
             Example:
               glustercli snapshot clone gv0-test before-upgrade
               glustercli volume start gv0-test
-            The clone shares disk space with the snapshot until its files change. You can delete \
-            either one without affecting the other.
+            The clone shares disk space with the snapshot until the clone's files change. You \
+            can delete either one without affecting the other.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -68,7 +68,8 @@ package final class Mounter: Sendable {
     package func publish(_ source: MountSource, at target: String, flags: Set<String>) async throws
     {
         guard let target = try Self.canonical(target) else {
-            throw ClaimError(.invalid, "cannot mount at \(target): its parent does not exist")
+            throw ClaimError(
+                .invalid, "cannot mount at \(target): the parent directory does not exist")
         }
         try await targets.run(target) {
             guard try await !isPublished(source, at: target, flags: flags) else { return }

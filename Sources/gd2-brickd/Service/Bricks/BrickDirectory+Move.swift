@@ -25,9 +25,9 @@ extension BrickDirectory {
         guard found != nil || flags.force else {
             throw refusal(
                 .conflict,
-                "\(text) cannot be identified as the brick being moved: it has no brick ID, "
-                    + "which is written when this version of gd2 first starts a brick; "
-                    + "if you are sure that the path is correct, run the command again with force"
+                "cannot verify that \(text) is the brick being moved: the directory has no "
+                    + "brick ID (this version of gd2 writes one when it first starts a brick); "
+                    + "if you are sure that the path is correct, run the command again with --force"
             )
         }
         guard found == nil || ids.contains(where: { $0.bytes == found }) else {

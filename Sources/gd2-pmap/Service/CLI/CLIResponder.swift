@@ -129,7 +129,7 @@ actor CLIResponder {
     ) async throws -> [String: String] {
         guard !request.isDetailed else {
             throw CLIFailure(
-                "detailed status is not supported with this gluster binary; "
+                "detailed status is not supported with the original gluster command; "
                     + "on a cluster node, use glustercli or gd2's own gluster command")
         }
         guard topologies.isCurrent else { throw CLIFailure.unavailable }
@@ -203,7 +203,8 @@ actor CLIResponder {
 /// The reason for a failed query, as the CLI prints it.
 struct CLIFailure: Error, Equatable {
     static let unavailable = CLIFailure(
-        "cannot read the current state of the cluster; run glustercli doctor on the node")
+        "cannot read the current state of the cluster; "
+            + "run glustercli doctor on the node that you connected to")
 
     let message: String
 

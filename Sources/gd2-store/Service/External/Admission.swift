@@ -53,7 +53,8 @@ enum Admission: Hashable {
 
     private static func notCopied(_ node: Node) -> String {
         "the configuration of cluster \(node.cluster) is still in this node's local etcd; "
-            + "copy it to the external etcd first (see docs/operators/external-etcd.md). "
+            + "copy the configuration to the external etcd first "
+            + "(see docs/operators/external-etcd.md). "
             + "To discard the cluster instead, stop gd2-store and gd2-etcd, delete everything in "
             + "\(node.stateDirectory) (including any store snapshots), then start both services "
             + "again"

@@ -219,8 +219,8 @@ struct NodeCallerInterceptor: ServerInterceptor {
                     throw RPCError(
                         // The call may already have taken effect.
                         code: .deadlineExceeded,
-                        message: "the request was interrupted by a CA rotation; "
-                            + "check whether it took effect before you try again")
+                        message: "a CA rotation interrupted the request; "
+                            + "check whether the request took effect before you try again")
                 }
                 return result
             }

@@ -9,9 +9,9 @@ struct ClusterRestarts: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli cluster restarts
-            Bricks restart automatically, one at a time, once their replica or disperse set is \
-            online and healed. If a restart would interrupt access to a volume, you must restart \
-            its bricks yourself with glustercli volume restart-bricks.
+            Bricks restart automatically, one at a time. Each brick waits until its replica or \
+            disperse set is online and healed. If a restart would interrupt access to a volume, \
+            you must restart that volume's bricks yourself with glustercli volume restart-bricks.
             """)
     @OptionGroup var common: CommonOptions
 

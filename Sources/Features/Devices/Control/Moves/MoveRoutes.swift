@@ -91,7 +91,7 @@ enum MoveRoutes {
             if let move = moves.first(where: { $0.to == nil }) {
                 throw GD2Error(
                     .conflict,
-                    "cannot move the brick of volume \(move.volume.name) off \(move.from.name): "
+                    "cannot move a brick of volume \(move.volume.name) off \(move.from.name): "
                         + (move.blocker ?? ""))
             }
         }

@@ -27,8 +27,8 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
         guard offset < minutes else {
             throw GD2Error(
                 .invalid,
-                "invalid --at \(spec.at ?? ""): with --every \(spec.every), the first "
-                    + "snapshot of the day must be before \(Self.clock(minutes))")
+                "invalid --at \(spec.at ?? ""): --at is the time of the day's first snapshot, "
+                    + "so with --every \(spec.every) it must be before \(Self.clock(minutes))")
         }
         guard (1...SnapshotCreation.perVolumeMax).contains(spec.keep) else {
             throw GD2Error(
@@ -93,8 +93,9 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
         else {
             throw GD2Error(
                 .invalid,
-                "invalid interval \"\(text.prefix(100))\": it must divide a day evenly (15m, 1h, "
-                    + "6h), or be a number of days (1d) or weeks (1w)"
+                "invalid interval \"\(text.prefix(100))\": expected an interval that divides "
+                    + "evenly into 24 hours (such as 15m, 1h or 6h), "
+                    + "or a whole number of days (1d) or weeks (1w)"
             )
         }
         return minutes

@@ -5,7 +5,7 @@ import RESTAPI
 struct SnapshotList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List and verify the snapshots of the store (etcd) on this node.",
+        abstract: "List and verify this node's snapshots of the store (etcd).",
         discussion: "Example: glustercli cluster snapshot list")
     @OptionGroup var common: CommonOptions
 

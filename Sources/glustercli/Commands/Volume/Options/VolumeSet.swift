@@ -18,7 +18,8 @@ struct VolumeSet: AsyncParsableCommand {
             The options are set atomically. Sizes can end in KB, MB, GB, TB or PB, and times in \
             s, m, h, d or w; plain numbers are bytes or seconds. The command prints a note if an \
             option needs a brick restart. "set help" describes the common options, as in gluster. \
-            To describe all options and their values, run glustercli volume get NAME all --describe.
+            For descriptions of all options and their values, run \
+            glustercli volume get NAME all --describe.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -107,7 +107,7 @@ function resolve(name, { file, bricks, reason }) {
         name: "file",
         label: "File",
         value: file,
-        hint: "To resolve conflicting files in a directory, enter the path of a file, not of the directory.",
+        hint: "If a directory contains conflicting files, enter the path of one of those files.",
       },
       { name: "policy", label: "Keep", type: "radio", options },
       {
