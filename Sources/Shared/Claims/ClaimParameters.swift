@@ -29,9 +29,9 @@ package struct ClaimParameters: Hashable, Sendable {
         if pool != nil, let key = Self.volumeKeys.first(where: { values[$0] != nil }) {
             throw ClaimError(
                 .invalid,
-                "parameters \(key) and pool cannot be combined: "
-                    + "\(key) applies only to a new volume, "
-                    + "and pool selects an existing volume")
+                "parameters \"\(key)\" and \"pool\" cannot be combined: "
+                    + "\"\(key)\" applies only to a new volume, "
+                    + "but \"pool\" selects an existing volume")
         }
     }
 

@@ -51,7 +51,7 @@ enum GlusterHelp {
             "nfs-ganesha": "to serve NFS, run glustercli gateway create NAME "
                 + "--address ADDRESS/LENGTH --nodes NODE,... and then glustercli export create; "
                 + "to stop serving NFS, run glustercli gateway delete",
-            "system:: fsm": "gd2 does not have glusterd's log of peer state changes; "
+            "system:: fsm": "gd2 does not keep a separate log of peer state changes; "
                 + "use glustercli events instead",
         ]
         return advice[command].map { "gluster \(command): not supported; \($0)" }

@@ -43,8 +43,8 @@ extension BackupPlan.Schedule {
         guard every.last(where: { !$0.isWhitespace }) != "M" else {
             throw GD2Error(
                 .invalid,
-                "invalid interval \(String(every.prefix(50)).debugDescription): M could mean "
-                    + "minutes or months; use m for minutes, or weeks such as 4w")
+                "invalid interval \(String(every.prefix(50)).debugDescription): \"M\" could mean "
+                    + "minutes or months; use \"m\" for minutes or \"w\" for weeks, such as 4w")
         }
         let spec = SnapSchedule(volume: "", name: "backup", every: every, at: at, keep: 1)
         do { return try SnapshotSchedule(spec, now: .now) } catch {

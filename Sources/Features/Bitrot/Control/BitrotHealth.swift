@@ -89,7 +89,7 @@ enum BitrotHealth {
                 cause = "its scrubber is not connected to all bricks"
                 if BitrotOption.isScrubbed(volume) {
                     (next, action) = (
-                        "restart the scrubber by starting an on-demand scrub", "ondemand"
+                        "run an on-demand scrub to restart the scrubber", "ondemand"
                     )
                 }
             case .failure(let error): cause = error.message

@@ -129,7 +129,8 @@ class Volume:
             inode = os.fstat(directory).st_ino
             if export["nfs"] and self._inodes.setdefault(export["id"], inode) != inode:
                 self._unbind(export["id"])
-                return ("the exported directory was replaced by another with the same name; "
+                return ("the exported directory was replaced by a different directory "
+                        "with the same name; "
                         "move the original back, or delete the export and create it again")
             if export["smb"]:
                 self._bind(export["id"], directory)

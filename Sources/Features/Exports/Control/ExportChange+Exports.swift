@@ -18,8 +18,8 @@ extension ExportChange {
         guard export.hasValidPath else {
             throw GD2Error(
                 .invalid,
-                "invalid path: expected up to \(ExportLimits.pathBytes) bytes without control "
-                    + "characters")
+                "invalid path: a path must be at most \(ExportLimits.pathBytes) bytes long "
+                    + "and must not contain control characters")
         }
         let refusal = "cannot export \(export.source)"
         try requireCapacity(for: export, of: volume, or: refusal)
@@ -233,7 +233,7 @@ extension ExportChange {
             plan.notes.append(
                 "only root can write to \(export.source); "
                     + "mount the volume and change the directory's owner or mode "
-                    + "(SMB users are in group \(SMBUser.sharedID))")
+                    + "(SMB users have group ID \(SMBUser.sharedID))")
         case .success(.missing):
             describe(
                 .create, "volume/\(export.volume)", "directory \(export.source) would be created")

@@ -18,14 +18,15 @@ struct GeoConfigCommand: AsyncParsableCommand {
     @OptionGroup var session: SessionArguments
     @Argument(help: "The option to change.") var name: String?
     @Argument(help: "The new value.") var text: String?
-    @Option(help: "The new value. Use this form if the value begins with a hyphen.")
+    @Option(help: "The new value. Use --value if the value begins with a hyphen.")
     var value: String?
     @Flag(help: "Reset the option to its default.") var reset = false
 
     func validate() throws {
         let actionCount = [text != nil, value != nil, reset].count { $0 }
         guard actionCount == (name == nil ? 0 : 1) else {
-            throw ValidationError("to change an option, give its name and a value or --reset")
+            throw ValidationError(
+                "to change an option, specify its name, followed by either a value or --reset")
         }
     }
 

@@ -9,9 +9,9 @@ struct GeoStatusCommand: AsyncParsableCommand {
         commandName: "status", abstract: "Show the status and progress of sessions.",
         discussion: """
             Example: glustercli geo-replication status gv0
-            In each replica or disperse set, one brick (active) sends the changes and the others \
-            (passive) stand by.
-            SYNCED is the time of the last change that has reached the secondary volume.
+            In each replica or disperse set, the active brick sends changes to the secondary \
+            volume. The passive bricks are on standby.
+            SYNCED is the time of the most recent change that was copied to the secondary volume.
             """)
     @OptionGroup var common: CommonOptions
     @Argument(help: "Show only this volume's sessions.", completion: .volumes) var volume: String?

@@ -26,7 +26,8 @@ final class RepairRunner: Sendable {
 
     var reconciler: ControlReconciler {
         .periodic(
-            Self.task, summary: "Rebuilds the bricks of failed nodes and devices, if enabled.",
+            Self.task,
+            summary: "Rebuilds the bricks of failed nodes and devices if automatic repair is on.",
             deadline: .seconds(900)
         ) {
             try await self.run(on: $0, $1)

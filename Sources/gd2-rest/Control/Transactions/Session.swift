@@ -87,8 +87,8 @@ final class Session: Service {
         throw GD2Error(
             .unavailable,
             "the store is read-only: "
-                + "this node is reconnecting because its etcd session expired; "
-                + "try again shortly, or see glustercli cluster status"
+                + "this node's etcd session expired, and the node is reconnecting; "
+                + "try again shortly, or run glustercli cluster status"
         )
     }
 

@@ -83,7 +83,8 @@ struct Authorizer: Sendable {
         guard let bearer else {
             throw GD2Error(
                 .unauthenticated,
-                "requests over TCP require a token; send the header Authorization: bearer TOKEN"
+                "requests over TCP require a token; "
+                    + "send the header \"Authorization: bearer TOKEN\""
             )
         }
         guard let secret = secret() else {

@@ -53,7 +53,7 @@ struct JoinTokens: Sendable {
         guard (1...Limits.tokenUsesMax).contains(uses) else {
             throw GD2Error(
                 .invalid,
-                "number of token uses must be between 1 and \(Limits.tokenUsesMax), got \(uses)")
+                "uses per token must be between 1 and \(Limits.tokenUsesMax), got \(uses)")
         }
         let now = Date()
         let count = node.peers.tokens.values.count { $0.isUsable(now: now) }
@@ -101,7 +101,7 @@ struct JoinTokens: Sendable {
                 found.isEmpty
                     ? "token \(id) does not exist; see glustercli peer token list"
                     : "token ID \(id) is ambiguous (\(found.count) matches); specify more "
-                        + "characters"
+                        + "characters of the ID"
             )
         }
         return token

@@ -46,7 +46,7 @@ struct DatasetProvider: DeviceProvider {
         guard dataset.mountPoint == path else {
             throw GD2Error(
                 .invalid,
-                "\(path) is not the mount point of a dataset with canmount=on (see zfs list)")
+                "\(path) is not the mount point of a ZFS dataset with canmount=on (see zfs list)")
         }
         return (ZFSPool(dataset.pool, on: node), dataset.name)
     }

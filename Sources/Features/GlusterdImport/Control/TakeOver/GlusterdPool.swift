@@ -76,7 +76,7 @@ struct GlusterdPool: Sendable {
         try await wait(
             "glusterd is not connected to all peers; "
                 + "find the disconnected peer with gluster pool list, "
-                + "then check gd2-pmap on that peer"
+                + "then check that gd2-pmap is running on that peer"
         ) { () throws(GD2Error) in
             let seen = await connections(of: nodes)
             let late = nodes.map(\.name).filter { seen[$0]?.isSuperset(of: ids) != true }

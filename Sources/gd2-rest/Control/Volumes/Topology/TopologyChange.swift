@@ -72,8 +72,9 @@ extension TopologyChange {
         guard fencing.fenced.count > 1 else { return [] }
         let names = fencing.fenced.map(\.name).joined(separator: ", ")
         return [
-            "do not start nodes \(names) until they can reach the rest of the cluster; "
-                + "otherwise they could serve the volume with an outdated brick list"
+            "do not start nodes \(names) until the network between them and the rest of the "
+                + "cluster is working; otherwise they could serve the volume "
+                + "with an outdated brick list"
         ]
     }
 }
