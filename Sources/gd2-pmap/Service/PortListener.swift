@@ -91,7 +91,8 @@ struct PortListener: Service {
                 let peer = peers.of(descriptor)
                 guard arrival.isTLS || !requiresTLS else {
                     refused.note(
-                        peer, "the connection is not encrypted and require-encryption is on")
+                        peer,
+                        "the connection is not encrypted, but the require-encryption setting is on")
                     close(descriptor)
                     continue
                 }

@@ -106,7 +106,7 @@ extension DeviceUsage {
             percent: Int(pool.usedPercent ?? 0))
         if pool.usedPercent == nil { isInactive = true }
         if !pool.health.isEmpty, pool.health != "out_of_data" {
-            problem = "LVM reports the thin pool's health as \(pool.health)"
+            problem = "the thin pool is unhealthy (LVM status \"\(pool.health)\")"
         }
     }
 }

@@ -34,7 +34,7 @@ struct ExportAdmission: Admission {
                 .notAllowed,
                 "cannot remove node \(core.peerName(peer)): it belongs to gateway \(gateway.name); "
                     + "remove the node from the gateway first "
-                    + "(glustercli gateway set \(gateway.name) --nodes NODES)")
+                    + "(glustercli gateway set \(gateway.name) --nodes REMAINING_NODES)")
         case .maintenance(let peer): try await reviewMaintenance(of: peer, core)
         case .moreCopies, .moreSets: break
         }
@@ -58,7 +58,7 @@ struct ExportAdmission: Admission {
             throw GD2Error(
                 .conflict,
                 "\(refusal): it is used by \(exports.listed); "
-                    + "delete the volume's exports first (glustercli export delete NAME)"
+                    + "delete the volume's exports first (glustercli export delete EXPORT)"
             )
         }
     }
@@ -83,7 +83,7 @@ struct ExportAdmission: Admission {
                 .conflict,
                 "cannot disable or rename the .snaps directory of volume \(old.name): "
                     + "it provides Windows Previous Versions for \(exports.listed); "
-                    + "run glustercli export set NAME --no-previous-versions first")
+                    + "run glustercli export set EXPORT --no-previous-versions first")
         }
     }
 

@@ -74,8 +74,8 @@ package struct GeoSessions: Hashable, Sendable, Codable {
         guard isUnreadable == true else { return }
         throw GD2Error(
             .unavailable,
-            "cannot read the geo-replication sessions of volume \(volume.name); see glustercli "
-                + "doctor")
+            "cannot read the geo-replication sessions of volume \(volume.name); for details, run "
+                + "glustercli doctor")
     }
 
     /// Without these options, workers stay active and copy nothing (GlusterFS glusterd-volgen.c,
@@ -90,7 +90,8 @@ package struct GeoSessions: Hashable, Sendable, Codable {
         }
         guard let session = sessions.all.first else { return [:] }
         return volumeOptions.mapValues { _ in
-            "geo-replication to \(session.remote) requires this option; delete the session first"
+            "geo-replication to \(session.remote) requires this option; delete that "
+                + "geo-replication session first"
         }
     }
 

@@ -12,7 +12,7 @@ extension ControlPart {
 enum ToolRoute {
     static let route = API.glusterToolRun.change(
         plan: { _, _, _ in
-            throw GD2Error(.invalid, "gluster system:: commands do not support a dry run")
+            throw GD2Error(.invalid, "\"gluster system::\" commands do not support dry runs")
         },
         answer: { body, call, core in try await run(body.id, call, core) })
 

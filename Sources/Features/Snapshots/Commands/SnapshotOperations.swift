@@ -15,6 +15,7 @@ package enum SnapshotOperations {
     package static func restore(_ name: String) throws -> ChangeOperation<VolumeInfo> {
         ChangeOperation(
             try API.snapshotRestore(name, body: nil),
-            confirming: "Restore snapshot \(name)? All later changes to its volume will be lost.")
+            confirming: "Restore snapshot \(name)? All changes made to the volume since the "
+                + "snapshot was taken will be lost.")
     }
 }

@@ -42,14 +42,15 @@ package final class RESTVolumes: VolumeAPI {
     /// Returns one message for each invalid setting.
     package func problems() -> [String] {
         guard !endpoints.isEmpty else {
-            return ["the endpoints setting must have at least one address"]
+            return ["the \"endpoints\" setting must contain at least one address"]
         }
         return endpoints.compactMap { endpoint in
             guard !endpoint.hasPrefix("http://") else {
                 return "invalid endpoint \"\(endpoint)\": HTTP would expose the token; use https://"
             }
             guard endpoint.hasPrefix("unix:") || !tokenFile.isEmpty else {
-                return "endpoint \(endpoint) needs a token; set token-file"
+                return "endpoint \(endpoint) requires an API token; provide one with the "
+                    + "token-file setting"
             }
             do { _ = try client(endpoint) } catch { return "\(error)" }
             return nil

@@ -64,8 +64,8 @@ enum Healing: String, CaseIterable {
         let name = "\(volume.name)"
         let text =
             switch healing {
-            case .index: "healing would start for the pending entries of volume \(name)"
-            case .full: "all files of volume \(name) would be compared and healed"
+            case .index: "the pending entries in volume \(name) would be healed"
+            case .full: "every file in volume \(name) would be checked, and healed if needed"
             case .granularOn: "granular entry heal would be enabled for volume \(name)"
             case .granularOff: "granular entry heal would be disabled for volume \(name)"
             case .enable: "the self-heal daemon would be enabled for volume \(name)"
@@ -92,8 +92,8 @@ enum Healing: String, CaseIterable {
         guard SelfHealDaemon.isOn(volume) else {
             throw GD2Error(
                 .conflict,
-                "cannot heal volume \(volume.name): its self-heal daemon is off; turn it on with "
-                    + "glustercli volume heal \(volume.name) enable"
+                "cannot heal volume \(volume.name): its self-heal daemon is off; to turn it on, "
+                    + "run glustercli volume heal \(volume.name) enable"
             )
         }
         return (volume, healing)
@@ -117,8 +117,8 @@ enum Healing: String, CaseIterable {
             throw GD2Error(
                 .conflict,
                 "cannot enable granular entry heal until volume \(volume.name) is healed "
-                    + "(\(brick.name): \(why)); run glustercli wait volume \(volume.name) --for "
-                    + "healed"
+                    + "(\(brick.name): \(why)); to wait for the heal, run glustercli wait volume "
+                    + "\(volume.name) --for healed"
             )
         }
         return volume

@@ -72,8 +72,7 @@ struct RestartRoutes: Sendable {
                 code: "RESTARTS_PENDING", isError: false, volume: volume.name,
                 why: "\(count.counted("brick")) must restart to apply changed options",
                 next: isManual
-                    ? "restart the bricks at a time when clients can tolerate a few seconds of "
-                        + "errors"
+                    ? "restart the bricks when clients can tolerate a few seconds of I/O errors"
                     : "the bricks will restart automatically, one at a time, "
                         + "once they are all online and healed; to check progress, run",
                 command: isManual

@@ -53,9 +53,8 @@ extension ClusterState {
         let device = "\(node):\(brick.space?.device ?? "")"
         return PendingChange(
             .prepare, "device/\(device)",
-            "\(brick.isArbiter ? "an arbiter" : "a brick") would be created on \(device) with a "
-                + "size of "
-                + ByteSize.text(brick.space?.bytes ?? 0))
+            "\(brick.isArbiter ? "an arbiter" : "a brick") of "
+                + "\(ByteSize.text(brick.space?.bytes ?? 0)) would be created on \(device)")
     }
 }
 

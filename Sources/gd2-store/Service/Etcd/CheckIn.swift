@@ -86,7 +86,7 @@ struct CheckIn: Sendable {
         guard isAnswered.load(ordering: .relaxed) else {
             throw RPCError(
                 code: .notFound,
-                message: "this node's etcd lease expired because no heartbeat arrived in time")
+                message: "this node's etcd lease expired because it was not renewed in time")
         }
     }
 

@@ -8,7 +8,7 @@ struct Recovery {
 
     func run(isDryRun: Bool) async throws {
         try common.refuseKey(
-            because: "the command replaces the store (etcd), where idempotency keys are saved")
+            because: "recovery replaces the store (etcd), where idempotency keys are saved")
         let request = API.recover(body: RecoverReq(snapshot: snapshot))
         if isDryRun { return try await common.plan(request) }
         // Throws if recovery isn't possible, which avoids a pointless prompt.

@@ -7,7 +7,8 @@ struct NetworkDelete: AsyncParsableCommand {
         commandName: "delete", abstract: "Delete a network.",
         discussion: """
             Example: glustercli network delete office
-            Clients in the deleted network then connect to each node at its first listed address.
+            Clients in the deleted network then connect to each node at the first address shown \
+            by glustercli peer list.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -20,7 +21,7 @@ struct NetworkDelete: AsyncParsableCommand {
                 API.networkDelete(name), change,
                 confirming:
                     "Delete network \(name)? Clients in this network will then connect to each "
-                    + "node at its first listed address.",
+                    + "node at the first address shown by glustercli peer list.",
                 outcome: "network \(name) deleted")
         }
     }

@@ -5,18 +5,18 @@ import RESTAPI
 struct PeerPair: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pair",
-        abstract: "On a new node, print the command that adds it to a cluster.",
+        abstract: "Print a command that adds this node to an existing cluster.",
         discussion: """
             Example:
               glustercli peer pair
               glustercli peer pair --valid 10m
-            The node must not be in a cluster or have volumes. Run the printed command on a node \
-            that is already in the cluster. It includes a pairing code that authorizes adding this \
-            node.
+            Run peer pair on the new node, which must not be in a cluster or have volumes. Then \
+            run the printed command on a node that is already in the cluster. That command \
+            includes a pairing code that authorizes adding the new node.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Option(help: "How long the code is valid, such as 90s, 30m or 1h.") var valid = "1h"
+    @Option(help: "How long the pairing code is valid, such as 90s, 30m or 1h.") var valid = "1h"
 
     func run() async throws {
         try await running {
@@ -28,7 +28,7 @@ struct PeerPair: AsyncParsableCommand {
             guard common.output == .table else { return }
             writeError(
                 "run the command above on a node that is already in the cluster; "
-                    + "the code expires at \(TimeText.utc(pair.expires))")
+                    + "the pairing code expires at \(TimeText.utc(pair.expires))")
         }
     }
 }

@@ -39,7 +39,7 @@ extension BackupStep {
             guard runner.hasWaited(.snapshot, of: run.key, for: BackupLimits.snapshotWait) else {
                 return nil
             }
-            return .live(reason: "taking a snapshot failed (\(error.message.prefix(250)))")
+            return .live(reason: "a snapshot could not be taken (\(error.message.prefix(250)))")
         }
     }
 
@@ -102,7 +102,7 @@ extension BackupStep {
             for usage in usages { limits[usage.gfid]?.path = usage.path }
             // While it starts, the daemon responds as if every directory had been deleted.
             if !usages.isEmpty, usages.allSatisfy({ $0.size == nil }) {
-                problem = "the quota daemon found none of the directories that have quota limits"
+                problem = "the quota daemon could not find any directory that has a quota limit"
             }
         } catch { problem = String(error.message.prefix(200)) }
         return (limits.values.sorted { $0.path < $1.path }, problem)

@@ -41,8 +41,7 @@ struct DirectoryFacts: Hashable, Sendable {
         case 0: return nil
         case nil: return "the disk is not responding"
         case ENOENT:
-            return "the file \(mark), which identifies the device, is missing; "
-                + "check that the disk is mounted"
+            return "the device's marker file \(mark) is missing; check that the disk is mounted"
         case let error?:
             return "the directory is not writable (\(String(cString: strerror(error))))"
         }

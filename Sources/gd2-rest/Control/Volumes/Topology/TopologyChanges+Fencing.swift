@@ -104,9 +104,9 @@ extension TopologyChanges {
                 .map(\.name).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
-                "cannot fence \(names): still connected to the store (etcd), although "
-                    + "unreachable from this node. Check this node's network. "
-                    + "Use --fence only for nodes that no other node can reach"
+                "cannot fence \(names): the store (etcd) is still receiving heartbeats from "
+                    + "\(names), which this node cannot reach. Check this node's network. Use "
+                    + "--fence only for nodes that no other node can reach"
             )
         }
     }

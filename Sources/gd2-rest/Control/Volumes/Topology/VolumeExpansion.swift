@@ -50,7 +50,8 @@ struct VolumeExpansion: Sendable {
                 throw GD2Error(
                     .conflict,
                     "\(refusal): \(state.place(of: offline)) is offline and may have the only "
-                        + "current copy of some files; start the brick first, or use force")
+                        + "current copy of some files; start the brick first, or add \"force\" "
+                        + "to the command")
             }
         }
         try await changes.admissions.review(
@@ -132,8 +133,9 @@ struct VolumeExpansion: Sendable {
                 "a disperse volume has no replica count; to add more disperse sets, "
                     + "omit the replica count"
             } else if hasArbiter {
-                "replicas cannot be added to a volume that has arbiters; remove the arbiters first "
-                    + "(glustercli volume remove-brick \(volume.name) replica 2 ARBITERS commit)"
+                "replicas cannot be added to a volume that has arbiters; remove the arbiters "
+                    + "first (glustercli volume remove-brick \(volume.name) replica 2 "
+                    + "ARBITER_BRICKS commit)"
             } else if volume.topology.thinArbiter != nil {
                 "the volume has a thin arbiter, which requires exactly two replicas"
             } else if wantsArbiter, copies > 2 || ![0, 2, 3].contains(replica) {
@@ -156,7 +158,7 @@ struct VolumeExpansion: Sendable {
         throw GD2Error(
             .conflict,
             "\(refusal): new replicas cannot heal while the volume is stopped; start the volume "
-                + "(glustercli volume start \(volume.name)), or use force")
+                + "(glustercli volume start \(volume.name)), or add \"force\" to the command")
     }
 
     // MARK: Dry run

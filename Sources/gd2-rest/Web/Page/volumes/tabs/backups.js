@@ -84,7 +84,7 @@ function backupList(name, targets) {
 function earlierBackups(name, id, target) {
   const { data, error } = use(at`backup-targets/${target}/backups?volume=${name}`, READ_RARELY);
   const backups = data?.filter(backup => backup.origin !== id) ?? [],
-    title = `Backups of other volumes named ${name} in ${target}`;
+    title = `Backups in ${target} from other volumes that were also named ${name}`;
   if (error) return notice("warn", sentence(`cannot list the backups in ${target}: ${error.message}`));
   return backups.length > 0 && card(title, null, backupTable(title, name, backups));
 }

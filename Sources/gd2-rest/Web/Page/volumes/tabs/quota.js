@@ -14,7 +14,7 @@ export function quotaTab({ name, isStarted }) {
       return card(
         "Quota",
         action("QuotaEnable", "Enable quota", () => toggle(name, true), { style: "primary" }),
-        empty("Quota is off. Enable it to limit a directory's size or number of files."),
+        empty("Quota is off. Enable it to limit the disk usage or number of files in a directory."),
       );
     }
     const tools = [
