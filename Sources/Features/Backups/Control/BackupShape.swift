@@ -80,9 +80,9 @@ struct BackupShape: Hashable {
         guard bricks.count.isMultiple(of: size) else {
             throw GD2Error(
                 .invalid,
-                "\(text) needs a multiple of \(size) bricks, got \(bricks.count); to use a "
-                    + "different layout than the backup's, create the volume first, then restore "
-                    + "into it (--with-options also restores the saved options)")
+                "the original layout (\(text)) needs a multiple of \(size) bricks, "
+                    + "got \(bricks.count); to use a different layout, create the volume first, "
+                    + "then restore into it (--with-options also restores the saved options)")
         }
         request.subvols = stride(from: 0, to: bricks.count, by: size).map {
             subvolume(Array(bricks[$0..<$0 + size]))

@@ -78,8 +78,8 @@ struct ExportChange {
             let known = try await core.allPeers()
             return try core.requireAll(
                 results.filter { known.contains($0.key) },
-                or: "the gateway was deleted, but the following nodes may keep its IP address "
-                    + "until they reconnect to the cluster")
+                or: "the gateway was deleted, but the following nodes may still hold "
+                    + "the gateway's IP address until they reconnect to the cluster")
         }
         let start = clock.now()
         while true {

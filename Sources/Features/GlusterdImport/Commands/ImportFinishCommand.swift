@@ -9,8 +9,8 @@ struct ImportFinishCommand: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli import finish
-            Moves glusterd's files to /var/lib/glusterd/imported on all nodes. Nodes cannot \
-            return to glusterd afterwards. From then on, gd2 updates the files in \
+            Moves glusterd's files to /var/lib/glusterd/imported on all nodes. You cannot \
+            switch back to glusterd afterwards. gd2 takes over updating the files in \
             /var/lib/glusterd that hook scripts read.
             """)
     @OptionGroup var common: CommonOptions
@@ -20,7 +20,7 @@ struct ImportFinishCommand: AsyncParsableCommand {
         try await running {
             try await common.apply(
                 API.importFinish(body: ImportNodeReq(node: nil)), change,
-                confirming: "Finish the import? Nodes can't return to glusterd afterwards.",
+                confirming: "Finish the import? You cannot switch back to glusterd afterwards.",
                 outcome: "the import is finished")
         }
     }

@@ -12,12 +12,12 @@ struct ImportStartCommand: AsyncParsableCommand {
               glustercli import start --dry-run
               glustercli import start
             The import starts only if all volumes can be imported. Volumes cannot be changed \
-            until all nodes have moved to gd2. If the command is interrupted, run it again. See \
+            until all nodes are running gd2. If the command is interrupted, run it again. See \
             docs/operators/import.md for the prerequisites.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Flag(help: "Move all nodes to gd2 at once, instead of only this node.") var all = false
+    @Flag(help: "Switch all nodes to gd2 at once, instead of only this node.") var all = false
 
     func run() async throws {
         try await running {

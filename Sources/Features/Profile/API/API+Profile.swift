@@ -17,6 +17,6 @@ extension API {
             .text("brick", "Query only this brick (`HOST:/PATH`)."),
             .number("list-cnt", "Number of files to list per brick (default and maximum: 100)."),
             .number("bs", "Block size in bytes for measuring `read-perf` or `write-perf`."),
-            .number("count", "Number of `bs`-byte blocks to read or write (256 MiB at most)."),
+            .number("count", "Number of `bs`-byte blocks to read or write (up to 256 MiB total)."),
         ], access: RouteAccess(.operator))
 }

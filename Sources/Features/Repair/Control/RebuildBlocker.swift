@@ -44,7 +44,7 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func tooManyNodes(_ count: Int, of total: Int) -> Self {
         Self(
             .tooManyFailures, "too many failures at once (\(count) of \(total) nodes are down)",
-            next: "check which nodes are down, then check their power and network",
+            next: "find out which nodes are down, then check their power and network",
             command: "peer status")
     }
 
@@ -81,8 +81,8 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func noCopy(_ volume: VolumeName) -> Self {
         Self(
             .noCopy,
-            "a replica or disperse set of volume \(volume) has too few up-to-date bricks online "
-                + "to rebuild from",
+            "a replica set or disperse set of volume \(volume) has too few up-to-date bricks "
+                + "online to rebuild from",
             next: "check which bricks are offline, then bring their nodes or disks back online",
             command: "volume status \(volume)")
     }
@@ -97,10 +97,10 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func unconfirmedWrites(_ volume: VolumeName) -> Self {
         Self(
             .manual,
-            "volume \(volume) accepts writes with only one replica online, "
+            "volume \(volume) accepts writes even when only one replica is online, "
                 + "so a failed brick may have the only copy of some changes",
             next: "bring the failed brick back online, or run glustercli device evacuate with "
-                + "--failed, which loses any changes that only this brick has; "
+                + "--failed (changes that exist only on this brick will be lost); "
                 + "to find the brick, run",
             command: "volume status \(volume)")
     }
@@ -125,11 +125,11 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func severalFences(_ nodes: [String]) -> Self {
         Self(
             .fence,
-            "several nodes of the same volume are down (\(nodes.joined(separator: ", "))), "
+            "several nodes that host the same volume are down (\(nodes.joined(separator: ", "))), "
                 + "but automatic repair can handle only one failed node per volume",
             next: "bring the nodes back online, or power them off and rebuild their bricks "
-                + "elsewhere with glustercli device evacuate NODE (add --fence HOST for each node "
-                + "that is off); to see which nodes are down, run",
+                + "elsewhere with glustercli device evacuate NODE (add --fence HOST for each "
+                + "powered-off node); to see which nodes are down, run",
             command: "peer status")
     }
 

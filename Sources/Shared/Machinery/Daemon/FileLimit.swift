@@ -7,7 +7,7 @@ enum FileLimit {
 
         var description: String {
             "the open file limit is \(limit), but at least \(Limits.openFilesMin) is required; "
-                + "raise LimitNOFILE= in the systemd unit, or ulimit -n"
+                + "raise the limit with LimitNOFILE= in the systemd unit or with ulimit -n"
         }
     }
 

@@ -23,7 +23,8 @@ enum SplitBrainHandler {
             let lines = run.transcript.nonEmptyLines.joined(separator: "; ")
             let next =
                 lines.contains("No difference in mtime") || lines.contains("No bigger file")
-                ? "; to choose which copy to keep, use split-brain source-brick HOST:BRICK FILE"
+                ? "; to choose which copy to keep, run glustercli volume heal \(volume.name) "
+                    + "split-brain source-brick HOST:BRICK FILE"
                 : ""
             throw GD2Error(
                 .conflict,

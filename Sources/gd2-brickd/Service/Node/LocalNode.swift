@@ -28,7 +28,8 @@ struct LocalNode: NodeTools {
     ) async throws(GD2Error) -> [String: String] {
         guard let daemon = await supervisor.daemon(kind, of: volume.id) else {
             throw GD2Error(
-                .unavailable, "\(kind) for volume \(volume.name) is not running on this node")
+                .unavailable,
+                "the \(kind) daemon for volume \(volume.name) is not running on this node")
         }
         let call = DaemonCall(
             socket: daemon.socket, operation: operation, name: name, input: input)

@@ -46,7 +46,7 @@ struct Delivery {
         // The store may be unreachable.
         do { found = try await log.place(after: last) } catch { return nil }
         if found == nil {
-            let text = "some events after event \(last) expired before they could be delivered"
+            let text = "some events newer than event \(last) expired before they could be delivered"
             refuse(nil, text, clock)
         }
         place = found ?? EventLog.Place()

@@ -10,10 +10,9 @@ struct ClusterRecover: AsyncParsableCommand {
               glustercli cluster recover --dry-run
               glustercli cluster recover
               glustercli cluster recover --snapshot NAME
-            Use this only if so many etcd voters are permanently lost that the rest cannot form a \
-            majority. The store is rebuilt from this node's etcd data or from a snapshot, and this \
-            node becomes the only voter. Any newer configuration changes are lost. Files on \
-            volumes are not affected.
+            Use this only if half or more of the etcd voters are permanently lost. The store is \
+            rebuilt from this node's etcd data or from a snapshot, and this node becomes the only \
+            voter. Any newer configuration changes are lost. Files on volumes are not affected.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

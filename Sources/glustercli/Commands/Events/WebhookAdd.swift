@@ -11,7 +11,9 @@ struct WebhookProof: ParsableArguments {
     var bearerToken: String?
     @Option(
         name: .shortAndLong,
-        help: "Event signing secret: text or whsec_BASE64. Use - to read it from standard input.")
+        help: ArgumentHelp(
+            "Secret for signing events: plain text, or whsec_ followed by a Base64 key. "
+                + "Use - to read it from standard input."))
     var secret: String?
 
     func validate() throws {
@@ -42,7 +44,7 @@ struct WebhookAdd: AsyncParsableCommand {
               glustercli events webhook-add https://hooks.example/gluster
               glustercli events webhook-add https://hooks.example/gluster --secret - <secret-file
             Events are delivered in order, as JSON in POST requests. Failed deliveries are \
-            retried, but an event that is rejected with 400, 413, 415 or 422 is dropped.
+            retried, but an event rejected with HTTP status 400, 413, 415 or 422 is dropped.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -9,9 +9,10 @@ struct PeerAdd: AsyncParsableCommand {
             Example:
               glustercli peer add h2 --code CODE
               glustercli peer add h2 10.0.1.2 --code CODE --zone rack1 --metadata owner=ann
-            To get the code, run glustercli peer pair on the new node. That node must not be in a \
-            cluster or have volumes. Clients connect to the first address that you specify. No \
-            code is needed if both nodes have the same secret in /etc/gd2/probe-token.
+            To get the code, run glustercli peer pair on the new node. No code is needed if both \
+            nodes have the same secret in /etc/gd2/probe-token. The new node must not belong to \
+            a cluster or have any volumes. If you specify several addresses for the node, \
+            clients connect to the first one.
             """, aliases: ["probe"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

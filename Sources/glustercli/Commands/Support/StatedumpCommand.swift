@@ -9,7 +9,8 @@ struct StatedumpCommand: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli statedump
-            For bricks, GlusterFS's daemons and clients, use glustercli volume statedump.
+            To dump the state of bricks, clients or GlusterFS daemons, use \
+            glustercli volume statedump.
             """)
     @OptionGroup var common: CommonOptions
 

@@ -35,8 +35,8 @@ extension BackupRecords {
         if let same {
             throw GD2Error(
                 .conflict,
-                "cannot \(run.action): a \(run.operation) is already running; wait for it "
-                    + "(glustercli job wait \(same.job)) or cancel it")
+                "cannot \(run.action): a \(run.operation) job is already running; "
+                    + "wait for it to finish (glustercli job wait \(same.job)) or cancel it")
         }
         guard runs.count < BackupLimits.runs else {
             throw GD2Error(

@@ -20,14 +20,15 @@ struct SessionChange {
         guard let first = found.first else {
             throw GD2Error(
                 .notFound,
-                "volume \(volume.name) is not geo-replicated to \(text); list the sessions with "
-                    + "glustercli geo-replication status"
+                "volume \(volume.name) has no geo-replication session to \(text); "
+                    + "list the sessions with glustercli geo-replication status"
             )
         }
         guard found.count == 1 else {
             throw GD2Error(
                 .invalid,
-                "\(text) is ambiguous; specify \(found.map(\.remote).joined(separator: " or "))")
+                "\(text) matches more than one session; specify "
+                    + found.map(\.remote).joined(separator: " or "))
         }
         session = first
     }

@@ -71,7 +71,7 @@ enum SessionRoutes {
                 throw GD2Error(
                     .conflict,
                     "cannot \(verb) geo-replication to \(session.remote): the session's state is "
-                        + "\(session.state.rawValue.lowercased())")
+                        + "\"\(session.state.rawValue.lowercased())\"")
             }
         }
         return route.change(

@@ -49,8 +49,8 @@ struct EmptiedBrick: BrickCopy {
         guard gd2_is_mounted(path) == 0 else {
             throw GD2Error(
                 .conflict,
-                "the snapshot has no copy of brick \(path), so the restore must empty that "
-                    + "brick, but gd2 does not empty mount points; replace the brick first"
+                "brick \(path) is not in the snapshot, so the restore must empty it; "
+                    + "gd2 cannot empty a brick that is a mount point, so replace the brick first"
             )
         }
     }
@@ -94,6 +94,6 @@ struct EmptiedBrick: BrickCopy {
     private func require(_ succeeded: Bool) throws(GD2Error) {
         guard !succeeded else { return }
         let cause = String(cString: strerror(errno))
-        throw GD2Error(.unavailable, "cannot replace the directory of brick \(path): \(cause)")
+        throw GD2Error(.unavailable, "cannot replace brick directory \(path): \(cause)")
     }
 }

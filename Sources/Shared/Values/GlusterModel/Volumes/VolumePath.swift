@@ -1,6 +1,7 @@
 /// The path of a file or directory, relative to the root of its volume.
 public struct VolumePath: Hashable, Sendable, Codable, CustomStringConvertible {
-    public static let form = "must start with / (the volume's root) and must not contain . or .."
+    public static let form =
+        "must start with / (the volume's root) and must not contain . or .. components"
 
     public let description: String
 

@@ -112,7 +112,7 @@ function plot(chart, info) {
       opaque: true,
       tabindex: 0,
       role: "img",
-      "aria-label": `${chart.title} graph. The arrow keys select a time.`,
+      "aria-label": `${chart.title} graph. Use the arrow keys to select a time.`,
       onkeydown,
       onblur: () => pointed.delete(chart.title),
       updated: element => update(element, chart, info),

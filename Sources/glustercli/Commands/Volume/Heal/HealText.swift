@@ -65,8 +65,8 @@ extension [BrickHealInfo] {
             let subject = entries.count > 1 ? "path \"\(first)\" (and \(others))" : first
             let next =
                 entries.contains { $0.isInSplitBrain == true }
-                ? "; choose the replica to keep with glustercli volume heal \(volume) split-brain "
-                    + "source-brick HOST:BRICK FILE"
+                ? "; to choose which copy to keep, run glustercli volume heal \(volume) "
+                    + "split-brain source-brick HOST:BRICK FILE"
                 : ""
             return "\(subject): \(reason.onOneLine)\(next)"
         }
