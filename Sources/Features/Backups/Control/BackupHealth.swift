@@ -72,7 +72,7 @@ enum BackupHealth {
                 code: "BACKUP_OVERDUE", isError: operation == .backup, volume,
                 why: "the \(operation) \(place) is overdue: \(ages)",
                 next: "check whether a slow job is delaying the \(operation) "
-                    + "(glustercli job list), or start the \(operation) now",
+                    + "(see glustercli job list), or start the \(operation) now",
                 command: "glustercli backup \(commands[operation] ?? "")")
         }
         return all

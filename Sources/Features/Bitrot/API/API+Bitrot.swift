@@ -12,7 +12,7 @@ extension API {
         "Start a scrub now.", access: RouteAccess(.operator))
     public static let bitrotScrubStatus = APIRoute<String, Void, ScrubStatus>(
         "BitrotScrubStatus", .get, "/v1/volumes/{volume}/bitrot/scrubstatus",
-        "Get the progress of the scrub and the corrupted files.")
+        "Get the scrub progress and the list of corrupted files.")
     public static let bitrotRepair = APIRoute<String, BitrotRepairReq, BitrotRepairInfo>(
         "BitrotRepair", .post, "/v1/volumes/{volume}/bitrot/repair",
         "Replace corrupted copies of files with good copies from the other bricks.")

@@ -48,7 +48,7 @@ final class Scrubber: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
             "bitrot-scrubbing",
-            summary: "Restarts the bitrot scrubber if it is not connected to all bricks.",
+            summary: "Restarts the bitrot scrubber if it is disconnected from a brick.",
             where: { BitrotOption.isOn($0) }, run: { await self.reconcile($0, on: $1) })
     }
 

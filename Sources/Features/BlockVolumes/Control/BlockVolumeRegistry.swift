@@ -58,7 +58,7 @@ struct BlockVolumeRegistry: Sendable {
         let place =
             switch try await BlockHosting.choose(for: image, request, core) {
             case .existing(let volume): "volume \(volume.name)"
-            case .new(let wanted): "a new volume of \(ByteSize.text(wanted.size ?? 0))"
+            case .new(let wanted): "a new \(ByteSize.text(wanted.size ?? 0)) hosting volume"
             }
         return DryRunInfo(changes: [
             PendingChange(
@@ -75,9 +75,8 @@ struct BlockVolumeRegistry: Sendable {
         guard old == image, ["", "\(volume.name)"].contains(request.hostingVolume ?? "") else {
             throw GD2Error(
                 .conflict,
-                "block volume \(old.name) already exists in volume \(volume.name) "
-                    + "(\(ByteSize.text(old.bytes)), \(old.format.rawValue)); choose a different "
-                    + "name"
+                "block volume \(old.name) (\(ByteSize.text(old.bytes)), \(old.format.rawValue)) "
+                    + "already exists in volume \(volume.name); choose a different name"
             )
         }
         return volume
@@ -111,7 +110,7 @@ struct BlockVolumeRegistry: Sendable {
             notes: isLast
                 ? [
                     "hosting volume \(volume.name) would also be deleted, unless it has snapshots "
-                        + "or other files"
+                        + "or contains other files"
                 ] : [])
     }
 

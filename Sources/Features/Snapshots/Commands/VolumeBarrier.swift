@@ -13,9 +13,10 @@ struct VolumeBarrier: AsyncParsableCommand {
               glustercli volume barrier gv0 enable
               glustercli volume barrier gv0 disable
             While the barrier is enabled, bricks do not acknowledge fsync, delete, rename or \
-            truncate operations. The barrier expires after features.barrier-timeout (120 s). If \
-            it has expired, your copies may be inconsistent, and "disable" reports an error. \
-            glustercli snapshot create manages the barrier automatically.
+            truncate operations. The barrier expires after features.barrier-timeout (120 s by \
+            default). If it expires before you disable it, the data that you copied may be \
+            inconsistent, and "disable" reports an error. glustercli snapshot create manages the \
+            barrier automatically.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

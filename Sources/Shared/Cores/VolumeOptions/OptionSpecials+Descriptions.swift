@@ -2,9 +2,9 @@ extension OptionSpecials {
     /// Descriptions of options that no xlator describes: switches for volgen, and daemon options.
     static let descriptions: [String: String] = [
         "auth.allow":
-            "Clients that may connect to the bricks. Root on the cluster's nodes is always "
-            + "allowed.",
-        "auth.reject": "Clients that may not connect to the bricks. Overrides auth.allow.",
+            "Clients that may connect to the bricks. The root user on a cluster node can "
+            + "always connect.",
+        "auth.reject": "Clients that are denied access to the bricks. Overrides auth.allow.",
         "auth.networks":
             "Comma-separated names of the networks from which clients may mount the volume.",
         "client.ssl": "Whether clients connect to the bricks with TLS. Must match server.ssl.",
@@ -24,7 +24,8 @@ extension OptionSpecials {
         "performance.client-io-threads":
             "Whether clients use a thread pool to process requests in parallel.",
         "performance.qr-cache-timeout":
-            "Seconds that quick-read caches a file before revalidating it with the bricks.",
+            "How long, in seconds, quick-read caches a file before revalidating it "
+            + "with the bricks.",
         "transport.listen-backlog": "Maximum number of pending connections to a brick.",
         "features.uss":
             "Whether users can browse the volume's active snapshots in a hidden directory.",
@@ -41,12 +42,12 @@ extension OptionSpecials {
         "cluster.max-bricks-per-process":
             "Maximum number of bricks per process when cluster.brick-multiplex is on.",
         "cluster.server-quorum-type":
-            "Whether server quorum applies to this volume (\"server\" enables it). "
+            "Set to \"server\" to enable server quorum for this volume. "
             + "cluster.server-quorum-action sets what happens when a node loses quorum.",
         "cluster.server-quorum-action":
             "What happens when a node loses server quorum. With \"stop-bricks\", the node stops "
             + "its bricks in volumes that have cluster.server-quorum-type set to \"server\".",
         "cluster.op-version":
-            "The cluster's operating version. Options that need a higher one cannot be set.",
+            "The cluster's operating version. Options that need a higher version cannot be set.",
     ]
 }

@@ -35,7 +35,8 @@ enum Provisioning {
 
     static func require(_ route: RouteDescription) throws(GD2Error) {
         guard routes.contains(route.name) else {
-            throw GD2Error(.notAllowed, "the provisioner role does not allow \(route.name)")
+            throw GD2Error(
+                .notAllowed, "the provisioner role does not allow \(route.name) requests")
         }
     }
 
@@ -73,7 +74,7 @@ enum Provisioning {
 
     private static func check(metadata: [String: String]?) throws(GD2Error) {
         try refuse(
-            "metadata keys that do not start with \(metadataPrefix)",
+            "metadata keys that do not start with \"\(metadataPrefix)\"",
             if: metadata?.keys.contains { !$0.hasPrefix(metadataPrefix) } == true)
     }
 

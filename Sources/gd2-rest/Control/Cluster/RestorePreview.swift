@@ -36,8 +36,8 @@ struct RestorePreview {
         // than the snapshot.
         guard identity.epoch != epoch else { return notes }
         return notes + [
-            "the restore may stop volumes that are not listed here, because the snapshot "
-                + "predates an earlier restore or recovery of the store; \(unknown)"
+            "the restore may stop volumes that are not listed here, because the store has "
+                + "already been restored or recovered since the snapshot was taken; \(unknown)"
         ]
     }
 

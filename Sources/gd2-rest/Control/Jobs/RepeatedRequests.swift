@@ -157,8 +157,8 @@ struct RepeatedRequests: Sendable {
 
     private static func unknownOutcome() throws -> StoredAnswer {
         let message =
-            "the outcome of the original request with this \(idempotencyHeader) is unknown: "
-            + "it may have continued in the background. Check the result with glustercli job list. "
+            "the original request with this \(idempotencyHeader) may have continued in the "
+            + "background, so its outcome is unknown. Check the result with glustercli job list. "
             + "To run the request again, use a new key"
         return try StoredAnswer(
             status: 409, json: ErrorResponse(errors: [ErrorResponse.Entry(message: message)]))

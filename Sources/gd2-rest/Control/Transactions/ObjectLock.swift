@@ -139,7 +139,8 @@ extension ObjectLock.Holder {
         if let node { details.append("on \(node)") }
         let seconds = Int(now.timeIntervalSince(since))
         if seconds >= 0 {
-            details.append("started \(seconds) s ago\(isOurs ? "" : " by that node's clock")")
+            details.append(
+                "started \(seconds) s ago\(isOurs ? "" : " according to that node's clock")")
         } else {
             details.append("start time unknown because that node's clock is \(-seconds) s ahead")
         }

@@ -218,8 +218,9 @@ struct JoinAcceptance: Sendable {
         _ peer: PeerID, _ name: String, _ addresses: [String], among peers: [Peer]
     ) -> GD2Error? {
         let rejoin =
-            "stop gd2-store on the joining node, delete identity.json from its state directory "
-            + "and join again"
+            "stop gd2-store and gd2-etcd on the joining node and delete everything in its state "
+            + "directory (/var/lib/gd2/store by default), including identity.json and any store "
+            + "snapshots. Then start both services and join again"
         if let known = peers.first(where: { $0.id == peer }) {
             // Either the response to an earlier join was lost, or the node is a clone.
             return GD2Error(
@@ -260,7 +261,7 @@ struct JoinAcceptance: Sendable {
             throw GD2Error(
                 .conflict,
                 "gd2 \(request.version) on \(request.name) is too old for this cluster's store "
-                    + "(schema \(present)); "
+                    + "(schema version \(present)); "
                     + "install gd2 \(node.schema.version) or newer on that node"
             )
         }
@@ -289,7 +290,8 @@ struct JoinAcceptance: Sendable {
                     + "or remove the setting so that the node reaches etcd through other nodes"
             }
                 ?? "\(request.name) is configured for an external etcd, but this cluster manages "
-                + "its own etcd; remove etcd-endpoints on that node and join again"
+                + "its own etcd; remove etcd-endpoints from gd2-store.toml on that node "
+                + "and join again"
         )
     }
 

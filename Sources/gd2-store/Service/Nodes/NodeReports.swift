@@ -37,7 +37,8 @@ struct NodeReports: Sendable {
         } catch let error as RPCError where error.code == .unimplemented {
             return PolledNode(
                 peer: peer, report: nil,
-                message: "gd2 \(seen.version) does not report node status; upgrade the node")
+                message: "node runs gd2 \(seen.version), which does not support status reports; "
+                    + "upgrade the node")
         } catch {
             return PolledNode(peer: peer, report: nil, message: "request timed out")
         }

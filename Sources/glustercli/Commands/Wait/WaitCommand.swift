@@ -13,7 +13,7 @@ struct WaitCommand: AsyncParsableCommand {
               glustercli wait cluster --for healthy
             Volume states: started, stopped, online (all bricks are online), healed, deleted.
             Peer states: online, offline.
-            Cluster states: writable (accepts configuration changes), healthy (the doctor command \
+            Cluster states: writable (accepts configuration changes), healthy (glustercli doctor \
             finds no problems).
             The command keeps waiting if the object does not exist yet or is unreachable. If \
             --timeout expires, the exit status is 7.
@@ -45,7 +45,8 @@ struct WaitCommand: AsyncParsableCommand {
                 guard .now + Self.pause < end else {
                     throw GD2Error(
                         .timedOut,
-                        "\(subject) is not \(condition.name) after \(common.timeout) s: \(blocker)"
+                        "\(subject) is still not \(condition.name) after \(common.timeout) s: "
+                            + "\(blocker)"
                     )
                 }
                 client.timeout = end - .now

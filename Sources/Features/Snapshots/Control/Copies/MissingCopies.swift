@@ -45,11 +45,12 @@ struct MissingCopies {
             case .failure(let error) where error.code == .conflict: break
             case .failure(let error):
                 unknown.append(
-                    "cannot check the data of brick \(core.name(of: brick)) "
+                    "cannot check the snapshot data of brick \(core.name(of: brick)) "
                         + "(\(error.message))")
             }
         }
-        let causes = gone.map { "the data of brick \(core.name(of: $0)) is missing" } + unknown
+        let causes =
+            gone.map { "the snapshot data of brick \(core.name(of: $0)) is missing" } + unknown
         guard let first = causes.first else { return nil }
         self.gone = gone
         isLost = snapshot.blockers { gone.contains($0) } != nil

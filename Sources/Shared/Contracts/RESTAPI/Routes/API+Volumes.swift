@@ -19,12 +19,12 @@ extension API {
         "VolumeCapacity", .get, "/v1/capacity",
         "Estimate the space available on gd2-managed devices for a new volume.",
         query: [
-            .text("volume", "Name of the new volume. Determines which capacity limits apply."),
+            .text("volume", "Name of the new volume, used to look up its capacity limits."),
             .number("bricks", "Number of bricks in each replica or disperse set. Defaults to 1."),
             .number("data-bricks", "Number of data bricks in a disperse set. Defaults to 1."),
             .text("provisioner", "Count only devices of this type."),
-            .text("device-tags", "Count only devices that have all these comma-separated tags."),
-            .text("zones", "Count only devices in these comma-separated zones."),
+            .text("device-tags", "Count only devices that have all these tags (comma-separated)."),
+            .text("zones", "Count only devices in these zones (comma-separated)."),
             .flag("snapshot", "Count only devices that support snapshots."),
         ], access: RouteAccess(.viewer))
     public static let volumeDelete = APIRoute<String, Void, Void>(

@@ -11,7 +11,7 @@ const ROLES = {
   viewer: "Can view everything except users and the change history.",
   operator: "Like a viewer, but can also start, stop, tune and heal volumes, and take snapshots.",
   admin: "Can do everything.",
-  provisioner: "For the Kubernetes and Docker plugins. Can manage only the volumes you specify, on gd2-managed disks.",
+  provisioner: "For the Kubernetes and Docker plugins. Can manage only the volumes you specify, and can create bricks only on gd2-managed disks.",
 };
 
 export function view() {
@@ -74,7 +74,7 @@ function roleFields(user) {
       isOptional: true,
       value: user?.volumes?.join(", "),
       placeholder: "web-*, logs",
-      hint: "Volume names or prefixes. Leave empty to grant access to the whole cluster.",
+      hint: "Volume names, or prefixes followed by *. Leave empty to grant access to the whole cluster.",
     },
   ];
 }
