@@ -9,7 +9,7 @@ say "watch and wait"
 cli wait volume photos --for online --timeout 600 & waiter=$!
 cli volume create photos replica 3 localhost:/run/bricks/{a,b,c} force || fail create
 wait_for 30 created grep "photos *Created" /run/watched || fail "$(cat /run/watched)"
-prints "photos is not started after 2 s" cli wait volume photos --for started --timeout 2
+prints "photos is still not started after 2 s" cli wait volume photos --for started --timeout 2
 prints 'unknown volume state "up"; valid states: started' cli wait volume photos --for up
 kill -0 $waiter || fail "wait ends too early"
 node_kill gd2-rest

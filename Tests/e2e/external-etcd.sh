@@ -182,7 +182,7 @@ alone() { cli_on 3 volume create gv3 h3:/run/bricks/c force --create-brick-dir -
 wait_for 60 "h3 alone" alone || { alone; fail "h3 is no cluster of its own"; }
 retry cli_on 3 volume start gv3 || fail "start on h3"
 on 3 bash -c "$(declare -f settings); pki=$pki; settings good >/etc/gd2/gd2-store.toml; . Tests/e2e/node.sh; node_kill gd2-store"
-copy_first() { cli_on 3 volume set gv3 user.a 1 2>"$E2E_DISK/err"; grep -q "copy it to the external etcd first" "$E2E_DISK/err"; }
+copy_first() { cli_on 3 volume set gv3 user.a 1 2>"$E2E_DISK/err"; grep -q "copy the configuration to the external etcd first" "$E2E_DISK/err"; }
 wait_for 40 "a store that was not copied" copy_first || fail "no clear refusal: $(cat "$E2E_DISK/err")"
 cat "$E2E_DISK/err"
 cli_on 3 volume info gv3 | grep -q "Volume Name: gv3" || fail "gv3 is forgotten"

@@ -36,7 +36,7 @@ on 3 rm /run/mnt/report
 geo create gv0 h3::copy || { on 3 cat /run/sshd/log; fail create; }
 refused 6 "already geo-replicated" create gv0 h3::copy
 refused 6 "cannot stop" stop gv0 h3::copy
-refused 5 "not geo-replicated to h3::none" start gv0 h3::none
+refused 5 "no geo-replication session to h3::none" start gv0 h3::none
 refused 2 "unknown geo-replication option" config gv0 h3::copy gluster-command x
 must_not "geo-replication to h3::copy requires this option" volume set gv0 changelog.changelog off
 must volume reset gv0 all force

@@ -27,7 +27,7 @@ planned() { # PATTERN COMMAND...: a dry run that would change something
 
 say "by its name alone"
 planned '^h2 \(h2\) would be added to the cluster$' cli_on 1 peer add h2
-planned 'a pairing code for this node would be created, valid for 600 s' cli_on 2 peer pair --valid 10m
+planned 'a pairing code for this node would be created, replacing any previous code; the new code would expire after 600 s' cli_on 2 peer pair --valid 10m
 cli_on 1 peer add h2 || fail "h2 is not taken in by its name"
 peers() { [ "$(cli_on 1 peer list -o json | jq 'map(select(.online)) | length')" = "$1" ]; }
 wait_for 40 h2 peers 2 || { cli_on 1 peer status; fail "h2 is no peer"; }
@@ -64,7 +64,7 @@ refused "a copy is added" cli_on 1 peer add h4
 say "a clock that is an hour behind"
 tokens() { cli_on 1 peer token list -o json | jq -c 'map([.id, ."uses-left"])'; }
 before=$(tokens)
-planned 'a token would be created for 3 nodes, valid for 1800 s' cli_on 1 peer token create --valid 30m --uses 3
+planned 'a join token for 3 nodes would be created and would expire after 1800 s' cli_on 1 peer token create --valid 30m --uses 3
 [ "$(tokens)" = "$before" ] || fail "a dry run made a token"
 line=$(cli_on 1 peer token create) || fail "peer token create"
 planned "^this node would join cluster $(on 1 jq -r .cluster $STATE/identity.json)$" cli_on 3 ${line#glustercli }

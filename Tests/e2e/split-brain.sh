@@ -36,7 +36,7 @@ wait_for 60 "split brains" listed || { heal info split-brain; heal info; fail "n
 heal info >/run/info 2>/run/notes
 cat /run/info /run/notes
 grep -qx "/two words - Is in split-brain" /run/info || fail "info does not tell it"
-grep -q "mode: the file's owner, mode or attributes changed on each replica .*choose the replica to keep" /run/notes || fail "no reason"
+grep -q "mode: the file's owner, mode or attributes changed on each replica .*to choose which copy to keep" /run/notes || fail "no reason"
 grep -q "conflicting files at /d/same" /run/notes || fail "no reason for the folder"
 heal info summary | grep -qx "Number of entries in split-brain: 7" || fail "the summary does not count them"
 

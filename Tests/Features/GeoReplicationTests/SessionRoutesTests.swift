@@ -50,7 +50,7 @@ struct SessionRoutesTests {
         }
         _ = try await run("GeorepDelete", core)
         #expect(GeoSessions(of: core.current.volume).all.isEmpty)
-        #expect(await refusal("GeorepStart", core)?.contains("is not geo-replicated") == true)
+        #expect(await refusal("GeorepStart", core)?.contains("no geo-replication session") == true)
         let expected = "created started paused resumed stopped started deleted"
         #expect(core.current.events == expected.split(separator: " ").map { "georep.\($0)" })
     }

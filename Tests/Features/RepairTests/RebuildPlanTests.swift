@@ -35,7 +35,7 @@ import Testing
         #expect(try await blockers(site).first?.contains("n4:/d1: node is down") == true)
     }
 
-    @Test(arguments: [(1, "has no redundancy"), (2, "accepts writes with only one replica online")])
+    @Test(arguments: [(1, "has no redundancy"), (2, "even when only one replica is online")])
     func aBrickThatMayHaveTheOnlyCopyIsSkipped(replicas: Int, reason: String) async throws {
         let site = try await RepairSite(nodes: 4)
         try await site.create("v", on: Array([3, 2].prefix(replicas))) {

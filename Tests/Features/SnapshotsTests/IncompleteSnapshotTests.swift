@@ -68,7 +68,7 @@ struct IncompleteSnapshotTests {
         #expect(await SnapshotHealth.examine(core).isEmpty)
         core.state.withLock { $0.goneCopies = [1] }
         let listed = try await SnapshotCatalog(core: core).all(of: nil).flatMap(\.snapshots)
-        #expect(listed.map(\.warning) == ["the data of brick h2:/d/gv0 is missing"])
+        #expect(listed.map(\.warning) == ["the snapshot data of brick h2:/d/gv0 is missing"])
         #expect(await SnapshotHealth.examine(core).map(\.isError) == [false])
         core.state.withLock { $0.goneCopies = [0, 1] }
         #expect(await SnapshotHealth.examine(core).map(\.isError) == [true])

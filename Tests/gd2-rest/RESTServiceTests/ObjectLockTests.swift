@@ -32,7 +32,8 @@ import Testing
     }
 
     @Test(arguments: [
-        (5.0, "started 5 s ago by that node's clock"), (-5, "that node's clock is 5 s ahead"),
+        (5.0, "started 5 s ago according to that node's clock"),
+        (-5, "that node's clock is 5 s ahead"),
     ])
     func ageNotesThatItUsesAnotherNodesClock(seconds: Double, text: String) {
         let error = Self.holder(peer: Self.peer, job: nil)

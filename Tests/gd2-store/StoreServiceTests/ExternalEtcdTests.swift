@@ -93,7 +93,7 @@ struct ExternalEtcdTests {
     @Test func foundsAClusterOnlyIfNoDataCanBeLost() throws {
         #expect(try Self.admission(stored: nil) == .founding)
         let own = Self.refusal(try Self.admission(ownData: true, stored: nil))
-        #expect(own.contains("copy it to the external etcd first"))
+        #expect(own.contains("copy the configuration to the external etcd first"))
         #expect(own.contains("delete everything in /s"))
         #expect(
             Self.refusal(try Self.admission(joined: true, stored: nil)).contains(

@@ -22,7 +22,7 @@ import Testing
     @Test func untrustedCertificateErrorNamesTheFlags() throws {
         let message = try #require(
             TLSFailure.message(Self.boringSSL("CERTIFICATE_VERIFY_FAILED"), "https://h:24007"))
-        #expect(message.hasPrefix("the certificate of https://h:24007 is not trusted; "))
+        #expect(message.hasPrefix("the certificate presented by https://h:24007 is not trusted; "))
         #expect(message.contains("--cacert FILE") && message.contains("--insecure"))
     }
 
@@ -30,7 +30,8 @@ import Testing
     func otherProgramsAreNotToldToUseFlags(reason: String) throws {
         let message = try #require(
             TLSFailure.message(Self.boringSSL(reason), "https://h:24007", setting: "ca-file"))
-        #expect(message.hasSuffix("specify its CA with ca-file") && !message.contains("--"))
+        #expect(message.hasSuffix("specify the CA certificate with ca-file"))
+        #expect(!message.contains("--"))
     }
 
     @Test func handshakeErrorsHideBuildPaths() throws {

@@ -147,7 +147,7 @@ def graphs():
     assert "write-rate" not in api("samples?range=day")["samples"][0], "the time before the first brick is not a gap"
     visit("volumes/photos")
     shows(card("Used space"), "MiB")
-    reach("Throughput graph. The arrow keys select a time.")
+    reach("Throughput graph. Use the arrow keys to select a time.")
     until("a step with writes", lambda: press(Keys.LEFT) or re.search(r"Write [\d.]+ [KM]iB/s", text(card("Throughput"))))
     assert script("return document.querySelector('.plot canvas').width") > 0
     push("Clients")
@@ -388,7 +388,7 @@ def backups():
     remove("papers")
     cli("volume create papers --size 1G replica 3")
     visit("volumes/papers/backups")
-    shows(card("Backups of other volumes named papers in usb"), earlier, 90)
+    shows(card("Backups in usb from other volumes that were also named papers"), earlier, 90)
     remove("papers")
 
 

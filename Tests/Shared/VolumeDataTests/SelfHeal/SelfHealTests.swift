@@ -116,6 +116,6 @@ import Testing
             _ = try await HealStatistics.route.answer(
                 (), RouteCall(caller: "test", parameters: [:]), dispersed)
         }
-        #expect(error?.message.contains("no crawl statistics") == true)
+        #expect(error?.message.contains("does not keep crawl statistics") == true)
     }
 }

@@ -31,7 +31,7 @@ import Testing
             await node.liveness.refresh()
             await node.membership.reconcile()
             try await node.synced()
-            let restarts = try await authorities.refresh()
+            let restarts = try await authorities.reconcile()
             try await node.synced()
             return restarts
         }

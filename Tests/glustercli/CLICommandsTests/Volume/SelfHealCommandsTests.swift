@@ -81,7 +81,7 @@ import Testing
         brick.entries = entries
         #expect(
             [brick, brick].notes(on: "gv0") == [
-                "path \"/a\" (and 1 other path): changed apart; choose the replica to keep with "
+                "path \"/a\" (and 1 other path): changed apart; to choose which copy to keep, run "
                     + "glustercli volume heal gv0 split-brain source-brick HOST:BRICK FILE"
             ])
         #expect([brick].listing.contains("/a - Is in split-brain\n/c\n"))
