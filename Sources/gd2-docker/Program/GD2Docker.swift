@@ -31,7 +31,7 @@ struct Serve: AsyncParsableCommand {
 
 struct Release: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Mark a volume as no longer in use on a host, so that it can be removed.",
+        abstract: "Mark a volume as no longer in use on a host, so the volume can be removed.",
         discussion: """
             Use this only if the host is gone for good, or its container runtime has crashed.
             Example: gd2-docker release data h3

@@ -137,7 +137,8 @@ struct GlusterPeers {
         }
         let removal = try PeerOperations.remove(peer.id, force: false)
         try cluster.common.confirm(
-            "Detach \(host)? Clients that mounted through it must remount through another node.")
+            "Detach \(host)? Clients that use it as their volfile server "
+                + "must remount from another node.")
         do {
             // glusterd checks snapshots even with force, and needs no force if the node is down.
             try await cluster.common.changeCluster(removal.request)

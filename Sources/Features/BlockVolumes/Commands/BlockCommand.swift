@@ -21,14 +21,15 @@ struct BlockCreate: AsyncParsableCommand {
         commandName: "create", abstract: "Create a block volume.",
         discussion: """
             Example: glustercli block create db1 --size 10G
-            To use it, mount the hosting volume on a client, then mount the file db1 with -o loop.
+            To use the block volume on a client, mount the volume that stores it (the hosting \
+            volume), then mount the file db1 with -o loop.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The name of the block volume and its image file.") var name: String
     @Option(help: "The size, such as 10G.", transform: { try SizeArgument($0) }) var size:
         SizeArgument
-    @Option(help: "The file system: xfs (default), ext4, or raw for none.") var type: String?
+    @Option(help: "The file system: xfs (default), ext4, or raw (unformatted).") var type: String?
     @Option(help: "The volume that stores the image (default: a volume that gd2 creates).")
     var hostingVolume: String?
     @Option(help: "The replica count, if gd2 creates the hosting volume (default: 3).") var replica:

@@ -68,7 +68,7 @@ enum SnapshotSettings {
         guard name.hasSuffix("limit") else {
             if ["enable", "on", "true", "yes"].contains(word) { return "enable" }
             if ["disable", "off", "false", "no"].contains(word) { return "disable" }
-            throw GD2Error(.invalid, "\(name) must be enable or disable, not \"\(text)\"")
+            throw GD2Error(.invalid, "\(name) must be \"enable\" or \"disable\", not \"\(text)\"")
         }
         let most = name == hard ? SnapshotCreation.perVolumeMax : 100
         guard let number = Int(word), 1...most ~= number else {

@@ -16,7 +16,7 @@ public enum XlatorTableError: Error, Equatable, CustomStringConvertible {
         case .format(let found):
             "unsupported format \"\(found)\", expected \"\(XlatorTable.format)\""
         case .outOfBounds(let what, let xlator):
-            "cannot load the xlator options of \(xlator): \(what) exceeds gd2's limits"
+            "cannot load the options of xlator \(xlator): \(what) exceeds gd2's limits"
         case .repeated(let xlator): "duplicate xlator \(xlator)"
         }
     }

@@ -20,7 +20,8 @@ enum DefaultsNote {
             why: "\(older.count.counted("volume uses", "volumes use")) older default "
                 + "options, which slow down failover or healing: "
                 + "\(names)\(more > 0 ? " and \(more) more" : "")",
-            next: "to update \(first.name), run this command and then remount its clients",
+            next: "to apply the current defaults to \(first.name), run this command "
+                + "and then remount the volume on each client",
             command: "glustercli volume set \(first.name) \(pairs)")
     }
 }

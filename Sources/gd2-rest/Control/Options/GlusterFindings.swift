@@ -61,7 +61,7 @@ struct GlusterFindings: Sendable {
                 code: "XLATORS_UNREADABLE", severity: "warning", kind: "node", name: node,
                 why: "cannot read the option definitions from GlusterFS xlator \(first)\(others); "
                     + "gd2 validates option values with its built-in limits instead",
-                next: "check that the GlusterFS packages are installed correctly; "
+                next: "make sure that the GlusterFS packages are installed correctly; "
                     + "to check whether gd2 can read the xlators, run",
                 command: "gd2-rest xlator-tables")
         ]

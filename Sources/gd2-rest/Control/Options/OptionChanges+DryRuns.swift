@@ -76,7 +76,8 @@ extension OptionGroups {
         return DryRunInfo(changes: [
             PendingChange(
                 .delete, "group/\(group.name)",
-                "group \(group.name) would be deleted; volumes keep their options")
+                "group \(group.name) would be deleted; "
+                    + "options already set on volumes would not change")
         ])
     }
 }

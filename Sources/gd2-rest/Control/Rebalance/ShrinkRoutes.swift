@@ -96,7 +96,7 @@ enum ShrinkRoutes {
             throw GD2Error(
                 .invalid,
                 "\(refusal): reducing the replica count does not migrate any files, so use "
-                    + "commit instead of start (or force, if you use the gluster command)"
+                    + "\"commit\" instead of \"start\" (with the gluster command, use \"force\")"
             )
         }
         try RebalanceRoutes.requireStarted(volume)
@@ -127,7 +127,7 @@ enum ShrinkRoutes {
             throw GD2Error(
                 .conflict,
                 "cannot remove bricks from volume \(volume.name): their files have not been "
-                    + "migrated; migrate them first (\(start)), or use force to remove the "
+                    + "migrated; migrate them first (\(start)), or use \"force\" to remove the "
                     + "bricks and lose the files"
             )
         }
@@ -147,7 +147,7 @@ enum ShrinkRoutes {
                 .conflict,
                 "cannot remove bricks from volume \(volume.name): files are still being migrated; "
                     + "wait until glustercli volume remove-brick \(volume.name) status shows "
-                    + "\(RebalanceStatus.completed)"
+                    + "\"\(RebalanceStatus.completed)\""
             )
         }
         let left = await core.query(
@@ -157,8 +157,8 @@ enum ShrinkRoutes {
         try core.requireAll(
             left,
             or:
-                "cannot verify that the bricks of volume \(volume.name) are empty (use force to "
-                + "remove them anyway)"
+                "cannot verify that the bricks of volume \(volume.name) are empty "
+                + "(use \"force\" to remove them anyway)"
         )
         let searches = left.mapValues { (try? $0.get()) ?? [] }
         let found = searches.flatMap { peer, bricks in
@@ -168,7 +168,7 @@ enum ShrinkRoutes {
             throw GD2Error(
                 .conflict,
                 "cannot remove bricks from volume \(volume.name): they still contain files, such "
-                    + "as \(first); migrate the files (\(start)), or use force to remove the "
+                    + "as \(first); migrate the files (\(start)), or use \"force\" to remove the "
                     + "bricks and lose the files"
             )
         }
@@ -180,8 +180,8 @@ enum ShrinkRoutes {
                 .conflict,
                 "cannot remove bricks from volume \(volume.name): some files were not "
                     + "migrated, and the search for files remaining on the bricks timed out; run "
-                    + "the migration again (\(start)), or use force to remove the bricks and lose "
-                    + "the files"
+                    + "the migration again (\(start)), or use \"force\" to remove the bricks "
+                    + "and lose the files"
             )
         }
     }

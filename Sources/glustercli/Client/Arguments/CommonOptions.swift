@@ -56,7 +56,7 @@ package struct CommonOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "A unique string that makes retries safe: "
+            "A unique key that makes retries safe: "
                 + "repeating a command with the same key does not repeat the change.",
             valueName: "key"))
     var idempotencyKey: String?
@@ -67,8 +67,8 @@ package struct CommonOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "File with the secret for signing requests (TCP only). "
-                + "Defaults to the secret in GD2_AUTH_SECRET or, if that is not set, "
+            "File containing the secret for signing requests (TCP only). "
+                + "Defaults to the secret in GD2_AUTH_SECRET or, if that is not set, the secret in "
                 + "\(TokenSigner.standardFile).", valueName: "file"))
     var secretFile: String?
 
@@ -77,7 +77,7 @@ package struct CommonOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "File with a user token. Defaults to the token in GD2_TOKEN.", valueName: "file")
+            "File containing a user token. Defaults to the token in GD2_TOKEN.", valueName: "file")
     )
     var tokenFile: String?
 
@@ -87,7 +87,7 @@ package struct CommonOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Private key for --client-cert, if it is in a separate file.", valueName: "file"))
+            "Private key for --client-cert, if the key is in a separate file.", valueName: "file"))
     var clientKey: String?
 
     @Flag(help: "Do not verify the server's certificate (HTTPS only).")

@@ -4,7 +4,8 @@ import RESTAPI
 
 struct TraceUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "update", abstract: "Change the collector URL or the sampling fraction.",
+        commandName: "update",
+        abstract: "Change the collector URL or the fraction of commands to trace.",
         discussion: "Example: glustercli trace update --fraction 1")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

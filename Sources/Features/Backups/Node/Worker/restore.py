@@ -95,7 +95,7 @@ def clean(job: Job) -> Json:
         is_clean = remove_staging(mount.path)
         mount.check()
     if not is_clean:
-        raise Failure("some of the partly restored files cannot be deleted")
+        raise Failure("cannot delete some of the partly restored files")
     return {}
 
 

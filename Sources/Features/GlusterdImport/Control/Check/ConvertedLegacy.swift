@@ -73,7 +73,8 @@ struct ConvertedLegacy {
             guard let device = record.device ?? group.map({ "/dev/\($0)/\(name)_\(position)" })
             else {
                 throw ImportBlocker(
-                    "gd2 cannot determine which LVM volume group holds its brick on \(record.host)")
+                    "gd2 cannot determine which LVM volume group holds "
+                        + "the snapshot's brick on \(record.host)")
             }
             devices[brick.index] = device
         }

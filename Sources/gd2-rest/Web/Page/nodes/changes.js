@@ -82,7 +82,7 @@ export function startMaintenance(name) {
   open({
     title: `Start maintenance of ${name}`,
     verb: "Start maintenance",
-    intro: "The node's bricks stop, and stay stopped across reboots until you end the maintenance.",
+    intro: "The node's bricks will be stopped until you end maintenance, even if the node reboots.",
     fields: [
       {
         name: "force",
@@ -110,7 +110,7 @@ export function endMaintenance(name) {
       method: "POST",
       path: at`peers/${name}/maintenance/exit`,
       command: command("peer maintenance exit", [name]),
-      done: `The bricks of ${name} are starting. Wait for them to heal before you stop another node.`,
+      done: `The bricks on ${name} are starting. Wait for them to heal before you stop another node.`,
     }),
   });
 }

@@ -17,7 +17,7 @@ struct VolumeResetBrick: AsyncParsableCommand {
               stop     cancel the reset: start the brick with its existing files
             If the brick is already offline, for example after a disk failure, skip start and run \
             commit. The other bricks in the same replica or disperse set must have all the data.
-            With force, the brick is stopped even if that makes files unavailable. A reset that \
+            With --force, the brick is stopped even if that makes files unavailable. A reset that \
             could lose data is still refused unless you add --discard-data.
             """)
     @OptionGroup var common: CommonOptions
@@ -30,7 +30,7 @@ struct VolumeResetBrick: AsyncParsableCommand {
     @Argument(
         help: ArgumentHelp(
             "The action: start, stop or commit. "
-                + "The gluster syntax BRICK BRICK commit is also accepted.",
+                + "The gluster syntax \"BRICK BRICK commit\" is also accepted.",
             valueName: "action"))
     var arguments: [String]
 
