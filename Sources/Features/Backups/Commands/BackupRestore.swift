@@ -8,7 +8,7 @@ import RESTAPI
 struct BackupRestore: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
-        abstract: "Restore a volume, a directory, a file or a store snapshot.",
+        abstract: "Restore a volume, a directory, a file or a configuration store snapshot.",
         discussion: """
             Example:
               glustercli backup restore offsite gv0 --path /home/ann
@@ -34,15 +34,16 @@ struct BackupRestore: AsyncParsableCommand {
     var to: String?
     @Flag(help: "Replace existing files. Files that are not in the backup are kept.")
     var overwrite = false
-    @Flag(help: "Also restore options and quota to an existing volume.") var withOptions = false
+    @Flag(help: "If the volume already exists, also restore its options and quota.")
+    var withOptions = false
     @Flag(help: "Restore even if the files seem too large for the volume.") var skipSpaceCheck =
         false
     @Option(parsing: .upToNextOption, help: "The bricks of a new volume, as HOST:/PATH.")
     var bricks: [String] = []
     @Option(
         help: ArgumentHelp(
-            "The size of a new volume, such as 100G; its bricks are created on managed devices "
-                + "(default: the size saved in the backup)."),
+            "If the volume does not exist, create it on managed devices with this size, such as "
+                + "100G (default: the size saved in the backup)."),
         transform: { try SizeArgument($0).bytes })
     var size: UInt64?
     @Flag(help: "Create brick directories that don't exist.") var createBrickDir = false

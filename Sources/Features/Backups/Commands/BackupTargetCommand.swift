@@ -106,7 +106,7 @@ struct BackupTargetAdd: AsyncParsableCommand {
               glustercli backup target add nas sftp:backup@nas:/srv/gluster --credentials FILE \
             --ssh-key KEY
               glustercli backup target add usb /mnt/usb/gluster --credentials FILE
-            For another SSH port, write sftp://backup@nas:2222//srv/gluster. The server's host key \
+            To specify an SSH port, use sftp://backup@nas:2222//srv/gluster. The server's host key \
             is saved, and must not change. If several nodes use a directory target, they must all \
             mount the same directory, for example over NFS.
             """)

@@ -26,9 +26,9 @@ struct BackupNodes {
         guard !voters.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "only a voting etcd member can back up or restore the store, "
-                    + "but none is allowed to use target \(target.name); include one in the "
-                    + "target's nodes (glustercli backup target set \(target.name) --nodes NODES)"
+                "only a voting etcd member can back up or restore the store, but target "
+                    + "\(target.name) is limited to other nodes; run glustercli backup target "
+                    + "set \(target.name) --nodes NODES, and include a voting member in NODES"
             )
         }
         return try await first(of: voters, preferring: [])

@@ -108,13 +108,14 @@ enum BackupTargetRoutes {
         if let run = records.runs.values.first(where: { $0.target == name }) {
             throw GD2Error(
                 .conflict,
-                "\(refusal): a \(run.operation) is running; run glustercli job cancel \(run.job)")
+                "\(refusal): a \(run.operation) is running; wait for it to finish, or run "
+                    + "glustercli job cancel \(run.job)")
         }
         for (plan, volume) in try await records.existingPlans(core)
         where plan.target == name && plan.schedule != nil {
             throw GD2Error(
                 .conflict,
-                "\(refusal): the backup schedule of \(volume.backupSubject) still uses it; "
+                "\(refusal): it is used by the backup schedule for \(volume.backupSubject); "
                     + "run glustercli backup unschedule "
                     + "\(volume?.name.description ?? "--store") --target \(name)")
         }

@@ -38,7 +38,7 @@ struct BitrotRepair {
             throw GD2Error(.conflict, first)
         }
         if info.next != nil {
-            notes.append("the volume has more corrupted files, which this dry run did not check")
+            notes.append("this dry run checked only some of the volume's corrupted files")
         }
         return DryRunInfo(changes: changes, notes: notes)
     }

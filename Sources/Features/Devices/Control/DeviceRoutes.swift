@@ -260,9 +260,8 @@ extension FormerSurvey {
         {
             throw GD2Error(
                 .conflict,
-                "cannot evacuate or remove device \(entry.name): "
-                    + "the cluster configuration was restored from a backup that does not "
-                    + "include this device's brick of volume \(volume.name); "
+                "cannot evacuate or remove device \(entry.name): it has a brick of volume "
+                    + "\(volume.name) that is missing from the restored cluster configuration; "
                     + "first run glustercli volume attach \(volume.name)"
             )
         }

@@ -13,9 +13,9 @@ struct GeoFailbackCommand: AsyncParsableCommand {
             Example:
               glustercli geo-replication failback copy h1::gv0
             Run this command at the secondary site. Specify the local volume first, then the \
-            original primary volume. Clients can write to the local volume while most changes are \
-            copied. The volume then becomes read-only, and is the secondary again once the \
-            remaining changes have been copied.
+            original primary volume. Clients can write to the local volume until most changes \
+            have been copied. The volume is then made read-only. After the remaining changes are \
+            copied, it becomes the secondary again.
             If the command is interrupted, run it again to resume.
             """)
     @OptionGroup var common: CommonOptions

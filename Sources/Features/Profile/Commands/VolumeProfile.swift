@@ -15,8 +15,8 @@ struct VolumeProfile: AsyncParsableCommand {
             Actions:
               start              start profiling, which adds a small overhead
               info               show both cumulative and incremental statistics
-              info incremental   show statistics since the last info, and reset them
-                                 unless you add peek
+              info incremental   show statistics since the last "info", and reset them
+                                 (append "peek" to skip the reset)
               info cumulative    show statistics since the bricks started
               info clear         reset the statistics
               stop               stop profiling

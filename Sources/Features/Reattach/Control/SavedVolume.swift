@@ -191,8 +191,8 @@ struct SavedVolume: Sendable {
         let next =
             running.isEmpty
             ? "Add the node back to the cluster first"
-            : "To keep that brick, run glustercli volume abandon \(newest.name), which "
-                + "instead discards the bricks that were added after the store was backed up"
+            : "To keep that brick, run glustercli volume abandon \(newest.name) instead. That "
+                + "command discards the bricks that were added after the store was backed up"
         throw GD2Error(
             .conflict,
             "cannot attach volume \(newest.name): \(loss). \(next). To attach anyway, pass "

@@ -10,7 +10,8 @@ struct SnapshotCreateCommand: AsyncParsableCommand {
             Example:
               glustercli snapshot create before-upgrade gv0 --description "Before GlusterFS 11"
               glustercli snapshot create nightly gv0 --timestamp --keep 7
-            Clients can keep writing. Synchronous operations such as fsync pause briefly.
+            Clients can keep writing while the snapshot is taken. Synchronous operations such as \
+            fsync pause briefly.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

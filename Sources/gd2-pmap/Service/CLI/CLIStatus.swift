@@ -35,7 +35,7 @@ struct CLIStatus {
             throw CLIFailure(
                 "cannot get the status of volume \(volume.name): "
                     + "no reachable node has the requested bricks or daemons; "
-                    + "run glustercli doctor on a node")
+                    + "run glustercli doctor on any cluster node")
         }
         var values = tasks
         values["volname"] = "\(volume.name)"

@@ -46,7 +46,7 @@ enum PeerText {
     /// Describes the volumes that were changed while the node was unreachable.
     private static func fences(_ peer: PeerInfo) -> [String] {
         (peer.fences ?? []).map { fence in
-            "fenced because this node was unreachable when \(fence.by) changed volume "
+            "fenced because the node was unreachable when \(fence.by) changed volume "
                 + "\(fence.volume) at \(fence.since) (job \(fence.job)). The node must not serve "
                 + "the volume until it has received the change. Before you start the node, make "
                 + "sure that it can reach the other nodes"

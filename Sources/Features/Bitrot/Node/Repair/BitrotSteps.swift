@@ -67,7 +67,7 @@ struct RecreateCorrupted: StepAction {
         guard try await onDisk({ () throws(GD2Error) in expected.isOnBricks }) else {
             throw GD2Error(
                 .unavailable,
-                "GlusterFS did not recreate the corrupted file from the healthy bricks; "
+                "GlusterFS did not rebuild the file from the healthy bricks; "
                     + "see repair-mount-\(volume.name).log")
         }
     }

@@ -35,8 +35,8 @@ struct SessionBacklog {
         let arguments = "\(volume.name) \(session.remote.shellWord)"
         var finding = FeatureFinding(
             code: "GEO_REPLICATION_BEHIND", isError: false, volume: volume.name,
-            why: "changes have been waiting for \(Int64(now - oldest).durationText) to be copied "
-                + "to \(session.remote)",
+            why: "geo-replication to \(session.remote) is \(Int64(now - oldest).durationText) "
+                + "behind",
             next: "check whether the session is catching up; "
                 + "if not, check the network and increase the sync-jobs option",
             command: "glustercli geo-replication status \(volume.name)")

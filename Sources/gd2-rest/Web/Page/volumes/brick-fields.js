@@ -39,7 +39,7 @@ export const fenceField = {
   label: "Unreachable nodes to fence",
   isOptional: true,
   isAdvanced: true,
-  hint: "--fence: continues without these nodes. Make sure that they are powered off or that no client can reach them",
+  hint: "--fence: makes the change without these nodes. Make sure that they are powered off or that no client can reach them",
 };
 
 export const discardField = {

@@ -38,7 +38,7 @@ export async function grow(name) {
         label: "New number of sets (distribute count)",
         isOptional: true,
         when: isBySize,
-        hint: `Currently ${sets}. Increase it to add bricks instead of enlarging the existing ones.`,
+        hint: `The volume has ${count(sets, "set")}. A higher number adds bricks instead of enlarging existing ones.`,
       },
       bricksField(`One NODE:/PATH per line, in multiples of ${count(setSize, "brick")}.`, isFromBricks),
       ...flagFields(isFromBricks),

@@ -89,14 +89,14 @@ function create(name) {
         name: "remote",
         label: "Secondary volume",
         placeholder: "far1::copy",
-        hint: "HOST::VOLUME. The secondary volume must be started and empty.",
+        hint: "Enter HOST::VOLUME. The secondary volume must be started and empty.",
       },
       {
         name: "force",
         label: "Allow a secondary volume that is not empty",
         type: "check",
         isAdvanced: true,
-        hint: "--force: also skips the free space check and replaces an existing session",
+        hint: "Like --force, this also skips the free space check and replaces any existing session.",
       },
     ],
     request: ({ remote, force }) => {
