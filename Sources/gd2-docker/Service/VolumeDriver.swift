@@ -106,7 +106,9 @@ struct VolumeDriver: Sendable {
     func source(_ volume: KnownVolume) throws -> MountSource {
         guard let handle = ClaimHandle(volume.handle) else {
             throw ClaimError(
-                .refused, "the plugin's state directory has an invalid volume ID: \(volume.handle)")
+                .refused,
+                "the plugin's state directory contains an invalid volume ID: "
+                    + "\(volume.handle)")
         }
         let shared = volume.isExisting ? [] : try MountSource.servers(configuration.servers)
         return MountSource(handle, servers: shared + volume.servers)

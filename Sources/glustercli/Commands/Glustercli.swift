@@ -13,7 +13,7 @@ package struct Glustercli: AsyncParsableCommand {
               glustercli volume start gv0
               mount -t glusterfs h1:/gv0 /mnt
             Environment: GLUSTERCLI_ENDPOINT sets the default for --endpoint. GD2_AUTH_SECRET \
-            holds the signing secret, as an alternative to --secret-file.
+            holds the secret used to sign requests, as an alternative to --secret-file.
             \(ExitStatus.summary)
             """,
         version: suiteVersion,

@@ -22,7 +22,7 @@ struct BackupCommand: AsyncParsableCommand {
         ])
 
     static func storePrompt(_ target: String?) -> String {
-        "Back up the configuration store to \(target ?? "its target")? "
+        "Back up the configuration store to \(target ?? "the backup target")? "
             + "The backup contains the cluster's secrets, "
             + "so anyone with access to the repository and its password can take over the cluster."
     }
@@ -31,7 +31,7 @@ struct BackupCommand: AsyncParsableCommand {
 /// A volume, or the store.
 struct BackupSubject: ParsableArguments {
     @Argument(help: "The volume's name.", completion: .volumes) var volume: String?
-    @Flag(help: "Select the configuration store instead of a volume.") var store = false
+    @Flag(help: "Operate on the configuration store instead of a volume.") var store = false
 
     var text: String { volume.map { "volume \($0)" } ?? "the store" }
 
@@ -144,10 +144,10 @@ struct BackupPrune: AsyncParsableCommand {
         commandName: "prune", abstract: "Delete expired backups and free their space now.",
         discussion: """
             Example: glustercli backup prune offsite
-            A backup expires when the --keep flags of its schedule no longer cover it. Even \
-            without this command, expired backups are deleted after each backup, and their space \
-            is freed daily. Backups of other clusters, and of volumes without a schedule, never \
-            expire.
+            A backup expires when it falls outside its schedule's retention policy (the --keep \
+            flags). Even without this command, expired backups are deleted after each backup, \
+            and their space is freed daily. Backups of other clusters, and of volumes without a \
+            schedule, never expire.
             """)
 
     @OptionGroup var common: CommonOptions

@@ -19,8 +19,8 @@ struct AdoptBricks: StepAction {
         guard isKept || !GlusterdProcess.isRunning() else {
             throw GD2Error(
                 .conflict,
-                "glusterd is running on \(host); stop it with systemctl disable --now glusterd, "
-                    + "which also stops its bricks")
+                "glusterd is running on \(host); to stop glusterd and its bricks, run systemctl "
+                    + "disable --now glusterd")
         }
         for brick in step.arguments.bricks {
             try Self.check(brick.path, of: step.arguments.volume, on: host)

@@ -143,12 +143,12 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
     ) -> String? {
         if group.isEmpty { return "option group \(cache) does not exist in this cluster" }
         if options["features.shard"] == "on" {
-            return "the \(cache) group has not been benchmarked on sharded volumes"
+            return "the \(cache) option group has not been benchmarked on sharded volumes"
         }
         guard !disabled.isEmpty else { return nil }
-        return "the \(cache) group would enable \(disabled.joined(separator: " and ")), "
-            + "which you have disabled on this volume; "
-            + "applications may rely on the current settings"
+        return "the \(cache) option group would enable \(disabled.joined(separator: " and ")), "
+            + "which you have disabled on this volume; applications may rely on the current "
+            + "settings"
     }
 
     private mutating func suggestCache(
@@ -161,12 +161,12 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
             undo = "glustercli volume set \(volume) profile.\(Self.cache) off"
         }
         reasons.append(
-            "in gd2's benchmark, the \(Self.cache) group cut requests to the bricks by 8% "
+            "in gd2's benchmark, the \(Self.cache) option group cut requests to the bricks by 8% "
                 + "on a small-file workload, and from 618 to 3 when running stat on the same 200 "
                 + "files again")
         caveats += [
-            "the \(Self.cache) group helps only if clients access the same files again "
-                + "within 10 min, which profiling does not measure",
+            "the \(Self.cache) group helps only if clients access the same files again within 10 "
+                + "min; profiling does not measure repeated access",
             "do not apply the \(Self.cache) group if clients must see each other's changes "
                 + "immediately: after some changes, such as a rename that replaces a hard-linked "
                 + "file, clients can see stale data for up to 10 min",

@@ -35,12 +35,12 @@ struct VolumeAttach: AsyncParsableCommand {
 struct VolumeAbandon: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "abandon",
-        abstract: "Discard a volume's bricks that are missing from a restored store (etcd) backup.",
+        abstract: "After restoring the store (etcd), discard bricks added since the backup.",
         discussion: """
             Example: glustercli volume abandon gv0 --discard-data
             Use this command after you restore the store (the cluster configuration) from a \
             backup. Bricks that were added to the volume after the backup are discarded. If the \
-            whole volume is not in the backup, it is treated as deleted. Discarded bricks go \
+            volume itself is not in the backup, it is treated as deleted. Discarded bricks go \
             to the trash if gd2 created them; otherwise, their files stay on disk.
             """)
     @OptionGroup var common: CommonOptions

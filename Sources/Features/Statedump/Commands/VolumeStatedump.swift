@@ -22,7 +22,7 @@ struct VolumeStatedump: AsyncParsableCommand {
     @Argument(
         help:
             """
-            Sections to dump: mem, iobuf, callpool, priv, fd, inode or history. Specify quotad \
+            Sections to dump: mem, iobuf, callpool, priv, fd, inode or history. Specify "quotad" \
             to dump the quota daemon.
             """
     )

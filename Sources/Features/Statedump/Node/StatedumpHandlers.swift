@@ -61,7 +61,9 @@ enum StatedumpHandlers {
         }
         target = overridingPath(in: directory) ?? target
         guard directoryEntries(target) != nil else {
-            info.message = "\(target) is not a directory; create it or reset server.statedump-path"
+            info.message =
+                "\(target) is not a directory; create the directory, or reset the "
+                + "volume option server.statedump-path"
             return info
         }
         let optionsFile = "\(directory)/glusterdump.\(process.pid).options"

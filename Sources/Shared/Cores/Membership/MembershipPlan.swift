@@ -179,8 +179,8 @@ public struct MembershipPlan {
         if !isComplete, left.isMultiple(of: 2), left == roster.kept.count {
             return wait(
                 "\(roster.name(member)) must remain an etcd voter for now: only \(left) voters "
-                    + "would be left, and \(absent). gd2 is waiting until another node can "
-                    + "become a voter, or the unreachable nodes have been down for "
+                    + "would be left, and \(absent). gd2 will wait until another node can become "
+                    + "a voter, or until the unreachable nodes have been down for "
                     + Roster.text(settings.replaceAfter)
             )
         }

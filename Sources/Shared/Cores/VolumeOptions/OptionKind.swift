@@ -102,11 +102,11 @@ public struct OptionKind: Hashable, Sendable {
         case .sizet: return "a size" + bounds + (inRange(67_108_864) ? ", such as 64MB" : "")
         case .percent: return "a percentage from 0% to 100%"
         case .percentOrSize: return "a percentage or a size such as 10% or 64MB"
-        case .time: return "a duration" + bounds + " (written like 30s, 5min or 2hr)"
+        case .time: return "a duration" + bounds + " (in a format such as 30s, 5min or 2hr)"
         case .path: return "an absolute path without .."
         case .address: return "a host name or address"
         case .addressList, .clientAuthAddress:
-            return "a comma-separated list of addresses without spaces"
+            return "a comma-separated list of addresses (no spaces)"
         case .priorityList: return "a list such as *.log:1,*.db:5"
         case .sizeList: return "a list of sizes"
         case .any, .str, .xlator: return "a string without spaces, quotes, backticks, \\ or #"

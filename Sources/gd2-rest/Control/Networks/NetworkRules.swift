@@ -11,9 +11,9 @@ extension NetworkMap {
         guard !volume.usesIPv6, volume.topology.thinArbiter == nil else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) uses IPv6 or a thin arbiter, so TLS between nodes "
-                    + "(network \"back\") works only if its clients also use TLS; "
-                    + "turn on the volume options client.ssl and server.ssl"
+                "volume \(volume.name) uses IPv6 or a thin arbiter, so TLS between nodes on the "
+                    + "\"back\" network works only if the volume's clients also use TLS; turn on "
+                    + "the volume options client.ssl and server.ssl"
             )
         }
     }

@@ -19,7 +19,8 @@ extension PeerChanges {
         guard isPlain, (1...253).contains(name.utf8.count), PeerID(name) == nil else {
             throw GD2Error(
                 .invalid,
-                "invalid node name \"\(name)\": use 1 to 253 letters, digits, dots, - and _")
+                "invalid node name \"\(name)\": use 1 to 253 letters, digits, dots, hyphens or "
+                    + "underscores")
         }
         guard !reservedNames.contains(name) else {
             throw GD2Error(.invalid, "the name \(name) is reserved; choose a different name")

@@ -88,7 +88,7 @@ struct EndpointTLS: Sendable {
             let why = failures.first.map { "\($0.policyFailureReason)" }
             refused(
                 "server certificate rejected: "
-                    + (why ?? "not signed by a CA in etcd-ca"))
+                    + (why ?? "not signed by a CA in the etcd-ca file"))
             return false
         }
         guard !chain.isEmpty else {

@@ -10,8 +10,8 @@ struct CertificateRotateCA: AsyncParsableCommand {
               glustercli certificate rotate-ca
               glustercli certificate create client1
               glustercli certificate rotate-ca --finish
-            The old and new CAs are both trusted until you run the command with --finish. Before \
-            that, install a new certificate on each client. Volumes can stay mounted.
+            The old and new CAs are both trusted until you run the command with --finish. Install \
+            a new certificate on each client before you use --finish. Volumes can stay mounted.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -36,7 +36,7 @@ struct CertificateRotateCA: AsyncParsableCommand {
     }
 
     private static let next = """
-        The old and new CAs are now both trusted. For each client in glustercli certificate \
+        The old and new CAs are now both trusted. For each client shown by glustercli certificate \
         list, run:
           glustercli certificate create NAME
         When every client has its new certificate, run:

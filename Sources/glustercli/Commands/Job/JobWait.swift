@@ -8,8 +8,8 @@ struct JobWait: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli job wait 3f1c0f0e-5d57-4f0e-9d0a-0f3c5d8e7a11 --timeout 600
-            The exit status is the one that the original command would have returned without \
-            --async. If --timeout expires, the status is 7 and the job keeps running.
+            This command exits with the status that the original command would have returned \
+            without --async. If --timeout expires, the status is 7 and the job keeps running.
             """)
     @OptionGroup var common: CommonOptions
     @Argument(help: "The job's id.", completion: .names(in: API.jobList(), field: "id"))

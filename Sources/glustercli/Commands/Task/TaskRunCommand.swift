@@ -9,8 +9,8 @@ struct TaskRunCommand: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli task run device-mounts --node h2
-            The task handles pending work only. Work that is scheduled for later does not start \
-            early.
+            The task only does work that is already due. Work that is scheduled for later does \
+            not start early.
             The exit status is 1 if the task fails. It is 7 if the task is paused, stuck or still \
             running, or if a node is unreachable.
             """)

@@ -129,7 +129,7 @@ enum DeviceTags {
             throw GD2Error(
                 .invalid,
                 "invalid tags: expected at most \(countMax) tags, each with 1 to 64 letters, "
-                    + "digits or the characters -_.="
+                    + "digits, hyphens, underscores, dots or equals signs"
             )
         }
         return Set(tags.map { $0.lowercased() }).sorted()

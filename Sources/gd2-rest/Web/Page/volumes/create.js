@@ -52,7 +52,7 @@ export async function createVolume() {
       },
       { name: "tags", label: "Device tags", isOptional: true, isAdvanced: true, when: isBySize },
       bricksField(
-        "One NODE:/PATH per line. Consecutive bricks form a replica or disperse set. List each set's arbiter last.",
+        "One NODE:/PATH per line. Consecutive bricks form a replica or disperse set. List any arbiter last in its set.",
         isFromBricks,
       ),
       ...flagFields(isFromBricks),

@@ -60,7 +60,7 @@ export function picture(volume, peers) {
     shown.length < sets.length &&
       h(
         "footer",
-        `Showing ${SETS_SHOWN} of ${number(sets.length)} sets, unhealthy ones first`,
+        `Showing ${SETS_SHOWN} of ${number(sets.length)} brick sets, unhealthy ones first`,
         h("button", { type: "button", onclick: () => (expandedVolume = volume.id) }, "Show all"),
       ),
   ];

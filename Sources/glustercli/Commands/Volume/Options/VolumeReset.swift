@@ -9,8 +9,8 @@ struct VolumeReset: AsyncParsableCommand {
             Example:
               glustercli volume reset gv0 performance.cache-size
               glustercli volume reset gv0
-            If you name no option, the command resets all options except protected ones, such as \
-            features.shard. To reset those too, add force.
+            If you do not specify an option, the command resets all options except protected \
+            ones, such as features.shard. To reset those too, add "force".
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

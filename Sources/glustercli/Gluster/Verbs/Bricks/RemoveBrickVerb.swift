@@ -76,8 +76,8 @@ extension GlusterVerb {
             guard try await current() != nil else {
                 let brick = given.arguments.first { $0.contains(":/") } ?? ""
                 throw Refusal(
-                    "Brick \(brick) is not decommissioned. Use start to migrate its files, or "
-                        + "force to remove it without migrating them")
+                    "Brick \(brick) is not decommissioned. Use \"start\" to migrate its files, "
+                        + "or \"force\" to remove it without migrating them")
             }
             try await run()
             text +=
