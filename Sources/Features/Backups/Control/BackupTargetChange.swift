@@ -59,8 +59,8 @@ struct BackupTargetChange {
             if isNew { describe(report, on: first, isDryRun: isDryRun) }
             if target.hostKeys == nil, let fingerprint = report.fingerprint {
                 notes.append(
-                    "the server's SSH host key is \(fingerprint); "
-                        + "check on the server that this fingerprint is correct")
+                    "the server's SSH host key fingerprint is \(fingerprint); "
+                        + "verify this fingerprint on the server")
             }
             guard let repository = report.repository else { return }
             guard isNew || repository == target.repository else { throw other(on: first) }
@@ -99,7 +99,7 @@ struct BackupTargetChange {
     private func other(on node: PeerID) -> GD2Error {
         GD2Error(
             .conflict,
-            "\(core.peerName(node)) found a different repository at \(target.url) than expected; "
+            "\(core.peerName(node)) found an unexpected repository at \(target.url); "
                 + "all nodes that use this backup target must see the same repository")
     }
 
@@ -108,7 +108,7 @@ struct BackupTargetChange {
         notes.append(
             report.isNew == true
                 ? "\(target.url) had no backups, so a new repository \(verb) created"
-                : "\(target.url) already has a repository; see "
+                : "\(target.url) already has a repository; to list its backups, run "
                     + "glustercli backup list \(target.name)"
         )
         if let volume = report.volume {
@@ -122,8 +122,8 @@ struct BackupTargetChange {
                     + "to let other nodes use it too, list them with --nodes")
         }
         notes.append(
-            "KEEP A COPY OF THE PASSWORD OUTSIDE THIS CLUSTER. gd2 never displays the password, "
-                + "and you cannot restore any backup without it if the cluster is lost")
+            "KEEP A COPY OF THE PASSWORD OUTSIDE THIS CLUSTER. gd2 never displays the password. "
+                + "If you lose the cluster, you cannot restore any backup without that copy")
     }
 
     private func requireCapacity(in records: BackupRecords) throws(GD2Error) {
@@ -135,7 +135,8 @@ struct BackupTargetChange {
             $0.url == target.url && $0.repository == target.repository
         }
         if let twin {
-            throw GD2Error(.conflict, "\(refusal): target \(twin.name) has the same repository")
+            throw GD2Error(
+                .conflict, "\(refusal): target \(twin.name) already uses the same repository")
         }
         guard records.targets.count < BackupLimits.targets else {
             throw GD2Error(.conflict, "\(refusal): the limit is \(BackupLimits.targets) targets")
@@ -172,8 +173,8 @@ struct BackupTargetChange {
         let secrets = target.secrets
         try require(
             secrets.password?.isEmpty == false,
-            "the credentials file needs a line RESTIC_PASSWORD=..., with a password that you "
-                + "choose to encrypt the backups")
+            "the credentials file must contain the line RESTIC_PASSWORD=..., which sets "
+                + "the password that encrypts the backups")
         try require(
             location.kind != .s3
                 || secrets.accessKeyID?.isEmpty == false

@@ -86,7 +86,7 @@ enum BrickDetailHandlers {
             throw GD2Error(
                 .invalid,
                 "\(request.kind) does not report \(request.part.rawValue) details; "
-                    + "use a statedump instead")
+                    + "use glustercli volume statedump instead")
         }
         let values = try await node.callDaemon(
             request.kind, of: volume, operation: brickStatus, name: "",

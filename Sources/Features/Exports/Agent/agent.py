@@ -261,7 +261,7 @@ class Agent:
             (timers["outdated"].seconds(state == "outdated") > GRACE_SECONDS,
              "this node has not received the latest gateway configuration"),
             (timers["outranked"].seconds(is_outranked) > GRACE_SECONDS,
-             "some exports have failed on this node, and another node can serve all of them"),
+             "some exports have failed on this node, and another node can serve every export"),
         ):
             if is_met:
                 raise host.Failure(reason)

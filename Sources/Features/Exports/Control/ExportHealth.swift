@@ -84,8 +84,8 @@ enum ExportHealth {
                 code: "FAILOVER_SLOW", isError: false, volume: volume.name,
                 why: "the volume's TCP timeouts are too long, "
                     + "so NFS and SMB clients can stall when a node fails",
-                next: "shorten the timeouts with this command; to apply them, "
-                    + "move each gateway to another node (glustercli gateway move)",
+                next: "shorten the timeouts, then apply the change by moving each gateway to "
+                    + "another node (glustercli gateway move). To shorten the timeouts, run",
                 command: "glustercli volume set \(volume.name) " + pairs.joined(separator: " "))
         ]
     }

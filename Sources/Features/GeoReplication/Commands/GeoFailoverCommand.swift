@@ -10,8 +10,9 @@ struct GeoFailoverCommand: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli geo-replication failover gv0-dr
-            Run this at the secondary site. The primary site can then no longer write to the \
-            volume. New changes are tracked, so that a failback can copy them to the primary site.
+            Run this at the secondary site. After the failover, the primary site can no longer \
+            write to the volume. New changes are tracked so that a failback can copy them \
+            to the primary site.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

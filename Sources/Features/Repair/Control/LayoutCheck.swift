@@ -76,8 +76,9 @@ struct LayoutCheck: Sendable {
         return FeatureFinding(
             code: "SINGLE_POINT_OF_FAILURE", isError: false, volume: volume,
             why: "a failure of \(kind) \(name) would make the volume unavailable, "
-                + "because too many bricks of the same replica or disperse set are on that \(kind)",
-            next: "move some bricks to other \(kind)s with glustercli volume replace-brick; "
+                + "because that \(kind) holds too many bricks of the same replica or disperse set",
+            next: "move some of that set's bricks to other \(kind)s with "
+                + "glustercli volume replace-brick; "
                 + "to see what a failure of \(kind) \(name) would affect, run",
             command: "glustercli what-if \(kind) \(name.shellWord)")
     }

@@ -42,7 +42,7 @@ enum BarrierRoutes {
             try core.requireAll(
                 answers,
                 or:
-                    "the barrier on volume \(volume.name) "
+                    "the write barrier on volume \(volume.name) "
                     + "\(isUp ? "could not be enabled" : "did not stay enabled on all bricks")"
             )
         } catch {

@@ -279,8 +279,8 @@ struct OptionChanges: Sendable {
             guard let known = mirror.view.values[key] else {
                 throw GD2Error(
                     .unavailable,
-                    "the cluster options have not been loaded from the store yet; see systemctl "
-                        + "status gd2-store"
+                    "the cluster options have not been loaded from the store (etcd) yet; "
+                        + "see systemctl status gd2-store"
                 )
             }
             var stored = try RecordCoding.decode(StoredOptions.self, from: known.value)

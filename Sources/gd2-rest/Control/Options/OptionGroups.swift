@@ -96,7 +96,8 @@ struct OptionGroups: Sendable {
                 .conflict, "cannot create group \(info.name): a built-in group has that name")
         }
         guard !info.options.isEmpty, info.options.count <= Limits.optionsAtOnce else {
-            throw GD2Error(.invalid, "a group must have 1 to \(Limits.optionsAtOnce) options")
+            throw GD2Error(
+                .invalid, "an option group must have 1 to \(Limits.optionsAtOnce) options")
         }
         try tables.owned.refuse(info.options.map(\.name), of: "NAME", tables.current)
         var options: [String: String] = [:]
@@ -146,7 +147,7 @@ struct OptionGroups: Sendable {
     }
 
     private func unknown(_ name: String) -> GD2Error {
-        GD2Error(.notFound, "group \(name) does not exist; see glustercli volume group list")
+        GD2Error(.notFound, "option group \(name) does not exist; see glustercli volume group list")
     }
 
     func isOption(_ name: String) -> Bool {

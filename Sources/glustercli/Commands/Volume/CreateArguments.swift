@@ -99,7 +99,7 @@ package struct CreateArguments: Hashable, Sendable {
                     throw GD2Error(
                         .invalid,
                         "replica count must be between 2 and \(SubvolumeLayout.copiesMax); omit "
-                            + "replica for a volume without replication")
+                            + "\"replica\" to create a volume without replication")
                 }
                 return .replicate(copies: replica, arbiter: false)
             }

@@ -6,8 +6,8 @@ extension GlusterVerb {
     static let optionVerbs = [
         GlusterVerb(
             name: "volume set", usage: "<VOLNAME> <KEY> <VALUE>",
-            summary: "set options; use group as <KEY> to apply an option group, or run volume set "
-                + "help to list the options",
+            summary: "set options; use \"group\" as <KEY> to apply an option group, or run "
+                + "\"volume set help\" to list the options",
             least: 1, title: "volume set", namesVolume: false,
             operation: ("volSet", "Set volume unsuccessful")
         ) { arguments, cluster in
@@ -47,7 +47,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "volume get", usage: "<VOLNAME|all> <key|all>",
-            summary: "show a volume's options, or the cluster's if <VOLNAME> is all",
+            summary: "show a volume's options, or the cluster options if <VOLNAME> is \"all\"",
             least: 2, most: 2, title: "volume get option", namesVolume: false,
             operation: ("volGetopts", nil), outputsErrorLine: true, failsUnderXML: true
         ) { arguments, cluster in
@@ -61,7 +61,7 @@ extension GlusterVerb {
             // Scripts that skip a fixed number of lines expect glusterd's warning here.
             let isIndirect = arguments[0] != "all" && GlusterOptions.isGlobal(arguments[1])
             let warning =
-                isIndirect ? "Warning: this option is cluster-wide; use volume get all\n" : ""
+                isIndirect ? "Warning: this option is cluster-wide; use \"volume get all\"\n" : ""
             let rows = [("Option", "Value"), ("------", "-----")] + pairs
             let lines = rows.map { "\($0.0.padded(40)) \($0.1.padded(39))\n" }
             let elements = pairs.map { XML("Opt", [XML("Option", $0.0), XML("Value", $0.1)]) }

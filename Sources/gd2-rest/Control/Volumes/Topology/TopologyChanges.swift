@@ -96,8 +96,8 @@ struct TopologyChanges: Sendable {
             guard let lease = view.values[key] else {
                 throw GD2Error(
                     .conflict,
-                    "\(holder.name) has just lost its connection to the store; try again, or see "
-                        + "glustercli peer status"
+                    "\(holder.name) has just lost its connection to the store (etcd); "
+                        + "try again, or see glustercli peer status"
                 )
             }
             return Compare.createRevision(key: key, equals: lease.createRevision)

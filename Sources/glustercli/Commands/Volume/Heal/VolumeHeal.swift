@@ -10,8 +10,8 @@ struct VolumeHeal: AsyncParsableCommand {
             Example:
               glustercli volume heal gv0 info summary
               glustercli volume heal gv0
-            The self-heal daemons repair files automatically. Without an action, this command \
-            starts healing all pending entries now.
+            The self-heal daemons repair files automatically. If you specify no action, this \
+            command starts healing all pending entries now.
             Actions:
               info           list each brick's files and directories that need healing
               info summary   count each brick's pending entries
@@ -26,7 +26,7 @@ struct VolumeHeal: AsyncParsableCommand {
               split-brain source-brick HOST:BRICK [FILE]
                              keep this brick's replica of FILE; if you omit FILE, do so
                              for all files in split brain
-              full           scan the whole volume, for example after a disk lost files
+              full           scan the whole volume, for example after data loss on a disk
               enable, disable
                              enable or disable the self-heal daemons
               granular-entry-heal enable, disable
