@@ -37,12 +37,12 @@ public struct RESTConfiguration: DaemonConfiguration {
             "Unix group whose members have full access through rest-socket. Root and the user "
             + "that runs gd2-rest always have full access.",
         "convergence-seconds":
-            "Seconds (1 to 600) to wait for the bricks when starting or stopping a volume. "
-            + "A command waits 60 seconds at most; after that, the operation continues as "
+            "Seconds (1 to 600) that gd2 waits for the bricks when starting or stopping a volume. "
+            + "The command itself returns within 60 seconds; a longer operation continues as "
             + "a background job (see glustercli job list).",
         "tls-certificate":
             "PEM file with the HTTPS certificate. Requires tls-key. If empty, gd2-rest generates "
-            + "a certificate. The file is read again on reload.",
+            + "a certificate. To reread the file, reload gd2-rest.",
         "tls-key": "PEM file with the private key for tls-certificate.",
         "tls-client-ca":
             "PEM file with the CA for HTTPS client certificates. A certificate's common name "

@@ -72,7 +72,9 @@ extension BackupRecords {
         let used = plans.values.filter { $0.volume == volume?.id }.map(\.target)
         let names = (used.isEmpty ? Array(targets.keys) : used).sorted()
         guard !names.isEmpty else {
-            throw GD2Error(.conflict, "there is no backup target; run glustercli backup target add")
+            throw GD2Error(
+                .conflict,
+                "no backup target is configured; add one with glustercli backup target add")
         }
         guard names.count == 1, volume != nil || !used.isEmpty else {
             throw GD2Error(

@@ -65,7 +65,7 @@ struct BackupWorkers {
             (directories.contains { exists($0 + "/restic") } ? [] : ["restic"])
             + (exists(python) ? [] : ["python3"])
         guard let package = missing.first else { return }
-        throw GD2Error(.dependency, "\(package) is not installed; install the package \(package)")
+        throw GD2Error(.dependency, "\(package) is not installed; backups require this package")
     }
 
     func call(_ spec: BackupSpec) async throws(GD2Error) -> BackupReport {

@@ -36,7 +36,7 @@ enum BlockHosting {
                 throw GD2Error(
                     .conflict,
                     "not enough space in volume \(volume.name) (\(ByteSize.text(freeBytes)) "
-                        + "available); see glustercli volume grow --help"
+                        + "available); to add capacity, see glustercli volume grow --help"
                 )
             }
             return .existing(volume)

@@ -10,8 +10,8 @@ struct VolumeGrow: AsyncParsableCommand {
               glustercli volume grow gv1 50G
               glustercli volume grow gv1 100G --distribute 2
             The bricks are resized online. If --distribute is higher than the current number of \
-            replica or disperse sets, new bricks are added instead; run glustercli volume \
-            rebalance afterward. This command cannot shrink a volume.
+            replica or disperse sets, new bricks are added instead. In that case, run \
+            glustercli volume rebalance afterward. This command cannot shrink a volume.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions

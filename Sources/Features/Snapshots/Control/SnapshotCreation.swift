@@ -156,8 +156,8 @@ struct SnapshotCreation {
         } catch {
             throw GD2Error(
                 error.code,
-                "snapshot \(name) was created, but activating it or auto-deleting an older "
-                    + "snapshot failed: \(error.message)")
+                "snapshot \(name) was created, but a later step failed (auto-deleting an older "
+                    + "snapshot or activating the new one): \(error.message)")
         }
     }
 

@@ -38,7 +38,7 @@ public struct DaemonOptions: ParsableArguments {
     public static func discussion(of program: String, example: String) -> String {
         """
         Example: \(example)
-        Settings: \(program) --show-config, and gd2.toml(5).
+        Settings: run \(program) --show-config, or see gd2.toml(5).
         Exit status: 0 clean shutdown, 1 failure, 64 usage error, 78 configuration error.
         """
     }

@@ -48,7 +48,8 @@ struct VolfileProblems: Sendable {
                 "fix the reported error or undo the last option change. If the problem persists, "
                     + "\(restart). To list the modified options, run"
             case .needsRestart: "\(restart); to list the modified options, run"
-            case .unconfirmed: "check gd2-pmap and the affected process on \(problem.node)"
+            case .unconfirmed:
+                "check that gd2-pmap and the affected process are responding on \(problem.node)"
             }
         let command =
             problem.kind == .unconfirmed

@@ -64,15 +64,15 @@ struct MemberReports: Sendable {
         if let member = stored.first(where: { $0.id == leader }) {
             let reported = polled[member.peer].map(\.message) ?? ""
             why =
-                "the etcd leader, \(peers.name(of: member.peer)), has not reported them"
-                + (reported.isEmpty ? " (it was just elected; try again)" : " (\(reported))")
+                "the etcd leader, \(peers.name(of: member.peer)), has not reported its plan"
+                + (reported.isEmpty ? " (newly elected; try again)" : " (\(reported))")
         } else {
             why = "there is no reachable etcd leader (see glustercli peer status)"
         }
         missing.append(
-            "plan: cannot list the planned voter changes, because \(why). The target number of "
-                + "voters is based on the settings of \(peers.name(of: peers.own)), not the "
-                + "leader's"
+            "plan: cannot list the planned voter changes, because \(why). "
+                + "The target number of etcd voters is based on the settings of "
+                + "\(peers.name(of: peers.own)) rather than those of the leader"
         )
         return missing
     }
