@@ -11,8 +11,8 @@ struct DoctorCommand: AsyncParsableCommand {
               glustercli doctor
               glustercli doctor -o json
             docs/operators/doctor.md explains each problem code in the output.
-            Exit status: 0 no problems, 1 warnings or errors. For other exit statuses, see \
-            glustercli --help.
+            Exit status: 0 if no problems are found, 1 if there are warnings or errors. For other \
+            exit statuses, see glustercli --help.
             """)
     @OptionGroup var common: CommonOptions
 

@@ -23,8 +23,8 @@ struct HistoryCommand: AsyncParsableCommand {
     var result: String?
     @Option(
         help: ArgumentHelp(
-            "Show only changes newer than a duration (such as 30m, 12h or 7d) "
-                + "or a date (such as 2026-01-31)."))
+            "Show only changes from a recent period (such as 30m, 12h or 7d) or since a date "
+                + "(such as 2026-01-31)."))
     var since: String?
     @Option(help: "Number of recent changes to show, or 0 for all.") var limit = 100
 

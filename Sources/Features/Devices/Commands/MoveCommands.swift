@@ -78,7 +78,7 @@ struct FailedOption: ParsableArguments {
 
 struct DeviceEvacuate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "evacuate", abstract: "Move all bricks off a device, or off a node's devices.",
+        commandName: "evacuate", abstract: "Move all bricks off one or all of a node's devices.",
         discussion: """
             Example:
               glustercli device evacuate h1 /dev/sdb
@@ -86,7 +86,7 @@ struct DeviceEvacuate: AsyncParsableCommand {
             The devices are disabled, and each brick is replaced with a new brick that heals from \
             the other bricks of its replica or disperse set. In a distribute volume, the files are \
             migrated instead. The moves continue if this command exits; see glustercli device \
-            moves. If the node is down, add --fence NODE to proceed without it.
+            moves. If the node is down, add --fence NODE to proceed without that node.
             """, aliases: ["drain"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -163,7 +163,8 @@ struct DeviceReplace: AsyncParsableCommand {
     @OptionGroup var disk: FailedOption
     @Option(
         help: ArgumentHelp(
-            "Erase the new disk first. To confirm, pass its path again.", valueName: "disk"))
+            "Erase the new disk first. To confirm, repeat its path as this option's value.",
+            valueName: "disk"))
     var wipe: String?
 
     func run() async throws {
@@ -229,7 +230,7 @@ struct DeviceMoves: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Flag(help: "Cancel pending moves. Partly evacuated devices stay disabled for new bricks.")
+    @Flag(help: "Cancel pending moves. Partly evacuated devices remain disabled.")
     var stop = false
 
     func run() async throws {

@@ -46,8 +46,8 @@ struct GatewayCreate: AsyncParsableCommand {
         commandName: "create", abstract: "Create a gateway.",
         discussion: """
             Example: glustercli gateway create office --address 192.168.7.50/24 --nodes h1,h2,h3
-            The first gateway also enables the shared storage volume (gluster_shared_storage), \
-            which requires at least three nodes in the cluster.
+            Creating the first gateway also enables the shared storage volume \
+            (gluster_shared_storage), which requires at least three nodes in the cluster.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -56,7 +56,9 @@ struct GatewayCreate: AsyncParsableCommand {
         help: "The floating IP address, as ADDRESS/PREFIX. Must be unused and in the nodes' subnet."
     )
     var address: String
-    @Option(help: "Comma-separated nodes that can hold the floating IP.", completion: .peers)
+    @Option(
+        help: "The nodes that can hold the floating IP address, separated by commas.",
+        completion: .peers)
     var nodes: String
 
     func run() async throws {

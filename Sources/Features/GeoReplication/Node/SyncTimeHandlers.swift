@@ -24,7 +24,7 @@ enum SyncTimeHandlers {
                 throw GD2Error(
                     .conflict,
                     "brick \(brick.path) has not finished writing its first changelog "
-                        + "since the failover; try again in 15 s"
+                        + "since the failover; try again in 15 seconds"
                 )
             }
             let value = withUnsafeBytes(of: time) { Array($0) }

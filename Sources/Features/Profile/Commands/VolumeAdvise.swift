@@ -47,8 +47,8 @@ extension TuningAdvice {
         ]
         if let shares {
             lines.append(
-                "I/O mix:  \(shares.smallFiles)% metadata and small files, "
-                    + "\(shares.vmImages)% I/O below 128 KiB, \(shares.largeFiles)% larger I/O")
+                "I/O mix:  \(shares.smallFiles)% metadata and small files, \(shares.vmImages)% "
+                    + "I/O smaller than 128 KiB, \(shares.largeFiles)% larger I/O")
         }
         if !appliedGroups.isEmpty {
             lines.append("Applied:  \(appliedGroups.joined(separator: ", "))")
@@ -79,7 +79,8 @@ extension TuningAdvice {
         case .alreadyApplied: "no changes needed; the recommended option group is already applied"
         case .defaults where appliedGroups.isEmpty: "the defaults are right for this workload"
         case .defaults:
-            "no changes suggested; no option group outperformed the defaults for this workload"
+            "no changes suggested; no option group is expected to outperform the defaults for "
+                + "this workload"
         case .keepOptions: "keep the current options"
         case .tooLittleData: "not enough data; run your usual workload, then try again"
         }

@@ -88,7 +88,8 @@ struct BrickDirectory: Sendable {
             guard flags.createBrickDirectory || flags.force else {
                 throw refusal(
                     .invalid,
-                    "\(text) does not exist; create it, or use --create-brick-dir or force")
+                    "\(text) does not exist; create it, or add --create-brick-dir or \"force\" "
+                        + "to the command")
             }
             return true
         }
@@ -130,9 +131,8 @@ struct BrickDirectory: Sendable {
         else {
             throw refusal(
                 .invalid,
-                "\(text) is a mount point; use a subdirectory so that gd2 can detect "
-                    + "when the disk is not mounted, "
-                    + "or override with --allow-mount-as-brick or force"
+                "\(text) is a mount point; use a subdirectory so that gd2 can detect when the "
+                    + "disk is not mounted, or override with --allow-mount-as-brick or \"force\""
             )
         }
     }
@@ -142,7 +142,7 @@ struct BrickDirectory: Sendable {
         throw refusal(
             .invalid,
             "\(text) is on the root file system; use a separate disk, or override with "
-                + "--allow-root-dir or force"
+                + "--allow-root-dir or \"force\""
         )
     }
 
@@ -161,8 +161,8 @@ struct BrickDirectory: Sendable {
         guard isThere || flags.createBrickDirectory else {
             throw refusal(
                 .invalid,
-                "\(text) does not exist; check that its disk is mounted, "
-                    + "then use --create-brick-dir to create the directory"
+                "\(text) does not exist; check that the brick's disk is mounted, then use "
+                    + "--create-brick-dir to create the directory"
             )
         }
         guard flags.allowRootDirectory || !isOnRoot(isThere ? text : parent) else {
@@ -196,16 +196,16 @@ struct BrickDirectory: Sendable {
                     .conflict,
                     "\(current) is or was part of a volume; remove its \(Self.volumeID) and "
                         + "\(Self.gfid) extended attributes, or override with --reuse-bricks or "
-                        + "force"
+                        + "\"force\""
                 )
             }
             // A removed brick loses its xattrs, but keeps `.glusterfs` as long as it has files.
             if !isOurs, current == text, hasInternals == true {
                 throw refusal(
                     .conflict,
-                    "\(text) contains files from an earlier volume, "
-                        + "which could hide newer files with the same names; "
-                        + "use an empty directory, or override with --reuse-bricks or force"
+                    "\(text) contains files from an earlier volume, which could hide newer files "
+                        + "with the same names; use an empty directory, or override with "
+                        + "--reuse-bricks or \"force\""
                 )
             }
             guard let slash = current.lastIndex(of: "/"), slash != current.startIndex else { break }

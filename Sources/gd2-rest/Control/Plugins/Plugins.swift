@@ -47,7 +47,7 @@ package actor Plugins {
             throw GD2Error(
                 .conflict,
                 "gd2-rest cannot access \(socket(name)); the plugin must listen on this socket, "
-                    + "with mode 0660, before it registers"
+                    + "with mode 0660, before it can be registered"
             )
         }
         if !isDryRun { try save(known.merging([name: description]) { $1 }) }

@@ -25,7 +25,7 @@ extension DoctorInfo {
                 code: "WEBHOOK_FAILING", severity: "warning", kind: "cluster", name: nil,
                 why: "the last delivery failed for \(failing) of \(hooks.count.counted("webhook"))",
                 next: "check that the receiving server is running and, "
-                    + "if the webhook has a secret, that the server uses the same one",
+                    + "if the webhook has a secret, that the server uses the same secret",
                 command: "glustercli events webhook-list"))
     }
 }

@@ -30,7 +30,8 @@ struct WebhookSpec {
         guard parts.user() == nil, parts.password() == nil else {
             throw GD2Error(
                 .invalid,
-                "a webhook URL must not contain a user name or password; use a token instead")
+                "a webhook URL must not contain a user name or password; use a bearer token "
+                    + "instead")
         }
         let token = request.token?.trimmed ?? ""
         guard token.utf8.allSatisfy({ (0x21...0x7e).contains($0) }) else {
@@ -44,7 +45,8 @@ struct WebhookSpec {
         id = String(SHA256.hash(data: Data(known.utf8)).hexadecimal.prefix(32))
         let secret = request.secret ?? ""
         guard EventRequest.key(secret) != nil else {
-            throw GD2Error(.invalid, "invalid webhook secret: expected base64 after whsec_")
+            throw GD2Error(
+                .invalid, "invalid webhook secret: expected base64 after the whsec_ prefix")
         }
         hook = StoredWebhook(
             url: url, token: token.isEmpty ? nil : token, secret: secret.isEmpty ? nil : secret)

@@ -67,7 +67,8 @@ struct AuthorityChanges: Sendable {
             "node is unreachable; start it or, if it is permanently gone, run glustercli peer "
                 + "remove \(pending.name) --force"
         case .unreported:
-            "node has not reported its CA status; check that it runs the same gd2 version"
+            "node has not reported its CA status; check that it runs the same gd2 version as the "
+                + "other nodes"
         case .trust: "node does not trust the new CA yet"
         case .certificate: "node has no certificate from the new CA yet"
         case .keys: "node has not received the new CA keys yet"
@@ -98,7 +99,7 @@ struct AuthorityChanges: Sendable {
         if isRequested || running.map({ $0.phase != .done }) ?? false {
             throw GD2Error(
                 .conflict,
-                "a CA rotation is already in progress; check it with glustercli cluster ca show")
+                "a CA rotation is already in progress; see glustercli cluster ca show")
         }
         let peers = node.peers.peers.count
         let away = controller.queriedPeers.filter { !$0.isReachable }.map(\.name).sorted()

@@ -95,10 +95,10 @@ struct NodeIdentity: Codable, Hashable {
 
     /// The error for a store that is reachable but has lost the cluster's data.
     var emptied: String {
-        "the store no longer contains cluster \(cluster): its data was lost or replaced. gd2 will "
-            + "not read from this store or reinitialize it. Restore the data directory of "
-            + "gd2-etcd, or restore a snapshot (glustercli cluster snapshot list, glustercli "
-            + "cluster snapshot restore NAME)"
+        "the store no longer contains cluster \(cluster): its data was lost or replaced. gd2 "
+            + "will not read from this store or reinitialize it. Restore the data directory of "
+            + "gd2-etcd, or restore a store snapshot with glustercli cluster snapshot restore "
+            + "NAME (see glustercli cluster snapshot list)"
     }
 
     /// Serializes writes to the file.
@@ -150,7 +150,7 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
                 + "(including any store snapshots), then start both services again"
         case .invalidMemberURL(let peer, let url):
             "\(peer) has an invalid etcd peer URL \(url.debugDescription); correct the "
-                + "address or etcd-peer-address setting in gd2-store.toml on that node"
+                + "\"address\" or \"etcd-peer-address\" setting in gd2-store.toml on that node"
         case .noAuthority:
             "cannot issue a certificate: this node does not have the cluster's CA keys; see "
                 + "glustercli cluster ca show"
@@ -164,8 +164,8 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
             "node \(voter) still issues certificates from the old CA; see glustercli cluster "
                 + "ca show"
         case .otherData:
-            "cannot start etcd on this node: its etcd data is missing; "
-                + "gd2 will either retry or add this node to etcd again as a new member"
+            "cannot start etcd on this node: its etcd data is missing; gd2 will automatically "
+                + "retry or add this node to etcd again as a new member"
         case .discarded:
             "cannot start etcd on this node: its etcd data was discarded; wait for gd2 to add "
                 + "this node to etcd again as a new member (see glustercli cluster members)"

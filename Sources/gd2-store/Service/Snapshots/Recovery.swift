@@ -64,7 +64,7 @@ struct Recovery: Sendable {
         return
             "cannot restore a store snapshot while the store has quorum: all nodes would lose the "
             + "changes made since the snapshot. To restore anyway: (1) run systemctl stop gd2-etcd "
-            + "on each voter listed by glustercli cluster members; (2) repeat this command; "
+            + "on each etcd voter listed by glustercli cluster members; (2) repeat this command; "
             + "(3) wait until the epoch (recovery counter) in glustercli cluster status increases; "
             + "(4) run systemctl start gd2-etcd on each voter"
     }

@@ -6,7 +6,7 @@ struct PeerCommand: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli peer pair                  # on the new node, h2
-              glustercli peer add h2 --code CODE    # on a node of the cluster
+              glustercli peer add h2 --code CODE    # on a node in the cluster
               glustercli peer status
             Alternatively, run glustercli peer token create on an existing node. It prints a \
             command to run on the new node.

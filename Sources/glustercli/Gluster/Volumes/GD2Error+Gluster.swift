@@ -8,6 +8,6 @@ extension GD2Error {
         if peerRefusal == .quorum { return "Quorum not met. Volume operation not allowed." }
         guard let layout = fields["same-node"] else { return message }
         return "Multiple bricks of a \(layout) volume are present on the same server. "
-            + "Use different servers, or add force. (\(message))"
+            + "Use different servers, or add \"force\" to the command. (\(message))"
     }
 }

@@ -76,7 +76,7 @@ class Backup:
             if self._expected:
                 self.job.progress(
                     "reading", 100 * done // self._expected,
-                    lambda: f"{counted(done, 'file')}, {size_text(message.get('bytes_done', 0))}; "
+                    lambda: f"{counted(done, 'file')}, {size_text(message.get('bytes_done', 0))} so far; "
                             f"the last backup had {counted(self._expected, 'file')}")
                 return
             self.job.progress(
@@ -140,8 +140,8 @@ class Backup:
         # The receipt is a second older, so that restic's `latest` is the backup.
         self.restic.run(self._command(RECEIPT_HOST, self.seconds - 1, counts)
                         + ["--stdin", "--stdin-filename=sample.json"], stdin=file.name)
-        return {"text": f"backup {short} has {counted(counts['files'], 'file')} ({size_text(counts['size'])}), "
-                        f"and added {size_text(counts['added'])} to the repository",
+        return {"text": f"backup {short} has {counted(counts['files'], 'file')} ({size_text(counts['size'])}); "
+                        f"{size_text(counts['added'])} was added to the repository",
                 "good": {"run": self.run, "origin": self.origin, "seconds": self.seconds, "files": counts["files"]}}
 
 

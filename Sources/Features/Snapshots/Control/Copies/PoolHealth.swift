@@ -34,7 +34,7 @@ enum PoolHealth {
                 let name = offer.pool
             else { continue }
             guard let percent = offer.poolUse, (0...100).contains(percent) else {
-                failure = "LVM does not report the usage of thin pool \(name) on \(node)"
+                failure = "LVM did not report the usage of thin pool \(name) on \(node)"
                 continue
             }
             guard percent >= PoolGrowth.highPercent else { continue }
@@ -54,10 +54,10 @@ enum PoolHealth {
             code: "THIN_POOL_FILLS", isError: fullest.percent >= fullPercent, volume: volume.name,
             why: "thin pool \(uses.joined(separator: ", "))",
             next: "delete snapshots that you no longer need, or add a disk to the volume group "
-                + "on \(fullest.node) (vgextend) so that the pool can grow",
+                + "on \(fullest.node) (vgextend) so that the thin pool can grow",
             command: "glustercli snapshot list \(volume.name)")
         if let growth = fullest.growth {
-            finding.next = "extend the pool by running this command on \(fullest.node)"
+            finding.next = "extend the thin pool by running this command on \(fullest.node)"
             finding.command = command(growth, pool: fullest.name)
         }
         return finding

@@ -56,7 +56,7 @@ enum SnapshotHealth {
         var finding = FeatureFinding(
             code: "SNAPSHOT_INCOMPLETE", isError: missing.isLost, volume: volume.name,
             why: "in snapshot \(name), \(missing.warning)\(more)",
-            next: "check which disk or node is missing, and bring it back online",
+            next: "find the missing disk or node and bring it back online",
             command: "glustercli snapshot status \(name.shellWord)")
         // The disk of an offline brick may only be unmounted.
         let offline = volume.topology.bricks.filter { !online.contains($0.id) }

@@ -72,8 +72,8 @@ struct BarrierOff: StepAction {
         guard early.isEmpty else {
             throw GD2Error(
                 .unavailable,
-                "writes to \(early.joined(separator: ", ")) resumed before the snapshot "
-                    + "was complete, which could make it inconsistent; try again"
+                "writes to \(early.joined(separator: ", ")) resumed before the snapshot was "
+                    + "complete, so the snapshot could be inconsistent; try again"
             )
         }
     }

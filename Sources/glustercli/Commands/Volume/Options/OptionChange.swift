@@ -65,7 +65,7 @@ package struct OptionChange {
                 throw GD2Error(
                     .invalid,
                     key == "group"
-                        ? "group is specified more than once; apply one option group at a time"
+                        ? "\"group\" is specified more than once; apply one option group at a time"
                         : "option \(key) is specified more than once")
             }
         }

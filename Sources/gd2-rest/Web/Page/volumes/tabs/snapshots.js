@@ -93,7 +93,7 @@ function toggle(name, verb) {
   open({
     title: `${title} snapshot ${name}`,
     verb: title,
-    intro: "Clients can mount a snapshot, read-only, while it is active.",
+    intro: "Clients can mount an active snapshot in read-only mode.",
     request: () => ({
       method: "POST",
       path: at`snapshots/${name}/${verb}`,
@@ -185,7 +185,7 @@ function unschedule(volume, name) {
       method: "DELETE",
       path: at`snapshot-schedules/${volume}/${name}`,
       command: command("snapshot schedule delete", [name, volume]),
-      done: "The schedule was removed. Its snapshots are kept.",
+      done: "The schedule was removed. Existing snapshots were not deleted.",
     }),
   });
 }
