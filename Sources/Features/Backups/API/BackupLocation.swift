@@ -46,7 +46,7 @@ package struct BackupLocation: Hashable, Sendable, Encodable {
             throw GD2Error(
                 .invalid,
                 "invalid target URL: access keys are not allowed in the URL; "
-                    + "put them in the credentials file")
+                    + "put them in the credentials file (--credentials)")
         }
         guard !text.hasPrefix("/"), parts.count >= 2, isPlain(parts[0], marks: "-_.:[]"),
             parts.dropFirst().allSatisfy({ isPlain($0, marks: "-_.=+") && $0 != ".." })

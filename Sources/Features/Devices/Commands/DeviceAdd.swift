@@ -15,8 +15,9 @@ struct DeviceAdd: AsyncParsableCommand {
               glustercli device add h1 /srv/pool
             A disk is formatted as an LVM thin pool. To erase and add a disk that contains data, \
             also pass its path to --wipe. To add all empty disks in a directory under /dev, end \
-            the path with a slash. A directory outside /dev is used without formatting. Depending \
-            on its file system, bricks are created as btrfs subvolumes, ZFS datasets, directories \
+            the path with a slash.
+            A directory outside /dev is used without formatting. Depending on the directory's \
+            file system, bricks are created as btrfs subvolumes, ZFS datasets, directories \
             with XFS project quotas (if mounted with prjquota), or loop-mounted files.
             """)
     @OptionGroup var common: CommonOptions

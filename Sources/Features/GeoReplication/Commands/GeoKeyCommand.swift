@@ -8,8 +8,8 @@ struct GeoKeyCommand: AsyncParsableCommand {
         commandName: "key", abstract: "Show the public SSH key to authorize at the secondary site.",
         discussion: """
             Example: glustercli geo-replication key gv0
-            The key is generated on first use. At the secondary site, it is restricted to running \
-            gsyncd, the geo-replication daemon.
+            The key is generated on first use. At the secondary site, the key is restricted to \
+            running gsyncd, the geo-replication daemon.
             """)
     @OptionGroup var common: CommonOptions
     @Argument(help: "The name of the primary volume.", completion: .volumes) var volume: String

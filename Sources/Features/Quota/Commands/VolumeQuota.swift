@@ -10,8 +10,8 @@ struct VolumeQuota: AsyncParsableCommand {
               glustercli volume quota gv0 enable
               glustercli volume quota gv0 limit-usage /home/ann 10GB 90%
               glustercli volume quota gv0 list
-            Enabling quota starts a count of the existing files. Until it finishes, the reported \
-            usage is too low.
+            When you enable quota, gd2 counts the existing files. Until the count finishes, the \
+            reported usage is too low.
             Actions:
               enable, disable           turn quota on or off; disable removes all limits
               status                    show the progress of the count

@@ -48,7 +48,10 @@ enum LimitHandlers {
             }
         }
         if failures.count < bricks.count { return "" }
-        throw GD2Error(.unavailable, "cannot read any brick (\(failures.joined(separator: "; ")))")
+        throw GD2Error(
+            .unavailable,
+            "cannot read the path on any of the bricks that were tried "
+                + "(\(failures.joined(separator: "; ")))")
     }
 
     /// A brick that is still being healed may not have a directory yet.

@@ -30,7 +30,8 @@ package struct SharedStorageChange: Sendable {
         let (name, object) = (Self.name, "volume/\(Self.name)")
         guard isEnabling else {
             guard let volume = try await existing(), volume.isSharedStorage else { return [] }
-            let text = "volume \(name) would be unmounted and deleted; its files stay on the bricks"
+            let text =
+                "volume \(name) would be unmounted and deleted; its files would stay on the bricks"
             return [PendingChange(.delete, object, text)]
         }
         let place = SharedStorageCalls.mountPoint
@@ -59,7 +60,7 @@ package struct SharedStorageChange: Sendable {
         let nodes = Set(try await reachable().keys)
         try core.requireAll(
             await core.perform(SharedStorageCalls.mount, volume.id, on: nodes),
-            or: "shared storage is enabled, but some nodes are still trying to mount it")
+            or: "shared storage is enabled, but some nodes are still trying to mount the volume")
     }
 
     private func existing() async throws(GD2Error) -> Volume? {

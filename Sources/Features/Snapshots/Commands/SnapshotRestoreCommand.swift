@@ -10,7 +10,7 @@ struct SnapshotRestoreCommand: AsyncParsableCommand {
               glustercli snapshot restore before-upgrade --yes
               glustercli volume start gv0
             All changes made since the snapshot are lost, so take another snapshot first if in \
-            doubt. The snapshot is kept, and the volume's options do not change.
+            doubt. Restoring does not delete the snapshot or change the volume's options.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

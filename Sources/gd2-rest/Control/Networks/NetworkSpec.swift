@@ -89,8 +89,8 @@ struct NetworkSpec {
         guard !isBack || network.hostName == nil else {
             throw GD2Error(
                 .invalid,
-                "cannot set a host name on network \"back\": it carries the traffic between "
-                    + "nodes, which always uses IP addresses so that heals do not depend on DNS"
+                "cannot set a host name on network \"back\": nodes always use IP addresses on "
+                    + "this network, so that heals do not depend on DNS"
             )
         }
         let others = map.networks.filter { $0.name != network.name }
@@ -160,8 +160,8 @@ struct NetworkSpec {
         {
             throw GD2Error(
                 .conflict,
-                "cannot delete network \"back\" while network \(other.name) requires TLS: "
-                    + "that setting needs a separate network for traffic between nodes"
+                "cannot delete network \"back\" while network \(other.name) requires TLS: TLS "
+                    + "can be required only if traffic between nodes has a separate network"
             )
         }
         return map.networks.filter { $0 != network }

@@ -69,8 +69,8 @@ struct TraceRoutes: Sendable {
         guard let fraction = fractions[body.sampler ?? 2], (0...1).contains(fraction) else {
             throw GD2Error(
                 .invalid,
-                "the sample fraction must be between 0 and 1, and the sampler must be "
-                    + "0 (trace nothing), 1 (trace everything) or 2 (use the sample fraction)")
+                "the sampling fraction must be between 0 and 1, and the sampler must be 0 (trace "
+                    + "nothing), 1 (trace everything) or 2 (use the sampling fraction)")
         }
         return StoredTracing(url: url, fraction: fraction)
     }

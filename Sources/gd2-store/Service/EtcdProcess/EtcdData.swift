@@ -15,7 +15,7 @@ public enum EtcdData {
             + "If the other nodes still have quorum, they will re-add this node automatically. "
             + "If quorum is lost but another node has the data, "
             + "run glustercli cluster recover on that node. "
-            + "Otherwise, restore the directory (check that its disk is mounted), "
+            + "If no node has the data, restore the directory (check that its disk is mounted), "
             + "or restore a store snapshot "
             + "(glustercli cluster snapshot list, glustercli cluster snapshot restore NAME)"
     }

@@ -15,8 +15,8 @@ enum CallFailure {
         case let cause as IOError: return String(cString: strerror(cause.errnoCode))
         case is NIOSSLError, is BoringSSLError:
             return
-                "TLS handshake failed; check that etcd-certificate is set, valid and signed by a "
-                + "CA that etcd trusts"
+                "TLS handshake failed; check that etcd-certificate in gd2-store.toml is set to a "
+                + "valid certificate signed by a CA that etcd trusts"
         case let cause?: return "\(cause)"
         }
     }

@@ -106,8 +106,9 @@ struct Joins: Sendable {
             throw GD2Error(
                 .notAllowed,
                 "the cluster rejected the token (tried "
-                    + "\(secret.addresses.joined(separator: ", "))): it has expired, is used up or "
-                    + "was revoked; create a new one (glustercli peer token create)")
+                    + "\(secret.addresses.joined(separator: ", "))): the token has expired, "
+                    + "reached its use limit or been revoked; create a new one (glustercli peer "
+                    + "token create)")
         }
         throw GD2Error(
             .unavailable,

@@ -29,9 +29,9 @@ enum LeftoverData {
         let data = hasGlusterdVolumes ? "glusterd volumes" : "bricks left over from earlier volumes"
         throw GD2Error(
             .conflict,
-            "cannot add the new node with a probe token: the node has \(data). To add it "
-                + "anyway, use a join token, or get a pairing code by running glustercli peer "
-                + "pair on the new node",
+            "cannot add the new node with a probe token: the node has \(data). To add it anyway, "
+                + "use a join token (glustercli peer token create), or get a pairing code by "
+                + "running glustercli peer pair on the new node",
             because: .inUse)
     }
 

@@ -113,7 +113,7 @@ struct PeerChanges: Sendable {
                 + "that uses an external etcd"
         }
         guard try !holders.had(by: peer).isEmpty else { return "" }
-        return "; it held the cluster's CA keys, so the CAs "
+        return "; the node held the cluster's CA keys, so the CAs "
             + "\(isDryRun ? "would be" : "will be") rotated automatically"
     }
 
@@ -151,7 +151,7 @@ struct PeerChanges: Sendable {
         guard direct == [peer.id] else { return nil }
         return
             "cannot remove \(peer.name): it is the only node that connects to the external etcd; "
-            + "set etcd-endpoints on another node first"
+            + "set etcd-endpoints in gd2-store.toml on another node first"
     }
 
     private func waitUntilGone(_ peer: Peer) async throws {
@@ -162,8 +162,8 @@ struct PeerChanges: Sendable {
         }
         throw GD2Error(
             .timedOut,
-            "timed out waiting for \(peer.name) to leave; the removal continues in the background "
-                + "(see glustercli cluster members)"
+            "timed out waiting for \(peer.name) to leave the cluster; the removal continues in "
+                + "the background (see glustercli cluster members)"
         )
     }
 }

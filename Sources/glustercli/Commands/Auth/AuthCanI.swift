@@ -12,7 +12,7 @@ struct AuthCanI: AsyncParsableCommand {
               glustercli auth can-i
               glustercli auth can-i volume stop gv0
               glustercli auth can-i QuotaLimit gv0 --as ann
-            The exit status is 0 for yes and 4 for no.
+            The exit status is 0 if the action is allowed and 4 if it is not.
             """)
     @OptionGroup var common: CommonOptions
     @Option(

@@ -10,8 +10,8 @@ struct PeerRemove: AsyncParsableCommand {
               glustercli peer remove h3 --dry-run
               glustercli peer remove h3
               glustercli peer remove h3 --force
-            A node that still has bricks cannot be removed. Use --force only for a node that is \
-            permanently gone, because the node is not notified.
+            A node that still has bricks cannot be removed. With --force, the node is not \
+            notified of its removal, so use --force only if the node is permanently gone.
             Nodes that run etcd hold the cluster's CA keys, so removing one starts a CA rotation. \
             Follow the progress with glustercli cluster ca show.
             """, aliases: ["detach"])

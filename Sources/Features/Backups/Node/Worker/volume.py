@@ -94,7 +94,7 @@ class Mount:
 
     @property
     def _advice(self) -> str:
-        return f"check glustercli volume status {self._spec['name']}"
+        return f"check the bricks with glustercli volume status {self._spec['name']}"
 
     def _is_mounted(self) -> bool:
         try:

@@ -117,7 +117,8 @@ struct SpacePlanning: Sendable {
         let placer = try await placer(filter, force: false)
         return try await verified(placer, from: volume.topology) { placer throws(GD2Error) in
             guard let new = placer.replace(old, in: volume) else {
-                throw placer.failure("cannot find a device to replace brick \(core.name(of: old))")
+                throw placer.failure(
+                    "cannot find a device for the brick that would replace \(core.name(of: old))")
             }
             var topology = volume.topology
             topology.bricks = adding(topology.bricks, new)

@@ -111,7 +111,7 @@ struct HostCheck {
         case .environment:
             return warning(
                 .settingLeft, "gd2 ignores \(detail) in \(path)",
-                "check whether you need this setting, and if so, set its equivalent in /etc/gd2")
+                "if you need this setting, add its equivalent to a configuration file in /etc/gd2")
         case .unit:
             return warning(
                 .unitLeft, "the settings in \(path) do not apply to gd2's services or bricks",
@@ -125,14 +125,14 @@ struct HostCheck {
         case .reference:
             return warning(
                 .scriptBreaks, "\(path) depends on \(detail), which gd2 does not provide",
-                "edit the file so that it uses the gluster command, "
-                    + "glustercli events or journalctl instead")
+                "edit the file to use one of these commands instead: gluster, glustercli events "
+                    + "or journalctl")
         case .filter:
             return warning(
                 .filterLeft,
                 "gd2 does not run the volfile filter \(path), so its changes will not be applied",
-                "check what the filter changes, "
-                    + "and replace it with volume options before the import"
+                "check what the filter changes, and set equivalent volume options before the "
+                    + "import"
             )
         case .group:
             return warning(
@@ -159,7 +159,8 @@ struct HostCheck {
         case .unreadable:
             return warning(
                 .hostUnchecked, "cannot check \(path): \(detail)",
-                "check manually whether this path depends on glusterd", "ls -ld \(path)")
+                "check manually whether any scripts or settings at this path depend on glusterd",
+                "ls -ld \(path)")
         }
     }
 

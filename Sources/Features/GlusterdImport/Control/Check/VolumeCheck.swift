@@ -28,8 +28,8 @@ struct VolumeCheck: Sendable {
             findings.append(
                 finding(
                     .copiesDiffer,
-                    "its configuration differs between \(there) and \(here) (\(keys)), "
-                        + "which causes the Peer Rejected state in glusterd",
+                    "the volume's configuration differs between \(there) and \(here) (\(keys)); "
+                        + "glusterd reports this mismatch as Peer Rejected",
                     next: isTie
                         ? "check which node has the correct configuration, then stop glusterd "
                             + "and copy that node's /var/lib/glusterd/vols/\(name) "
@@ -61,7 +61,8 @@ struct VolumeCheck: Sendable {
             findings.append(
                 finding(
                     .snapshotsInactive,
-                    "its \(snapshots.counted("snapshot")) will be inactive after the import",
+                    "the volume's \(snapshots.counted("snapshot")) will be inactive after the "
+                        + "import",
                     next: "note which snapshots you need to reactivate",
                     "gluster snapshot info volume \(name)",
                     isError: false))
@@ -70,14 +71,14 @@ struct VolumeCheck: Sendable {
             findings.append(
                 finding(
                     .geoReplication,
-                    "its geo-replication sessions can be imported only while the volume is started",
+                    "geo-replication sessions can be imported only while the volume is started",
                     next: "start the volume, or delete the sessions", "gluster volume start \(name)"
                 ))
         }
         if record.number("transport-type") == 1 {
             findings.append(
                 finding(
-                    .rdma, "it uses the RDMA transport, which was removed in GlusterFS 8",
+                    .rdma, "the volume uses the RDMA transport, which was removed in GlusterFS 8",
                     next: "stop the volume and switch it to TCP",
                     "gluster volume set \(name) config.transport tcp"))
         }

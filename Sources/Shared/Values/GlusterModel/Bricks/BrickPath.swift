@@ -21,8 +21,8 @@ public enum BrickPathError: Error, Equatable, CustomStringConvertible {
         case .componentTooLong(let component, let bytesMax):
             "brick path component \"\(component)\" is longer than \(bytesMax) bytes"
         case .joinedSlash(let path):
-            "brick path \"\(path)\" has a component that starts with a combining character; use a "
-                + "different directory name"
+            "brick path \"\(path)\" has a component that starts with a Unicode combining "
+                + "character; use a different directory name"
         }
     }
 }

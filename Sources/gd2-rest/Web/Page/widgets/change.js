@@ -78,7 +78,7 @@ export async function apply(dialog) {
     enter(dialog, "done", { answer: await response.json().catch(() => null), warnings: warnings(response.headers) });
   } catch (error) {
     if (error.status === 412) error.message = "another request changed the volume, so your change was not applied";
-    if (!error.status) error.message += "; the change may have been applied, so check before you try again";
+    if (!error.status) error.message += "; the change may have been applied, so check the current state before you retry";
     enter(dialog, "failed", { error });
   }
   if (!dialogs.includes(dialog)) dialogs.push(dialog);
@@ -90,6 +90,6 @@ function warnings(headers) {
     unreachable = headers.get("Gd2-Silent-Nodes");
   return [
     restart && `the change to ${restart} takes effect when the bricks are restarted`,
-    unreachable && `these nodes are unreachable, and will apply the change when they return: ${unreachable}`,
+    unreachable && `these nodes are unreachable and will apply the change when they reconnect: ${unreachable}`,
   ].filter(Boolean);
 }

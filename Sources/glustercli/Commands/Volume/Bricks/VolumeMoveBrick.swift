@@ -12,7 +12,8 @@ struct VolumeMoveBrick: AsyncParsableCommand {
               glustercli volume move-brick gv0 h3:/disk1/b h4:/disk1/b
             First stop the volume, or stop only the brick with reset-brick as shown above. Next, \
             move the disk to another node, mount it at another path, or rename the directory. Then \
-            run move-brick. It copies no data; the brick only heals the writes that it missed.
+            run move-brick. The command copies no data. Only the writes that the brick missed \
+            need to be healed.
             To rebuild a brick in an empty directory, use replace-brick instead. For details of \
             --fence, see replace-brick --help.
             """)
@@ -28,7 +29,7 @@ struct VolumeMoveBrick: AsyncParsableCommand {
     var new: String
     @Argument(
         help: ArgumentHelp(
-            "Same as --force, which is described in replace-brick --help.", valueName: "force"))
+            "Same as --force. For details, see replace-brick --help.", valueName: "force"))
     var arguments: [String] = []
 
     func run() async throws {
