@@ -37,8 +37,9 @@ public struct PmapConfiguration: DaemonConfiguration {
             "Seconds to wait for data on a new connection before closing it (1 to 600).",
         "certificate-directory":
             "Directory with glusterfs.pem, glusterfs.key and glusterfs.ca, for clients that use "
-            + "GlusterFS management encryption. If empty, gd2-pmap uses the files in GlusterFS's "
-            + "default directory or, if there are none, those in brickd-certificate-directory.",
+            + "GlusterFS management encryption. If not set, gd2-pmap uses the files in "
+            + "GlusterFS's default directory or, if there are none, those in "
+            + "brickd-certificate-directory.",
         "brickd-certificate-directory":
             "Directory with the certificates for management encryption. gd2-brickd generates "
             + "them if you do not provide your own.",
@@ -46,9 +47,9 @@ public struct PmapConfiguration: DaemonConfiguration {
             "Whether to reject GlusterFS clients that connect over TCP without management "
             + "encryption (true or false).",
         "remote-queries":
-            "Which unauthenticated queries to allow from gluster --remote-host: "
-            + "off (no queries), volume-info (only gluster volume info VOLUME), "
-            + "or all (also volume names, access lists, status and peers).",
+            "Which unauthenticated queries to allow from gluster --remote-host: off (no "
+            + "queries), volume-info (only gluster volume info VOLUME), or all (volume-info "
+            + "plus volume names, access lists, status and peers).",
         "callers":
             "Table of additional Unix users that may call gd2-pmap. Each entry maps a user to "
             + "a gd2 program, such as gd2-rest, and gives the user that program's permissions.",

@@ -38,8 +38,8 @@ extension GlusterCluster {
             edit.metadata = [Peer.shownHostKey: host]
             do { try await common.change(API.editPeer(id, body: edit)) } catch {
                 writeError(
-                    "warning: cannot save host name \(host), so the node is listed by its "
-                        + "address: \(error)"
+                    "warning: cannot save host name \(host) (\(error)); the node will be listed "
+                        + "by its address"
                 )
             }
         }

@@ -180,9 +180,9 @@ extension ExportChange {
     private mutating func requireSharedStorage(or refusal: String) async throws {
         let unsafe = GD2Error(
             .conflict,
-            "\(refusal): the shared storage volume needs bricks on three nodes and a majority "
-                + "quorum; otherwise, two nodes could take the gateway address at the same time "
-                + "during a network partition")
+            "\(refusal): the shared storage volume must have bricks on three nodes and require a "
+                + "majority of them for writes; otherwise, two nodes could take the gateway "
+                + "address at the same time during a network partition")
         let existing = try await core.sharedStorage()
         if let volume = existing {
             guard FailoverOptions.hasMajorityQuorum(volume) else { throw unsafe }

@@ -7,6 +7,6 @@ extension API {
         defaultBody: AttachReq())
     public static let volumeAbandon = APIRoute<String, AttachReq, Void>(
         "VolumeAbandon", .post, "/v1/former-volumes/{name}/abandon",
-        "After restoring the store (etcd), discard the bricks added since the backup was taken.",
+        "Discard a volume's bricks that are missing from a restored store (etcd) backup.",
         defaultBody: AttachReq())
 }

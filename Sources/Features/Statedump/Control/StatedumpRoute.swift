@@ -65,8 +65,8 @@ enum StatedumpRoute {
         return StatedumpInfo(
             node: client.host, process: "\(client.pid)",
             message:
-                "statedump requested, but only libgfapi clients act on the request. For a FUSE "
-                + "mount, run kill -USR1 \(client.pid) on the client. The dump is written to "
+                "statedump requested; this works only for libgfapi clients. For a FUSE mount, "
+                + "run kill -USR1 \(client.pid) on the client. The dump is written to "
                 + "\(StatedumpCalls.directory) on the client")
     }
 

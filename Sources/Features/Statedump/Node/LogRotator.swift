@@ -36,7 +36,7 @@ enum LogRotator {
     private static func rename(_ log: String?, suffix: Int) -> LogRotation.Outcome {
         guard let log else {
             return .failed(
-                cause: "the brick's log file is unknown: its command line does not specify one")
+                cause: "the command line of the brick process does not specify a log file")
         }
         let target = "\(log).\(suffix)"
         if FileManager.default.fileExists(atPath: target) { return .renamed(path: target) }

@@ -105,7 +105,7 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
         case .sameHost(let set):
             "replica or disperse set \(set + 1) would have several bricks on the same node, "
                 + "so one node failure would take them all offline; "
-                + "use another node, or override with force"
+                + "use another node, or add \"force\" to the command"
         case .noData(let online, let needed, let isDisperse):
             isDisperse
                 ? "rebuilding the brick requires \(needed) other bricks in its disperse set, "

@@ -72,7 +72,8 @@ enum OptionSpecials {
         "cluster.dht-xattr-name": "an extended attribute name that starts with \"trusted.\"",
         "cluster.rebal-throttle": "lazy, normal, aggressive or a number of threads",
         "features.trash-dir":
-            "a name (not . or ..) without slashes, backslashes, spaces, quotes, backticks or #",
+            "a name other than \".\" or \"..\", with no slashes, backslashes, spaces, quotes, "
+            + "backticks or #",
         "cluster.extra-hash-regex": pattern, "cluster.rsync-hash-regex": pattern,
     ]
     private static let pattern =

@@ -98,7 +98,8 @@ extension Supervisor {
         var report = slot.report
         if needsRestart(slot) { report.needsRestart = true }
         if isMissingServerQuorum(slot.desired) {
-            report.message = "the node has lost server quorum (see cluster.server-quorum-action)"
+            report.message =
+                "the node has lost server quorum (see the cluster.server-quorum-action option)"
         }
         if case .brick(_, let volume) = slot.desired.program, outdated.contains(volume.id),
             cluster.volumes[volume.id]?.head.state == .started, slot.machine.isDown
@@ -106,12 +107,13 @@ extension Supervisor {
             report.phase = .failed
             report.message =
                 namesakes.contains(volume.id)
-                ? "restoring the cluster configuration brought back this old volume, whose name "
-                    + "is now used by a newer volume; to recover the newer volume, follow "
-                    + "docs/operators/recovery.md, then run glustercli volume attach \(volume.name)"
-                : "the cluster configuration was restored from a snapshot "
-                    + "that has an outdated brick list for this volume; "
-                    + "to update the list, run glustercli volume attach \(volume.name)"
+                ? "this is an old volume from a restored store snapshot, and its name is now "
+                    + "used by a newer volume; to recover the newer volume, follow "
+                    + "docs/operators/recovery.md, then run glustercli volume attach "
+                    + "\(volume.name)"
+                : "the cluster configuration was restored from a store snapshot that has an "
+                    + "outdated brick list for this volume; to update the list, run glustercli "
+                    + "volume attach \(volume.name)"
         }
         return report
     }

@@ -54,7 +54,7 @@ extension Diagnosis {
             why:
                 "files are read-only or unavailable because \(away.count) of the \(bricks.count) "
                 + "bricks that store them \(away.count == 1 ? "is" : "are") offline or "
-                + "unreachable from this node (\(names))",
+                + "unreachable from this node: \(names)",
             next:
                 "bring the nodes or bricks back online "
                 + "(writes require \(needed) of the \(bricks.count) bricks); "

@@ -33,8 +33,8 @@ struct StoreSource: WatchSource {
         guard after <= reply.header.revision else {
             throw RPCError(
                 code: .outOfRange,
-                message: "the store (etcd) has lost recent changes: it is older than the local "
-                    + "cache (revision \(after)); the cache will be reloaded")
+                message: "the store (etcd) has lost recent changes and is behind the local cache "
+                    + "(cache revision \(after)); the cache will be reloaded")
         }
         return reply.header.revision
     }

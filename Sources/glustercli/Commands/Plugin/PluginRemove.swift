@@ -5,7 +5,7 @@ import RESTAPI
 struct PluginRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove",
-        abstract: "Unregister a plugin. The plugin can still register itself again.",
+        abstract: "Unregister a plugin. This does not prevent it from registering again.",
         discussion: "Example: glustercli plugin remove tally")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -15,8 +15,8 @@ struct PluginRemove: AsyncParsableCommand {
         try await running {
             try common.refuseKey(
                 because:
-                    "the flag works only for changes that are saved in etcd, "
-                    + "and plugin registrations are not")
+                    "the flag works only for changes that are saved in etcd, and plugin "
+                    + "registrations are not saved there")
             let request = API.pluginRemove().query("name", name)
             if change.dryRun { return try await common.plan(request) }
             try await common.client.send(request)

@@ -8,8 +8,8 @@ struct VolumeDelete: AsyncParsableCommand {
         abstract: "Delete a stopped volume.",
         discussion: """
             Example: glustercli volume delete gv0 --yes
-            Files on its bricks are kept, unless the volume was created with --size. In that \
-            case, its bricks go to the trash and are later deleted with all their files (see \
+            The files on the bricks are kept, unless the volume was created with --size. In that \
+            case, the bricks go to the trash and are later deleted with all their files (see \
             glustercli trash --help).
             """)
     @OptionGroup var common: CommonOptions

@@ -128,16 +128,16 @@ struct BrickReset: Sendable {
         guard let needed = WriteQuorum(of: volume)?.bricks else {
             throw GD2Error(
                 .conflict,
-                "\(refusal) \(reset.place): it has no replicas, so its files would be unavailable; "
-                    + "use force to stop the brick anyway"
+                "\(refusal) \(reset.place): it has no replicas, so its files would be "
+                    + "unavailable; add \"force\" to the command to stop the brick anyway"
             )
         }
         guard left.count >= needed else {
             throw GD2Error(
                 .conflict,
                 "\(refusal) \(reset.place): its replica or disperse set would lose write quorum, "
-                    + "with \(left.count.counted("brick")) online and \(needed) required; "
-                    + "start the set's offline bricks first, or use force"
+                    + "with \(left.count.counted("brick")) online and \(needed) required; start "
+                    + "the set's offline bricks first, or add \"force\" to the command"
             )
         }
         return try await admitted(reset, as: .resetStart, request)

@@ -22,9 +22,9 @@ struct VolumeRemoveBrick: AsyncParsableCommand {
               commit   remove the bricks after all files have migrated
               force    remove the bricks now; the volume loses files stored only on them
             To reduce the replica count, specify replica N, list the bricks to remove from each \
-            set, and use commit. The remaining bricks must be online and fully healed. If a brick \
-            cannot be checked for unhealed changes, for example because its node has failed, use \
-            force instead of commit.
+            set, and use the commit action. The remaining bricks must be online and fully healed. \
+            If a brick cannot be checked for unhealed changes, for example because its node has \
+            failed, use the force action instead.
             After removal, bricks that gd2 created (volume create --size) go to the trash. \
             The directories of other bricks stay on disk.
             If a node with bricks of this volume is unreachable, bring it back online first. A \
