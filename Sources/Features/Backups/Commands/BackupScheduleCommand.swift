@@ -11,7 +11,7 @@ struct BackupScheduleCommand: AsyncParsableCommand {
         discussion: """
             Example: glustercli backup schedule gv0 --target offsite --every 1d --keep-daily 7 \
             --keep-monthly 12
-            Without --keep flags, all backups are kept. With --keep flags, only the backups that \
+            Without --keep-* flags, all backups are kept. Otherwise, only the backups that \
             the flags select are kept: the volume's other backups in this target are deleted, \
             including manual backups. The last good backup is always kept.
             """)
@@ -25,9 +25,9 @@ struct BackupScheduleCommand: AsyncParsableCommand {
     @Option(
         help: ArgumentHelp(
             "When to start the first backup of each day, as HH:MM in UTC. Without this option, "
-                + "one backup runs now, and later intervals are counted from 00:00."))
+                + "one backup runs now, and later backups run as if you had specified 00:00."))
     var at: String?
-    @Option(help: "How often to test restoring a backup, such as 30d or \"never\" (default: 1w).")
+    @Option(help: "The time between test restores, such as 30d, or \"never\" (default: 1w).")
     var drillEvery: String?
     @Option(help: "The number of most recent backups to keep.") var keepLast: Int?
     @Option(help: "Keep one backup per hour, for this many hours.") var keepHourly: Int?
@@ -56,7 +56,7 @@ struct BackupScheduleCommand: AsyncParsableCommand {
             guard let status, let schedule = status.schedule else { return }
             for note in status.notes ?? [] { writeError("note: \(note)") }
             try render(status, as: common.output, names: [status.target]) {
-                "\(subject.text) is backed up to \(status.target) \(schedule.text)\n"
+                "\(subject.text) will be backed up to \(status.target) \(schedule.text)\n"
                     + (status.next.map { "the next backup is due at \($0)\n" } ?? "")
             }
         }
@@ -84,7 +84,7 @@ struct BackupUnschedule: AsyncParsableCommand {
             try await common.apply(
                 subject.volume.map { request.query("volume", $0) }
                     ?? request.query("store", "true"),
-                change, outcome: "\(subject.text) is no longer backed up to \(target)")
+                change, outcome: "\(subject.text) will no longer be backed up to \(target)")
         }
     }
 }

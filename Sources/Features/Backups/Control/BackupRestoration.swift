@@ -30,7 +30,8 @@ struct BackupRestoration {
             throw GD2Error(
                 .invalid,
                 "invalid path \(String(text.prefix(200)).debugDescription): expected a path from "
-                    + "the volume's root, without . or .. and shorter than 4,096 bytes")
+                    + "the volume's root, shorter than 4,096 bytes and "
+                    + "without \".\" or \"..\" components")
         }
         let (limit, moment) = (try BackupRun.valid(limit: request.limit), try Self.moment(request))
         let local = try await Self.find(request.volume, core)
@@ -135,7 +136,7 @@ struct BackupRestoration {
         }
         guard volume.head.snapshot == nil, volume.options["features.read-only"] != "on" else {
             throw GD2Error(
-                .conflict, "volume \(name) is read-only; use --to to restore into another volume")
+                .conflict, "volume \(name) is read-only; choose another volume with --to")
         }
         if !restore.appliesDefinition { _ = try await core.startedVolume(name) }
     }

@@ -64,8 +64,8 @@ struct DeviceList: AsyncParsableCommand {
         commandName: "list", abstract: "List devices and their usage.",
         discussion: """
             Example: glustercli device list h1
-            FREE is the space available for new bricks. FULL is the actual usage, including \
-            snapshots.
+            FREE is the space available for new bricks. FULL is the percentage of the \
+            device that is actually in use, including snapshots.
             """, aliases: ["info"])
     @OptionGroup var common: CommonOptions
     @Argument(help: "List only the devices of this node.", completion: .peers) var node: String?

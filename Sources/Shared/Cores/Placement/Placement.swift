@@ -84,7 +84,7 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
         case .badDisperse(let bricks, let redundancy):
             "disperse \(bricks) with redundancy \(redundancy) is invalid: "
                 + (SubvolumeLayout.advice(onDisperse: bricks, redundancy: redundancy)
-                    ?? "the disperse count must equal the data bricks plus the redundancy")
+                    ?? "the disperse count must equal the data count plus the redundancy count")
         case .bricksCount(let given, let multiple):
             "the number of bricks must be a multiple of \(multiple), got \(given); "
                 + SubvolumeLayout.advice(onBricks: given, setsOf: multiple)
@@ -100,13 +100,13 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
         case .sameHost(_, let subvolume):
             "replica or disperse set \(subvolume + 1) has several bricks on the same node, "
                 + "so one node failure would take them all offline; "
-                + "use different nodes, or override with force"
+                + "use different nodes, or override with \"force\""
         case .badThinArbiter:
             "a thin arbiter requires replica 2 and cannot be combined with a regular arbiter; "
                 + "use replica 2 thin-arbiter 1"
         case .thinArbiterWithBricks:
             "the thin arbiter is on the same node as a brick of the volume, so one node failure "
-                + "would take both offline; use another node, or override with force"
+                + "would take both offline; use another node, or override with \"force\""
         }
     }
 }

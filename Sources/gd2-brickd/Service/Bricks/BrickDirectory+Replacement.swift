@@ -32,7 +32,7 @@ extension BrickDirectory {
                 "\(text) is not empty "
                     + "(found \(found.sorted().prefix(3).joined(separator: ", "))), "
                     + "and its files would be mistaken for the volume's data; "
-                    + "use an empty directory (force does not skip this check)"
+                    + "use an empty directory (\"force\" does not skip this check)"
             )
         }
     }

@@ -63,7 +63,7 @@ struct SchemaSummary {
         return refused + [
             "the store's data format cannot be upgraded "
                 + "from schema \(info.version) to \(info.newest) "
-                + "until you upgrade these programs or remove their nodes: "
+                + "until you upgrade these programs or remove the nodes that run them: "
                 + "\(info.waitingFor.joined(separator: "; "))"
         ]
     }

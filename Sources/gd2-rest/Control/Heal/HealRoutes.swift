@@ -67,7 +67,8 @@ enum HealRoutes {
     {
         guard let view = HealReport.View(rawValue: call.query["view"] ?? "entries") else {
             throw GD2Error(
-                .invalid, "invalid view parameter: expected entries, summary or split-brain")
+                .invalid,
+                "invalid value for parameter \"view\": expected entries, summary or split-brain")
         }
         let format = call.query["format"] ?? "text"
         guard format == "text" || format == "xml" else {

@@ -76,7 +76,8 @@ extension Diagnosis {
     private func unreported(_ node: HealthFacts.Node) -> Finding {
         Finding(
             code: .nodeUnreported, severity: .warning, object: .node(node.name),
-            why: "cannot check the node's settings, certificates and etcd: \(node.unreported)",
+            why: "cannot check the node's settings, certificates or etcd status: "
+                + "\(node.unreported)",
             next: "the node may be busy; if the problem persists, check gd2-store on "
                 + "\(node.name). To repeat the check, run",
             command: "glustercli doctor")
@@ -92,8 +93,8 @@ extension Diagnosis {
                 + "behind, so certificates are not valid yet and the store is unreachable; "
                 + "bricks and mounts keep working",
             next:
-                "set the clock and enable chrony or systemd-timesyncd, and gd2 will recover "
-                + "automatically; to check the clock, run",
+                "set the clock and enable chrony or systemd-timesyncd; gd2 will then recover "
+                + "automatically. To check the clock, run",
             command: "timedatectl status")
     }
 
@@ -135,7 +136,8 @@ extension Diagnosis {
     private func open(_ name: String) -> Finding {
         Finding(
             code: .openJoin, severity: .warning, object: .node(name),
-            why: "open-join is set, so any host that can reach TCP port 24008 can join the cluster",
+            why: "the open-join setting is enabled, so any host that can reach TCP port 24008 "
+                + "can join the cluster",
             next:
                 "remove open-join from /etc/gd2/gd2-store.toml and add nodes with join tokens "
                 + "instead; then, on \(name), run",
@@ -232,14 +234,14 @@ extension Diagnosis {
             why: "gd2 cannot clean up these leftover bricks until the node is back online: \(text)",
             next:
                 "start the node or, if it is permanently lost, remove it from the cluster; "
-                + "to check its status, run",
+                + "to check the node's status, run",
             command: "glustercli peer status")
     }
 
     private func unkept(_ name: String) -> Finding {
         Finding(
             code: .clockUnkept, severity: .warning, object: .node(name),
-            why: "the clock is not synchronized, so it will drift from the other nodes",
+            why: "the clock is not synchronized, so it will drift from the other nodes' clocks",
             next:
                 "install chrony or systemd-timesyncd, or check that a time server is reachable; "
                 + "to check the clock on \(name), run",
@@ -286,8 +288,8 @@ extension Diagnosis {
                 + "configuration is up to date",
             next:
                 "before you start the node, make sure that it can reach the other nodes to "
-                + "update its configuration. If the node is permanently lost, remove it. "
-                + "For details, run",
+                + "update its configuration. If the node is permanently lost, remove it "
+                + "from the cluster. For details, run",
             command: "glustercli peer show \(node.name)")
     }
 }

@@ -55,7 +55,7 @@ struct VolumeHealthRoute: Sendable {
         if let show, !["started", "stopped", "unhealthy"].contains(show) {
             throw GD2Error(
                 .invalid,
-                "invalid value \"\(show)\" for parameter show: "
+                "invalid value \"\(show)\" for parameter \"show\": "
                     + "expected started, stopped or unhealthy")
         }
         var peer: PeerID?

@@ -36,7 +36,7 @@ extension NodeBricks {
         case .unreadable, nil:
             return [
                 "\(place) must be empty, but the dry run could not read it; "
-                    + "it will be checked when you make the change"
+                    + "the directory will be checked when you make the change"
             ]
         case .populated:
             throw GD2Error(.conflict, "brick \(place) is not empty; use an empty directory")

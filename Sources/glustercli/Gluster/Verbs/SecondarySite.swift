@@ -64,7 +64,7 @@ struct SecondarySite {
         guard outcome.end != .status(0) else { return }
         throw Refusal(
             "cannot copy the SSH key to \(address.host) (\(Self.lastLine(Self.text(outcome)))); "
-                + "the session was created, so to retry, run the same command with \"force\"")
+                + "the session was created anyway. To retry, run the same command with \"force\"")
     }
 
     /// Starts with glusterd's phrase, which scripts match.

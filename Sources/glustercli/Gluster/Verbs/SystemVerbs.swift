@@ -16,7 +16,8 @@ extension GlusterVerb {
             name: "system:: uuid", usage: "get", summary: "get uuid of this node", least: 1, most: 1
         ) { arguments, cluster in
             guard arguments == ["get"], let id = try await cluster.peers().first?.id else {
-                throw Refusal("a node's UUID is read-only; use system:: uuid get")
+                throw Refusal(
+                    "a node's UUID is read-only; to show it, run gluster system:: uuid get")
             }
             return Reply(text: "UUID: \(id)\n", xml: [XML("uuidGenerate", [XML("uuid", id)])])
         },

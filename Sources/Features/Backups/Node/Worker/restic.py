@@ -33,9 +33,9 @@ CAUSES = [
      r"Permission denied \(|Forbidden", "the server rejected the credentials",
      "check the credentials and their permissions"),
     ("certificate", r"x509: |HTTP response to HTTPS", "the TLS connection failed",
-     "check the URL, or pass the server's CA with --ca-cert"),
+     "check the URL, or pass the server's CA certificate with --ca-cert"),
     ("full", r"no space left|quota exceeded|storage ?full|minimum free|insufficient storage", "the target is full",
-     "add space, or keep fewer backups and run glustercli backup prune {name}"),
+     "add space, or lower the backup schedule's --keep-* values and run glustercli backup prune {name}"),
     ("unreachable", r"connection (refused|reset|lost|closed|timed out)|no route to host|network is unreachable|"
      r"no such host|could not resolve|dial tcp|i/o timeout|ssh command exited|start the sftp session|broken pipe|not responding",
      "the target is unreachable", "check the server and the network"),

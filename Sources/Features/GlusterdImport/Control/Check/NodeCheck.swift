@@ -82,7 +82,7 @@ struct NodeCheck: Sendable {
             .node(
                 .nodeMissing, name,
                 "the node is a glusterd peer, but has not joined the gd2 cluster",
-                next: "install gd2 on \(name) and add it to the cluster; "
+                next: "install gd2 on \(name) and add the node to the cluster; "
                     + "to get a join token, run this command on an existing gd2 node",
                 "glustercli peer token create", isError: false)
         }

@@ -11,7 +11,7 @@ extension API {
         "Save a snapshot of the store (etcd) on this node.", status: [201])
     public static let recover = APIRoute<Void, RecoverReq, OutcomeInfo>(
         "Recover", .post, "/v1/cluster/recover",
-        "Rebuild the store (etcd) from this node's database or from a snapshot.",
+        "Rebuild the store from this node's etcd database or from a snapshot.",
         defaultBody: RecoverReq(), traits: [.refusesKey])
     public static let getAuthorities = APIRoute<Void, Void, AuthoritiesInfo>(
         "GetAuthorities", .get, "/v1/cluster/authorities",
@@ -21,7 +21,7 @@ extension API {
         "Start rotating the cluster's CAs.", status: [202])
     public static let clusterRoles = APIRoute<Void, Void, RolesInfo>(
         "ClusterRoles", .get, "/v1/cluster/roles",
-        "List which node runs each per-volume task, such as scheduled snapshots or a full heal.")
+        "Show which node runs each per-volume task, such as scheduled snapshots or a full heal.")
     public static let clusterRolesExclude = APIRoute<Void, RoleExclusionReq, Void>(
         "ClusterRolesExclude", .post, "/v1/cluster/roles",
         "Exclude a node from per-volume tasks, such as scheduled snapshots, or include it again.",

@@ -36,7 +36,7 @@ extension API {
     public static let taskRun = APIRoute<String, Void, TaskList>(
         "TaskRun", .post, "/v1/tasks/{task}/run",
         "Run a background task now, and wait for it to finish.",
-        query: [.text("node", "Run the task only on this node instead of on all nodes.")],
+        query: [.text("node", "Run the task only on the named node instead of on all nodes.")],
         access: RouteAccess(.operator, isScoped: false), traits: [.besideGlusterd])
     public static let firewallShow = APIRoute<Void, Void, [FirewallInfo]>(
         "FirewallShow", .get, "/v1/firewall", "List the ports that each node needs open.")

@@ -17,7 +17,7 @@ extension API {
         query: [
             .text(
                 "user",
-                "Check this user's permissions. Requires a cluster-wide admin role."),
+                "Check the named user's permissions. Requires a cluster-wide admin role."),
             .text("volume", "Check the user's permissions on the named volume."),
         ], access: RouteAccess(.viewer))
     public static let auditList = APIRoute<Void, Void, [AuditInfo]>(
@@ -28,7 +28,7 @@ extension API {
             .text("action", "List only records with this operation ID, such as `VolumeStop`."),
             .text("result", "Filter records by result: `begun`, `done`, `failed` or `denied`."),
             .text("since", "List only records at or after this time (RFC 3339)."),
-            .number("limit", "Maximum number of records. Defaults to 100, and 0 means all."),
+            .number("limit", "Maximum number of records. Defaults to 100; 0 means no limit."),
             .pageStart,
         ], access: RouteAccess(.admin))
 }

@@ -31,7 +31,8 @@ struct VolumeStates: Sendable {
         guard head.state != .started || force else {
             throw GD2Error(
                 .conflict,
-                "volume \(head.name) is already started; use force to start its offline bricks")
+                "volume \(head.name) is already started; "
+                    + "to start its offline bricks, add \"force\" to the command")
         }
         head.state = .started
         if force { head.startRequests += 1 }

@@ -48,7 +48,7 @@ export async function createGateway(next) {
   open({
     title: "Create a gateway",
     verb: "Create gateway",
-    intro: "Exports are served by a gateway: a floating address that another node takes over after a failure.",
+    intro: "Exports are served by a gateway: a floating address that moves to a standby node if the active node fails.",
     fields: [
       { name: "name", label: "Name", placeholder: "office" },
       {
@@ -61,7 +61,7 @@ export async function createGateway(next) {
         name: "nodes",
         label: "Nodes",
         value: candidates.join(", "),
-        hint: "These nodes need keepalived, NFS-Ganesha and Samba.",
+        hint: "These nodes must have keepalived, NFS-Ganesha and Samba installed.",
       },
     ],
     request: ({ name, address, nodes }) => ({
@@ -85,7 +85,7 @@ export function createSMBUser() {
         name: "password",
         label: "Password",
         type: "password",
-        hint: "The equivalent glustercli command omits the password and reads it from standard input.",
+        hint: "The equivalent glustercli command reads the password from standard input, so the password is not shown.",
       },
       { name: "repeated", label: "Password again", type: "password" },
     ],

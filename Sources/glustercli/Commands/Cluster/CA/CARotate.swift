@@ -10,7 +10,7 @@ struct CARotate: AsyncParsableCommand {
               glustercli cluster ca rotate --dry-run
               glustercli cluster ca rotate
               glustercli cluster ca show
-            First, all nodes trust the new CAs as well as the old ones. Then they get new \
+            First, all nodes trust the new CAs as well as the old ones. Then the nodes get new \
             certificates, and finally they stop trusting the old CAs. The rotation runs in the \
             background and waits for nodes that are down. It invalidates existing join tokens.
             """, aliases: ["exchange"])
