@@ -62,7 +62,7 @@ wait_for 30 away away || { cli_on 1 peer list; fail "h1 does not see that h3 and
 # h3 may have been the leader. A successful dry run shows that h2 can perform the removal too.
 says() {
     cli_on "$1" peer remove h3 --force --dry-run |
-        grep "h3 would be removed from the cluster; it held the cluster's CA keys, so the CAs would be rotated automatically"
+        grep "h3 would be removed from the cluster; the node held the cluster's CA keys, so the CAs would be rotated automatically"
 }
 for i in 1 2; do wait_for 30 "dry run" says $i || { cli_on $i peer remove h3 --force --dry-run; fail "the dry run on h$i does not say it"; }; done
 cli_on 2 peer remove h3 --force --yes | grep "h3 held the cluster's CA keys, so the CAs will be rotated" || fail "peer remove h3"

@@ -29,7 +29,7 @@ wait_for 60 "five peers" all || { cli_on 1 peer status; fail "not five peers"; }
 [ "$(cli_on $out peer list -o json | jq length)" = 1 ] || fail "h$out is in a cluster"
 refused() { # expects status 4 and the reason
     cli_on "$out" ${line#glustercli } 2>"$E2E_DISK/error"; [ $? = 4 ] &&
-        grep -q "rejected the token (tried 10.9.0.1:24008, h1:24008\(, 10.9.0.[2-6]:24008, h[2-6]:24008\)*): it has expired, is used up or was revoked" "$E2E_DISK/error"
+        grep -q "rejected the token (tried 10.9.0.1:24008, h1:24008\(, 10.9.0.[2-6]:24008, h[2-6]:24008\)*): the token has expired, reached its use limit or been revoked" "$E2E_DISK/error"
 }
 wait_for 20 refusal refused || fail "a token that is used: $(cat "$E2E_DISK/error")"
 # Changes may be briefly rejected while voters are being promoted.

@@ -75,7 +75,7 @@ umount /run/mnt
 say "fewer copies"
 mount -t glusterfs 127.0.0.1:/rep /run/mnt || fail mount
 before=$(sums)
-refused 2 "use commit instead of start" rep replica 2 $(bricks rep 1 1) $(bricks rep 7 7) start
+refused 2 'use "commit" instead of "start"' rep replica 2 $(bricks rep 1 1) $(bricks rep 7 7) start
 cli volume remove-brick rep replica 2 $(bricks rep 1 1) $(bricks rep 7 7) force --dry-run | grep "would be removed from volume" || fail "dry run"
 cli volume remove-brick rep replica 2 $(bricks rep 1 1) $(bricks rep 7 7) commit || fail "replica 2"
 echo two >/run/mnt/two && [ "$(sums | grep -v /two)" = "$before" ] || fail "files differ with two copies"

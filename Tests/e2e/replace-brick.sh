@@ -79,7 +79,7 @@ cli_on 1 volume replace-brick gv0 h3:$B/a h4:$B/a force --fence h3 --yes || { on
 say "replaced after $((SECONDS - began)) s"
 wait_for 30 online online gv0 || { cli_on 1 volume status gv0; fail "not all bricks are online"; }
 healed 4 $B/a 1 $B/a
-cli_on 1 peer status | grep -q "^h3: fenced because this node was unreachable when .* changed volume gv0 at " || { cli_on 1 peer status; fail "peer status does not name the fence"; }
+cli_on 1 peer status | grep -q "^h3: fenced because the node was unreachable when .* changed volume gv0 at " || { cli_on 1 peer status; fail "peer status does not name the fence"; }
 cli_on 1 peer show h3 | grep -q "^Fence: fenced because" || fail "peer show does not name the fence"
 cli_on 1 doctor | grep -q PEER_FENCED || fail "doctor does not name the fence"
 on 4 bash -c "getfattr -d -m trusted.gd2 $B/a 2>/dev/null | grep gd2" && fail "the new brick bears marks of gd2"

@@ -46,7 +46,7 @@ on 3 bash -c "kill \$(cat /run/gd2-node/gd2-brickd.pid)"
 settle
 cli_on 1 volume start gv0 force || fail "start force"
 runs 3 $B/a && fail "a restart and start force started it"
-refused 2 "check that its disk is mounted" gv0 h3:$B/a commit force
+refused 2 "check that the brick's disk is mounted" gv0 h3:$B/a commit force
 on 3 mkdir $B/a
 refused 2 "is on the root file system; check that its disk is mounted" gv0 h3:$B/a commit force
 reset gv0 h3:$B/a h3:$B/a commit force --allow-root-dir

@@ -88,7 +88,7 @@ for i in 1 3; do
     done
 done
 lacks() { cli_on "$1" cluster members -o json | jq -e "$2"; }
-wait_for 20 members lacks 3 '.missing | any(startswith("plan: there is no reachable etcd leader")) and any(test("^etcd version and database size of h1: (node is unreachable|request timed out)"))' ||
+wait_for 20 members lacks 3 '.missing | any(startswith("plan: cannot list the planned voter changes, because there is no reachable etcd leader")) and any(test("^etcd version and database size of h1: (node is unreachable|request timed out)"))' ||
     { cli_on 3 cluster members; fail "h3 does not say what it does not know of the members"; }
 wait_for 20 members lacks 1 '.plan != "" and .missing == ["etcd version and database size of h3: node is unreachable"]' || { cli_on 1 cluster members; fail "h1 lacks more than h3's part"; }
 warned() { cli_on 1 volume status gv0 2>&1 >/dev/null | grep -qE "^warning: h3 (is|has been) unreachable"; }

@@ -83,7 +83,7 @@ grep -q 'retry with --fence h1' <<<"$said" || fail "refused with: $said"
 wait_for 20 is_generation h2 $((new - 1)) || fail "a refusal changed the volume"
 replace --fence h1 || { on h3 sh -c 'journalctl --no-pager -u gd2-brickd -n 20; tail -n 20 /var/log/glusterfs/*replace*' | cut -c1-300; fail "replace-brick"; }
 wait_for 20 is_generation h2 "$new" || fail "not generation $new"
-fenced() { on h2 glustercli peer status | grep '^h1: fenced because this node was unreachable when .* changed volume gv0 at '; }
+fenced() { on h2 glustercli peer status | grep '^h1: fenced because the node was unreachable when .* changed volume gv0 at '; }
 wait_for 20 fenced || fail "the fence is not shown"
 healed() { [ "$(on h3 cat /data/n1/f)" = one ]; }
 unhealed() {

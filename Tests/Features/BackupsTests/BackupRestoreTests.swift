@@ -40,6 +40,18 @@ import Testing
         #expect(choice(Array(entries.prefix(1)), id: "") == nil)
     }
 
+    @Test(arguments: [("abc", "too short"), ("abcd", "too short"), ("ffff", "has no backup")])
+    func anAmbiguousIDIsNotReportedAsMissing(id: String, cause: String) {
+        var request = BackupRestoreReq()
+        request.id = id
+        let error = #expect(throws: GD2Error.self) {
+            try BackupRestoration.choose(
+                among: [entry("abcd1", 1), entry("abcd2", 2)], request, until: nil, own: nil,
+                in: BackupTarget(name: "offsite", url: "/b"))
+        }
+        #expect(error?.message.contains(cause) == true)
+    }
+
     @Test func volumesWithTheSameNameAreNotConfused() {
         let volume = BackupSite.volume
         let entries = [

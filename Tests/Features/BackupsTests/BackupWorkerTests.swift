@@ -61,7 +61,7 @@ import Testing
         let error = #expect(throws: GD2Error.self) {
             try BackupWorkers.check { $0.hasSuffix("python3") }
         }
-        #expect(error?.message == "restic is not installed; install the package restic")
+        #expect(error?.message == "restic is not installed; backups require this package")
         try BackupWorkers.check { ["/usr/bin/python3", "/usr/local/bin/restic"].contains($0) }
     }
 }

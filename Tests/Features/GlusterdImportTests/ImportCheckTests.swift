@@ -48,7 +48,8 @@ import Testing
         let finding = try #require(found.findings.first { $0.code == "COPIES_DIFFER" })
         #expect(
             finding.why.hasPrefix(
-                "its configuration differs between h1 and h2, h3 (performance.cache-size)"))
+                "the volume's configuration differs between h1 and h2, h3 (performance.cache-size)")
+        )
         #expect(found.volumes.first?.keep == ["h2", "h3"])
         #expect(found.volumes.first?.ready == true)
     }

@@ -86,7 +86,7 @@ import Testing
             let answer = try await ImportVolumesRoute.route.answer(
                 ImportVolumesReq(volumes: ["gv0"]), call, nodes)
             let result = try #require((answer as? [ImportResult])?.first)
-            let expected = "cannot import volume gv0: it uses the RDMA transport"
+            let expected = "cannot import volume gv0: the volume uses the RDMA transport"
             #expect(result.message?.hasPrefix(expected) == true)
             #expect(nodes.adopted.withLock { $0.isEmpty })
         }

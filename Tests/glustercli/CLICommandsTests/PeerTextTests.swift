@@ -64,7 +64,7 @@ import Testing
                 since: "2026-11-21T17:00:00Z")
         ]
         let line =
-            "fenced because this node was unreachable when uid 0 changed volume gv0 at "
+            "fenced because the node was unreachable when uid 0 changed volume gv0 at "
             + "2026-11-21T17:00:00Z (job j1). The node must not serve the volume "
             + "until it has received "
             + "the change. Before you start the node, make sure that it can reach the "

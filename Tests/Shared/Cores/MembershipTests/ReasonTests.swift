@@ -34,8 +34,8 @@ import Testing
         (
             Cluster(peers: 4, voters: [1, 2, 3]).leaving(3).gone(4, 5),
             "h3 must remain an etcd voter for now: only 2 voters would be left, "
-                + "and h4 is unreachable. gd2 is waiting until another node can become a voter, "
-                + "or the unreachable nodes have "
+                + "and h4 is unreachable. gd2 will wait until another node can become a voter, "
+                + "or until the unreachable nodes have "
                 + "been down for 10 min (3 of 3 voters healthy, 2 needed for quorum)"
         ),
         (

@@ -129,7 +129,8 @@ import Testing
         ),
         (
             Form(type: "disperse", bricks: 6, disperse: 6, data: 3, redundancy: 2),
-            .badDisperse(bricks: 6, redundancy: 2), "must equal the data bricks plus the redundancy"
+            .badDisperse(bricks: 6, redundancy: 2),
+            "must equal the data count plus the redundancy count"
         ),
         (
             Form(type: "disperse", bricks: 4, data: 4), .badDisperse(bricks: 4, redundancy: 0),
@@ -233,7 +234,8 @@ import Testing
         let host = PeerID(high: 1, low: 0)
         #expect(throws: PlacementError.sameHost(host, subvolume: 0)) { try Self.place([spec]) }
         #expect(
-            PlacementError.sameHost(host, subvolume: 0).description.contains("override with force"))
+            PlacementError.sameHost(host, subvolume: 0).description.contains(
+                "override with \"force\""))
         #expect(try Self.place([spec], force: true).bricks.count == 4)
         let spread = try Self.subvolume("distribute", 4, hosts: 1)
         #expect(try Self.place([spread]).bricks.count == 4)

@@ -36,9 +36,9 @@ import VolumeOptions
 
     @Test(arguments: [
         ("cluster.rebal-throttle", "lazy, normal, aggressive or a number of threads"),
-        ("features.trash-dir", "a name (not . or ..) without slashes"),
+        ("features.trash-dir", "a name other than \".\" or \"..\", with no slashes"),
         ("features.snapshot-directory", "a dot followed by 1 to 254 letters"),
-        ("auth.allow", "comma-separated list of addresses without spaces"),
+        ("auth.allow", "comma-separated list of addresses (no spaces)"),
     ])
     func optionsWithACustomFormatDescribeIt(key: String, text: String) {
         #expect(table.kind(of: key)?.expectation.contains(text) == true)

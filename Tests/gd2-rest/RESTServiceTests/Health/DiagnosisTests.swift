@@ -198,7 +198,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         let found = Diagnosis(of: facts).findings.first { $0.code == .volumeUnwritable }
         #expect(found?.object == .volume("gv0") && found?.severity == .error)
         #expect(found?.why.contains("2 of the 3 bricks") == true)
-        #expect(found?.why.hasSuffix("(h1:/b, h2:/b)") == true)
+        #expect(found?.why.hasSuffix(": h1:/b, h2:/b") == true)
     }
 
     /// Without its gd2-store a node cannot query other nodes, so their state is unknown.

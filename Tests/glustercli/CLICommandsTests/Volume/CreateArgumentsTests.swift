@@ -51,7 +51,7 @@ import Testing
     @Test(arguments: [
         ("", 0, "list each brick as HOST:/PATH"), ("replica 3", 2, "specify 3"),
         ("replica 3", 4, "specify 3 or 6"),
-        ("replica 17", 17, "between 2 and 16"), ("replica 1", 2, "omit replica"),
+        ("replica 17", 17, "between 2 and 16"), ("replica 1", 2, "omit \"replica\""),
         ("replica 2 thin-arbiter 1", 4, "(excluding the thin arbiter) into sets"),
         ("disperse 2", 2, "3 to 31 bricks"), ("disperse 3 redundancy 2", 3, "must be 1"),
         // GlusterFS supports up to 16 data bricks. glusterd allows more, but no client can mount

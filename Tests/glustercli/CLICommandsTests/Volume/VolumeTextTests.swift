@@ -98,7 +98,7 @@ import Testing
         let groups = #expect(throws: GD2Error.self) {
             try OptionChange.options(["group", "virt", "group", "db-workload"], of: "gv0")
         }
-        #expect(groups?.message.contains("group is specified more than once") == true)
+        #expect(groups?.message.contains("\"group\" is specified more than once") == true)
         #expect(throws: GD2Error.self) { try Pairs.parse(["owner=a", "owner=b"]) }
     }
 }
