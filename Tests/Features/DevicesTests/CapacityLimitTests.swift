@@ -51,6 +51,8 @@ import Testing
         let output = await site.refusal {
             try await DevicePlanner.admit(clone, as: clone.name, site)
         }
-        #expect(output.contains("the capacity limit for volumes matching web-* allows only 1 volume"))
+        #expect(
+            output.contains(
+                "the capacity limit for volumes matching web-* allows only 1 volume"))
     }
 }

@@ -54,7 +54,10 @@ struct BackupRestoration {
             if let source = request.volume {
                 try await chooseVolume(request.to ?? source, path, request, entry)
             } else if request.to != nil || request.path != nil || request.bricks != nil {
-                throw GD2Error(.invalid, "--to, --path and --bricks apply only to volumes")
+                throw GD2Error(
+                    .invalid,
+                    "--to, --path and --bricks apply only when restoring a "
+                        + "volume; omit them with --store")
             }
         } catch { throw GD2Error(error.code, "cannot \(run.action): \(error.message)") }
         if creation == nil { try records.requireCapacity(for: run) }

@@ -99,8 +99,9 @@ struct BackupTargetChange {
     private func other(on node: PeerID) -> GD2Error {
         GD2Error(
             .conflict,
-            "\(core.peerName(node)) found an unexpected repository at \(target.url); "
-                + "all nodes that use this backup target must see the same repository")
+            "\(core.peerName(node)) sees a repository at \(target.url) that is not the one this "
+                + "target uses; check that the URL points to the same storage on all of the "
+                + "target's nodes")
     }
 
     private mutating func describe(_ report: BackupReport, on node: PeerID, isDryRun: Bool) {

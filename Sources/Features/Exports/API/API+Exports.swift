@@ -12,7 +12,7 @@ extension API {
         "GatewayEdit", .post, "/v1/gateways/{name}", "Change the nodes of a gateway.")
     public static let gatewayMove = APIRoute<String, GatewayMoveReq, GatewayInfo>(
         "GatewayMove", .post, "/v1/gateways/{name}/move",
-        "Move a gateway's address to another node in the gateway.",
+        "Move a gateway's floating IP address to another node.",
         access: RouteAccess(.operator, isScoped: false))
     public static let gatewayDelete = APIRoute<String, Void, Void>(
         "GatewayDelete", .delete, "/v1/gateways/{name}", "Delete a gateway that has no exports.",

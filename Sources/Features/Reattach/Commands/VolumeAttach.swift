@@ -35,7 +35,7 @@ struct VolumeAttach: AsyncParsableCommand {
 struct VolumeAbandon: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "abandon",
-        abstract: "After restoring the store (etcd), discard bricks added since the backup.",
+        abstract: "Discard bricks that are missing from a restored cluster configuration.",
         discussion: """
             Example: glustercli volume abandon gv0 --discard-data
             Use this command after you restore the store (the cluster configuration) from a \

@@ -227,8 +227,8 @@ struct SavedVolume: Sendable {
                 "cannot attach volume \(newest.name): too many bricks of a replica or disperse "
                     + "set are unavailable (\(places)); "
                     + (isDeleted
-                        ? "start the nodes that host these bricks "
-                            + "(bricks cannot be recovered once the trash has been emptied)"
+                        ? "start the nodes that host these bricks (a deleted volume's bricks can "
+                            + "be recovered only while glustercli trash list shows them)"
                         : "start the nodes that host these bricks, "
                             + "or add those nodes back to the cluster"))
         }

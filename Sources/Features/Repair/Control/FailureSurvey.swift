@@ -137,7 +137,7 @@ struct FailureSurvey: Sendable {
             let answers = await core.query(HostCalls.blocked, ports, on: probers).values
                 .compactMap { try? $0.get() }
             guard !answers.isEmpty else {
-                return [(peer.id, "could not be probed to confirm that it is down")]
+                return [(peer.id, "could not be confirmed as down by any other node")]
             }
             let open = ports.first { port in answers.contains { !$0.contains(port) } }
             guard let open else { return [] }

@@ -44,7 +44,11 @@ extension TransactionRunner {
         let keys = try await keys()
         let value = try RecordCoding.encode(record)
         guard value.count <= StoreAPI.Limits.valueBytesMax else {
-            throw GD2Error(.tooLarge, "cannot apply the change: the volume has too many bricks")
+            throw GD2Error(
+                .tooLarge,
+                "cannot apply the change: the volume has too many bricks "
+                    + "for its configuration to fit in the store (etcd); use fewer bricks per volume"
+            )
         }
         let journalKey = keys.transaction(record.id)
         var operations: [StoreAPI.Operation] = [.put(key: journalKey, value: value)]

@@ -167,7 +167,7 @@ struct ClusterController: Service {
         state.identity.recovering = nil
         try state.identity.save(directory: configuration.stateDirectory)
         log.notice(
-            "store was recovered or restored; new epoch started", metadata: ["epoch": "\(epoch)"])
+            "store recovery completed", metadata: ["epoch": "\(epoch)"])
     }
 
     private func raiseEpoch(_ keys: StoreKeys) async throws {

@@ -18,7 +18,7 @@ struct NetworkEdit: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @Option(help: "A subnet of this network, such as 10.0.1.0/24; can be repeated.")
     var subnet: [String] = []
-    @Option(help: "Clients in this subnet also use this network; can be repeated.")
+    @Option(help: "A client subnet that reaches this network through a router; can be repeated.")
     var clients: [String] = []
     @Flag(help: "Remove all subnets that were set with --clients.") var noClients = false
     @Option(help: "TLS mode for clients on this network: off, optional or required.")

@@ -35,8 +35,9 @@ extension DeviceSetup {
             do { group = try await pools.ownGroup(of: path) } catch {
                 throw GD2Error(
                     .conflict,
-                    "cannot determine the disk's volume group (\(error.message)); "
-                        + "if the disk is unused, erase it with wipefs first"
+                    "the disk has LVM metadata that cannot be read (\(error.message)); if you "
+                        + "are sure that the disk holds no data you need, erase it with wipefs "
+                        + "first"
                 )
             }
         }

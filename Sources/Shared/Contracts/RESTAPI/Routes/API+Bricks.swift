@@ -14,8 +14,7 @@ extension API {
         query: [
             .text(
                 "bricks",
-                "If set, the request fails unless these bricks (`HOST:/PATH,...`) "
-                    + "are being removed.")
+                "Check that the current removal is for these bricks (`HOST:/PATH,...`).")
         ])
     public static let volumeShrinkStatus = APIRoute<String, Void, RebalanceStatus>(
         "VolumeShrinkStatus", .get, "/v1/volumes/{volume}/shrink",
@@ -23,8 +22,7 @@ extension API {
         query: [
             .text(
                 "bricks",
-                "If set, the request fails unless these bricks (`HOST:/PATH,...`) "
-                    + "are being removed.")
+                "Check that the current removal is for these bricks (`HOST:/PATH,...`).")
         ])
     public static let replaceBrick = APIRoute<String, ReplaceBrickReq, VolumeInfo>(
         "ReplaceBrick", .post, "/v1/volumes/{volume}/replacebrick",

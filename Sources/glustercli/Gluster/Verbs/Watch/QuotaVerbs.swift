@@ -39,7 +39,7 @@ enum GlusterQuota {
             throw Refusal(
                 volume.options["features.inode-quota"] == "on"
                     ? "Inode Quota is already enabled"
-                    : "inode quota can only be enabled together with quota; disable quota "
+                    : "inode quota cannot be added while quota is already enabled; disable quota "
                         + "(this removes all limits), enable it again, then set the limits again"
             )
         } catch { throw failure(error, of: .enable) }
