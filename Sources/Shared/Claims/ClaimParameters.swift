@@ -31,7 +31,7 @@ package struct ClaimParameters: Hashable, Sendable {
                 .invalid,
                 "parameters \"\(key)\" and \"pool\" cannot be combined: "
                     + "\"\(key)\" applies only to a new volume, "
-                    + "but \"pool\" selects an existing volume")
+                    + "but \"pool\" creates a directory in an existing volume")
         }
     }
 

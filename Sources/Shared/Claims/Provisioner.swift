@@ -170,7 +170,7 @@ package struct Provisioner: Sendable {
     private static func notAClaim(_ handle: ClaimHandle) -> ClaimError {
         ClaimError(
             .invalid,
-            "volume \(handle) was not created by gd2's volume plugin; "
+            "volume \(handle) was not created by gd2's CSI driver or Docker plugin; "
                 + "manage it with glustercli instead")
     }
 }

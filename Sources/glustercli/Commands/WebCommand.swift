@@ -10,8 +10,8 @@ struct WebCommand: AsyncParsableCommand {
             Example:
               glustercli web
               glustercli web --as ann --host storage.example.org
-            The link can be used once and expires in 10 minutes. The browser session has your \
-            permissions and lasts 12 hours.
+            The link can be used once and expires in 10 minutes. The browser session lasts 12 \
+            hours. It has your permissions, or those of the user named with --as.
             """)
     @OptionGroup var common: CommonOptions
     @Option(

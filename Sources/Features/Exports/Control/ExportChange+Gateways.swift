@@ -80,7 +80,8 @@ extension ExportChange {
         gateway.members.insert(gateway.members.remove(at: index), at: 0)
         gateway.moves += 1
         describe(
-            .set, "gateway/\(gateway.name)", "\(gateway.address.host) would move to \(peer.name)")
+            .set, "gateway/\(gateway.name)",
+            "gateway address \(gateway.address.host) would move to \(peer.name)")
         update(gateway, event: "changed")
         goal.node = peer.id
     }
@@ -149,7 +150,8 @@ extension ExportChange {
             on: ids, of: gateway, nfs: exports.contains(where: \.nfs),
             smb: exports.contains(where: \.smb), or: refusal)
         if gateway.members.isEmpty, sites.values.contains(where: \.isTaken) {
-            throw GD2Error(.conflict, "\(refusal): \(gateway.address.host) is already in use")
+            throw GD2Error(
+                .conflict, "\(refusal): \(gateway.address.host) is already in use on the network")
         }
         let added = ids.subtracting(gateway.peers)
         preparations.append { [core] _ in

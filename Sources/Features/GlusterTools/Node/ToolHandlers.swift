@@ -44,7 +44,8 @@ enum ToolHandlers {
     /// Checks what `UserMount` needs for the account `$1`.
     private static let accountScript = """
         id "$1" >/dev/null || exit 1
-        command -v setfacl >/dev/null || { echo "setfacl is missing; install acl"; exit 1; }
+        command -v setfacl >/dev/null ||
+            { echo "setfacl is missing; install the acl package"; exit 1; }
         """
 
     private static func records(_ node: any NodeTools) -> ToolDirectory {

@@ -11,8 +11,8 @@ struct SnapshotConfigCommand: AsyncParsableCommand {
               glustercli snapshot config
               glustercli snapshot config gv0 snap-max-hard-limit 30
               glustercli snapshot config auto-delete enable
-            Settings: snap-max-hard-limit (1 to 256), snap-max-soft-limit (percent), auto-delete \
-            and activate-on-create (enable or disable).
+            Settings: snap-max-hard-limit (1 to 256), snap-max-soft-limit (percent of the hard \
+            limit), auto-delete and activate-on-create (enable or disable).
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

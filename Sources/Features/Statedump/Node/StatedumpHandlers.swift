@@ -88,7 +88,7 @@ enum StatedumpHandlers {
             }
             do { try await Task.sleep(for: StatedumpLimits.poll) } catch { break }
         }
-        info.message = "timed out waiting for the dump; it may still appear in \(target)"
+        info.message = "timed out waiting for the statedump; it may still appear in \(target)"
         return info
     }
 

@@ -157,8 +157,8 @@ package final class Mounter: Sendable {
             {
                 throw ClaimError(
                     .notFound,
-                    "volume \(source.volume) has been replaced by another volume "
-                        + "with the same name")
+                    "volume \(source.volume) no longer exists; "
+                        + "a different volume now has its name")
             }
             guard let directory = try root.descendant(source.path) else {
                 throw ClaimError(

@@ -26,7 +26,7 @@ extension BrickDirectory {
             throw refusal(
                 .conflict,
                 "cannot verify that \(text) is the brick being moved: the directory has no "
-                    + "brick ID (this version of gd2 writes one when it first starts a brick); "
+                    + "brick ID (normal if this version of gd2 has never started the brick); "
                     + "if you are sure that the path is correct, run the command again with --force"
             )
         }

@@ -130,7 +130,7 @@ actor FormerVolumes {
         guard let seen = known.identity?.epoch, seen >= epoch else {
             throw GD2Error(
                 .unavailable,
-                "this node has not reloaded its configuration since the store (etcd) was restored")
+                "this node has not loaded the restored cluster configuration yet")
         }
         guard !unreadable.contains(step.arguments.volume) else {
             throw GD2Error(
@@ -159,7 +159,8 @@ actor FormerVolumes {
         let purging = records[arguments.volume]?.trash.filter(\.isPurging).map(\.brick.id) ?? []
         if let brick = arguments.bricks.first(where: { purging.contains($0.id) }) {
             throw GD2Error(
-                .conflict, "brick \(brick.path) is being permanently deleted from the trash")
+                .conflict,
+                "cannot restore brick \(brick.path): it is already being permanently deleted")
         }
         claims = claims.filter { now() - $1 < Limits.claimSeconds }
         claims[arguments.volume] = now()

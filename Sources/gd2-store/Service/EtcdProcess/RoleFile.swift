@@ -76,8 +76,8 @@ public enum EtcdProcessError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .exec(let path, let code):
-            "cannot run \(path): \(String(cString: strerror(code))); check that etcd-server is "
-                + "installed"
+            "cannot run \(path): \(String(cString: strerror(code))); "
+                + "check that the etcd-server package is installed"
         }
     }
 }

@@ -13,7 +13,7 @@ struct Recovery {
         if isDryRun { return try await common.plan(request) }
         // Throws if recovery isn't possible, which avoids a pointless prompt.
         for note in try await common.client.dryRun(request).notes { writeError(note) }
-        let source = snapshot.map { "snapshot \($0)" } ?? "this node's copy of the store"
+        let source = snapshot.map { "store snapshot \($0)" } ?? "this node's copy of the store"
         let condition =
             snapshot == nil
             ? "the other etcd voters are permanently lost"

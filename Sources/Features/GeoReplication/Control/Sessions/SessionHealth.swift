@@ -17,7 +17,7 @@ enum SessionHealth {
                     + "or were saved by a newer version of gd2",
                 next:
                     "if other nodes run a newer version, upgrade this node; otherwise, "
-                    + "restore the cluster configuration from a store snapshot",
+                    + "restore the cluster configuration from a store (etcd) snapshot",
                 command: "glustercli cluster snapshot list")
         }
         let volumes = all.filter {
