@@ -55,14 +55,14 @@ public struct StoreConfiguration: DaemonConfiguration {
             + "automatically.",
         "open-join":
             "Allow nodes to join without a pairing code or token, as glusterd and GlusterD2 do. "
-            + "Anyone who can reach the node-listen port (24008 by default) can then join this "
-            + "node's cluster. If this node has no peers, they can also add this node to their "
+            + "Anyone who can reach the node-listen port (24008 by default) can then add a node "
+            + "to this cluster. If this node has no peers, they can also add this node to their "
             + "own cluster. To add a node without a code, enable open-join on both nodes.",
         "probe-token-file":
             "Path of the file with the probe token, a shared secret of at least 32 random "
-            + "characters. A node with the same secret can add this node without a pairing code, "
-            + "as long as this node has no volumes or peers. Set the file's owner to "
-            + "root:gd2-store and its mode to 640. The file is optional, and changes to it "
+            + "characters. A node with the same secret can add this node to its cluster without a "
+            + "pairing code, as long as this node has no volumes or peers. Set the file's owner "
+            + "to root:gd2-store and its mode to 640. The file is optional, and changes to it "
             + "take effect without a restart.",
         "voters-max":
             "Maximum number of etcd voters (nodes that count toward quorum): 3, 5 or 7. "
@@ -144,7 +144,7 @@ public struct StoreConfiguration: DaemonConfiguration {
         for (user, program) in callers where !AccessTable.programs.contains(program) {
             let known = AccessTable.programs.sorted().joined(separator: ", ")
             problems.append(
-                "callers table has an invalid program \"\(program)\" for user \(user): "
+                "the callers setting has an invalid program \"\(program)\" for user \(user): "
                     + "expected one of \(known)"
             )
         }

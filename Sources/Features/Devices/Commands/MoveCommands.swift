@@ -72,13 +72,14 @@ struct Moving {
 }
 
 struct FailedOption: ParsableArguments {
-    @Flag(help: "Treat the disk as failed. Data that exists only on this disk is lost.")
+    @Flag(help: "Mark the device as failed. Data that exists only on this device will be lost.")
     var failed = false
 }
 
 struct DeviceEvacuate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "evacuate", abstract: "Move all bricks off one or all of a node's devices.",
+        commandName: "evacuate",
+        abstract: "Move all bricks off a device, or off all devices of a node.",
         discussion: """
             Example:
               glustercli device evacuate h1 /dev/sdb
@@ -86,7 +87,8 @@ struct DeviceEvacuate: AsyncParsableCommand {
             The devices are disabled, and each brick is replaced with a new brick that heals from \
             the other bricks of its replica or disperse set. In a distribute volume, the files are \
             migrated instead. The moves continue if this command exits; see glustercli device \
-            moves. If the node is down, add --fence NODE to proceed without that node.
+            moves. If the node is unreachable, power it off or block all clients from reaching it, \
+            then add --fence HOST.
             """, aliases: ["drain"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -163,7 +165,7 @@ struct DeviceReplace: AsyncParsableCommand {
     @OptionGroup var disk: FailedOption
     @Option(
         help: ArgumentHelp(
-            "Erase the new disk first. To confirm, repeat its path as this option's value.",
+            "Erase the new disk first. To confirm, specify its path again after --wipe.",
             valueName: "disk"))
     var wipe: String?
 
@@ -200,8 +202,8 @@ struct DeviceBalance: AsyncParsableCommand {
         discussion: """
             Example: glustercli device rebalance --dry-run
             Usage is the percentage of a device that is allocated to bricks. A brick is moved only \
-            if the destination would still be at least 10 percentage points below the source's \
-            current usage.
+            if the destination's usage after the move would be at least 10 percentage points \
+            lower than the source's usage before the move.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -214,7 +216,7 @@ struct DeviceBalance: AsyncParsableCommand {
             try await moving.start()
             try await moving.wait()
             try common.printOutcome(
-                "rebalance complete; no further moves would improve the balance")
+                "device rebalance complete; no further moves would improve the balance")
         }
     }
 }

@@ -9,7 +9,7 @@ extension API {
         defaultBody: ImportVolumesReq(volumes: []), traits: [.besideGlusterd])
     public static let importBegin = APIRoute<Void, ImportNodeReq, Void>(
         "ImportBegin", .post, "/v1/import/begin",
-        "Begin an import, and block configuration changes.",
+        "Begin an import from glusterd, and block configuration changes.",
         traits: [.besideGlusterd])
     public static let importStart = APIRoute<Void, ImportNodeReq, Void>(
         "ImportStart", .post, "/v1/import/start",

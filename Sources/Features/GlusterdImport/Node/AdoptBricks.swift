@@ -19,8 +19,8 @@ struct AdoptBricks: StepAction {
         guard isKept || !GlusterdProcess.isRunning() else {
             throw GD2Error(
                 .conflict,
-                "glusterd is running on \(host); to stop glusterd and its bricks, run systemctl "
-                    + "disable --now glusterd")
+                "cannot take over the bricks while glusterd is running on \(host); "
+                    + "to stop glusterd and its bricks, run systemctl disable --now glusterd")
         }
         for brick in step.arguments.bricks {
             try Self.check(brick.path, of: step.arguments.volume, on: host)
@@ -34,7 +34,7 @@ struct AdoptBricks: StepAction {
                 .conflict,
                 "a brick on \(host) is in use by a glusterfsd process "
                     + "that glusterd is not tracking; "
-                    + "stop that process (kill \(other))"
+                    + "to stop the process, run kill \(other) on \(host)"
             )
         }
         // If glusterd stays for now, the takeover happens when this node is converted.

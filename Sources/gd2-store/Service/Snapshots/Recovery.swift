@@ -74,8 +74,8 @@ struct Recovery: Sendable {
             guard let found = try await directory.find(snapshot) else {
                 throw GD2Error(
                     .notFound,
-                    "snapshot \(snapshot) does not exist in \(directory.path); see glustercli "
-                        + "cluster snapshot list"
+                    "store snapshot \(snapshot) does not exist in \(directory.path); "
+                        + "see glustercli cluster snapshot list"
                 )
             }
             guard !found.isDamaged else {
@@ -89,15 +89,15 @@ struct Recovery: Sendable {
                 "cannot recover the store: "
                     + "this node does not run etcd, so it has no copy of the data; "
                     + "run the command on an etcd voter (see glustercli cluster members), "
-                    + "or restore a store snapshot"
+                    + "or restore a store snapshot (see glustercli cluster snapshot list)"
             )
         }
         let database = "\(state)/\(record.dataDirectory)/member/snap/db"
         guard FileManager.default.fileExists(atPath: database) else {
             throw GD2Error(
                 .notFound,
-                "\(database) does not exist; restore a store snapshot instead (see glustercli "
-                    + "cluster snapshot list)")
+                "cannot recover the store: the etcd database \(database) does not exist; "
+                    + "restore a store snapshot instead (see glustercli cluster snapshot list)")
         }
         return (database, "this node's database")
     }

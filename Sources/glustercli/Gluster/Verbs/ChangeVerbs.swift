@@ -134,10 +134,12 @@ extension GlusterVerb {
         } catch let error as GD2Error where error.code == .preconditionFailed {
             return Refusal(
                 "\(failure.message); "
-                    + "the start was not rolled back because another command "
-                    + "changed the volume in the meantime")
+                    + "the volume was not stopped because another command "
+                    + "changed it in the meantime")
         } catch {
-            return Refusal("\(failure.message); cannot stop the volume to undo the start: \(error)")
+            return Refusal(
+                "\(failure.message); the volume may still be running "
+                    + "because it could not be stopped: \(error)")
         }
         return Refusal(
             "\(failure.message); the volume has been stopped; "

@@ -209,7 +209,7 @@ struct BackupStep {
             let cause = original.state == .cancelled ? "the job was cancelled" : original.text
             return try await finish(
                 failure(
-                    "\(cause), and partly restored files may remain in /.gd2-restore-*"
+                    "\(cause); partly restored files may remain in /.gd2-restore-* on the volume"
                         + (outcome.text.isEmpty ? "" : " (\(outcome.text))"),
                     next: "delete /.gd2-restore-* from the volume, "
                         + "or leave it for the next restore to clean up"))

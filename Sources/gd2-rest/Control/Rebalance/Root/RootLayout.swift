@@ -39,7 +39,7 @@ enum RootLayout {
         guard case .disperse = volume.topology.layout else { return }
         throw GD2Error(
             .conflict,
-            "cannot add a second disperse set to volume \(volume.name): a brick on "
+            "cannot add a second disperse set to volume \(volume.name): an existing brick on "
                 + "\(core.peerName(missed.peer)) is unavailable; bring the brick back online or "
                 + "replace it first")
     }
@@ -49,7 +49,7 @@ enum RootLayout {
     ) -> GD2Error {
         GD2Error(
             .unavailable,
-            "cannot add a second replica set to volume \(volume.name): a brick on "
+            "cannot add a second replica set to volume \(volume.name): an existing brick on "
                 + "\(core.peerName(missed.peer)) is unavailable, and the volume is not writable "
                 + "(\(reason)); bring the brick back online or make the volume writable")
     }
