@@ -24,13 +24,13 @@ public struct BrickConfiguration: DaemonConfiguration {
     public static let meanings = [
         "state-directory":
             "Directory for gd2-brickd's state, such as its cache of the cluster's "
-            + "configuration, geo-replication state, and the files that prevent brick "
-            + "operations from running out of order.",
+            + "configuration, geo-replication state, and the records it uses to reject "
+            + "out-of-order brick requests.",
         "store-socket": "gd2-store's socket.",
         "brickd-socket": "The socket on which gd2-brickd listens for gd2-rest and gd2-pmap.",
         "local-socket": "gd2-pmap's root-only socket, from which bricks fetch their volfiles.",
         "rest-tasks-socket":
-            "The socket that gd2-brickd uses to list and run gd2-rest's background tasks. Must "
+            "gd2-rest's socket for listing and running background tasks (glustercli task). Must "
             + "match tasks-socket in gd2-rest.toml.",
         "run-directory": "Directory for the sockets and PID files of bricks and self-heal daemons.",
         "log-directory": "Directory for GlusterFS logs. Brick logs are in its bricks subdirectory.",
@@ -55,7 +55,7 @@ public struct BrickConfiguration: DaemonConfiguration {
             + "to 1000. The rest are queued.",
         "restart-bricks":
             "Whether to restart a brick that exits unexpectedly. If false, the brick stays down, "
-            + "as with glusterd, until you run glustercli volume start --force or restart "
+            + "as with glusterd, until you run glustercli volume start NAME --force or restart "
             + "gd2-brickd.",
         "callers":
             "Additional Unix users that may connect to gd2-brickd. Each entry maps a user "

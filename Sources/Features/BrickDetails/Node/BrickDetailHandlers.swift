@@ -85,7 +85,7 @@ enum BrickDetailHandlers {
         else {
             throw GD2Error(
                 .invalid,
-                "\(request.kind) does not report \(request.part.rawValue) details; "
+                "the \"\(request.part.rawValue)\" status is not available for \(request.kind); "
                     + "use glustercli volume statedump instead")
         }
         let values = try await node.callDaemon(

@@ -71,7 +71,7 @@ struct TrashEmpty: AsyncParsableCommand {
             let what = name.map { "the bricks of \($0)" } ?? "all bricks"
             try await common.apply(
                 API.trashEmpty(body: TrashEmptyReq(volume: name)), change,
-                confirming: "Permanently delete \(what) in the trash, including their files?",
+                confirming: "Permanently delete \(what) from the trash, including their files?",
                 outcome: "deleted \(what) from the trash")
         }
     }
@@ -82,12 +82,14 @@ struct TrashRetention: AsyncParsableCommand {
         commandName: "retention", abstract: "Set how long bricks stay in the trash.",
         discussion: """
             Example: glustercli trash retention 7d
+            Bricks that gd2 created go to the trash when you remove or replace them, or delete \
+            their volume. This is unrelated to the features.trash volume option.
             The default is 24h. The new duration also applies to bricks already in the trash. \
             Bricks are deleted earlier if their device runs low on space or is removed.
             """, aliases: ["keep"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "A duration such as 30m, 48h or 7d, or 0 to disable the trash.")
+    @Argument(help: "A duration such as 30m, 48h or 7d, or 0 to keep no deleted bricks.")
     var time: String
 
     func run() async throws {

@@ -7,7 +7,7 @@ extension API {
         "GatewayGet", .get, "/v1/gateways/{name}", "Get a gateway and the state of its nodes.")
     public static let gatewayCreate = APIRoute<Void, GatewayCreateReq, GatewayInfo>(
         "GatewayCreate", .post, "/v1/gateways",
-        "Create a gateway, and enable shared storage if necessary.", status: [201])
+        "Create a gateway, and the gluster_shared_storage volume if necessary.", status: [201])
     public static let gatewayEdit = APIRoute<String, GatewayEditReq, GatewayInfo>(
         "GatewayEdit", .post, "/v1/gateways/{name}", "Change the nodes of a gateway.")
     public static let gatewayMove = APIRoute<String, GatewayMoveReq, GatewayInfo>(

@@ -5,7 +5,7 @@ import RESTAPI
 
 struct GatewayCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "gateway", abstract: "Manage the floating addresses of NFS and SMB exports.",
+        commandName: "gateway", abstract: "Manage gateways: floating IP addresses for NFS and SMB.",
         discussion: """
             Example:
               glustercli gateway create office --address 192.168.7.50/24 --nodes h1,h2,h3

@@ -49,7 +49,7 @@ extension ExportChange {
         if changes.keys.contains(where: FailoverOptions.timeouts.keys.contains) {
             plan.notes.append(
                 "for faster failover, all new connections to volume \(volume.name) "
-                    + "will use a TCP timeout of 5 s")
+                    + "will use a TCP timeout of 5 s (the tcp-user-timeout and keepalive options)")
         }
         preparations.append { [core] in try await core.setOptions(changes, of: volume, for: $0) }
     }

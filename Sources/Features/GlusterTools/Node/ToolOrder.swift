@@ -83,7 +83,11 @@ struct ToolOrder: Sendable, Codable {
         let verified = try await openSSL(verifying, message, node)
         guard let origin = PeerID(String(verified.output.trimmingPrefix("subject=CN="))),
             await node.host(of: origin) != nil
-        else { throw GD2Error(.notAllowed, "the command was not signed by a node of this cluster") }
+        else {
+            throw GD2Error(
+                .notAllowed,
+                "rejected a remote command because it was not signed by a node of this cluster")
+        }
         let order = try JSONDecoder().decode(ToolOrder.self, from: Data(verified.result.utf8))
         let now = ServiceClock.system.unixMs()
         guard order.atMs > now - ToolLimits.signatureMs, order.atMs < now + ToolLimits.signatureMs

@@ -57,6 +57,6 @@ enum ImportText {
         guard !left.isEmpty || check.volumes.isEmpty else { return "all volumes are imported" }
         return "\(FindingText.counts(check.findings)); "
             + "\(left.count(where: \.ready)) of \(left.count.counted("volume")) "
-            + "can be imported from \(nodes.count.counted("node"))"
+            + "can be imported (\(nodes.count.counted("node")) checked)"
     }
 }

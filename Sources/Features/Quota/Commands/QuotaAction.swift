@@ -37,7 +37,8 @@ package enum QuotaAction {
         case ("limit-objects", 2...3):
             guard let number = Int64(values[1]) else {
                 throw GD2Error(
-                    .invalid, "invalid file limit \"\(values[1])\": expected a whole number")
+                    .invalid,
+                    "invalid file limit \"\(values[1])\": expected a whole number of files")
             }
             let limit = QuotaLimitReq(
                 path: values[0], objects: number, softPercent: values.dropFirst(2).first)

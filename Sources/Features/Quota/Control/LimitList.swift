@@ -68,7 +68,7 @@ struct LimitList {
         }
         if let poor { return poor }
         try core.requireAll(
-            failures, or: "the request failed on all nodes of volume \(volume.name)")
+            failures, or: "the quota operation failed on all nodes of volume \(volume.name)")
         throw GD2Error(.unavailable, "no node of volume \(volume.name) responded")
     }
 

@@ -15,8 +15,8 @@ extension API {
         "WhatIf", .get, "/v1/what-if",
         "List the started volumes that would be affected if a node, zone or device failed.",
         query: [
-            .text("node", "Simulate the failure of this node (ID, name or address)."),
-            .text("device", "Simulate the failure of the device at this path. Requires `node`."),
-            .text("zone", "Simulate the failure of this zone. Cannot be combined with `node`."),
+            .text("node", "The node to assume has failed (ID, name or address)."),
+            .text("device", "Path of the device to assume has failed. Requires `node`."),
+            .text("zone", "The zone to assume has failed. Cannot be combined with `node`."),
         ], access: RouteAccess(.viewer))
 }

@@ -7,7 +7,7 @@ import RESTAPI
 struct VolumeBarrier: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "barrier",
-        abstract: "Pause synchronous writes while you copy a volume's bricks.",
+        abstract: "Pause fsyncs, deletes and renames while you copy bricks.",
         discussion: """
             Example:
               glustercli volume barrier gv0 enable

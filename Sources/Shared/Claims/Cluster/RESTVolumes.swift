@@ -22,9 +22,10 @@ package final class RESTVolumes: VolumeAPI {
             "PEM file with the CA certificates used to verify the endpoints. "
             + "If empty, the system's CAs are used.",
         "volume-prefix":
-            "Name prefix for the volumes, snapshots and pool directories that the plugin creates.",
+            "Name prefix for what the plugin creates: volumes, snapshots, and directories in "
+            + "shared volumes.",
         "servers":
-            "Hosts to fetch volfiles from, in addition to the hosts of a volume's bricks.",
+            "Volfile servers to use when mounting a volume, in addition to its bricks' hosts.",
     ]
 
     private let endpoints: [String]

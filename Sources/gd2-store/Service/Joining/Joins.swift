@@ -98,14 +98,14 @@ struct Joins: Sendable {
         if seen.isOther {
             throw GD2Error(
                 .notAllowed,
-                "the CA of \(secret.addresses.joined(separator: ", ")) does not match the token: "
-                    + "either the token predates a CA rotation, or the address belongs to another "
-                    + "cluster; create a new token (glustercli peer token create)")
+                "the CA of \(secret.addresses.joined(separator: ", ")) does not match the "
+                    + "join token: either the token predates a CA rotation, or the address belongs "
+                    + "to another cluster; create a new token (glustercli peer token create)")
         }
         guard !seen.isWanted || hasTimedOut else {
             throw GD2Error(
                 .notAllowed,
-                "the cluster rejected the token (tried "
+                "the cluster rejected the join token (tried "
                     + "\(secret.addresses.joined(separator: ", "))): the token has expired, "
                     + "reached its use limit or been revoked; create a new one (glustercli peer "
                     + "token create)")
@@ -113,7 +113,7 @@ struct Joins: Sendable {
         throw GD2Error(
             .unavailable,
             "cannot connect to any node of the cluster (\(causes.joined(separator: "; "))); check "
-                + "that TCP port 24008 is open and that the token is still valid")
+                + "that TCP port 24008 is open and that the join token is still valid")
     }
 
     /// Returns this node's join request, without the key. Throws if the node cannot join a cluster.
