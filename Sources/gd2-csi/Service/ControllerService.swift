@@ -133,7 +133,8 @@ struct ControllerService: CSIController.SimpleServiceProtocol {
                 !$0.hasPrefix("csi.storage.k8s.io/")
             }) {
                 throw ClaimError(
-                    .invalid, "unknown parameter \"\(key)\": snapshots take no parameters")
+                    .invalid, "unknown parameter \"\(key)\": remove it from the VolumeSnapshotClass"
+                )
             }
             let source = try ClaimHandle(volumeID: request.sourceVolumeID)
             return CSISnapshotResponse(try await provisioner.createSnapshot(name, of: source))

@@ -31,7 +31,9 @@ package struct BackupLocation: Hashable, Sendable, Encodable {
         case "", "local", "file":
             guard let path = VolumePath(String(scheme.isEmpty ? text : rest))?.description,
                 path != "/", path.last?.isWhitespace == false
-            else { throw Self.invalid("the absolute path of a directory, without . or ..") }
+            else {
+                throw Self.invalid("the absolute path of a directory, without . or .. components")
+            }
             (kind, url, self.path) = (.directory, path, path)
         default:
             throw Self.invalid("s3:https://HOST/BUCKET, sftp:USER@HOST:/PATH or /PATH")

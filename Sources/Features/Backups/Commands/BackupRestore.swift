@@ -8,18 +8,18 @@ import RESTAPI
 struct BackupRestore: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
-        abstract: "Restore a volume, a directory, a file or a configuration store snapshot.",
+        abstract: "Restore a volume, a directory, a file or the cluster configuration.",
         discussion: """
             Example:
               glustercli backup restore offsite gv0 --path /home/ann
               glustercli backup restore offsite gv0 --at 2026-03-01 --to gv1 \
             --bricks h{1,2,3}:/b/gv1
-            By default, nothing is overwritten. If the file or directory exists, it is restored as \
-            NAME.restored-TIME. Without --path, all files are restored into /restored-TIME, or \
-            into the volume's root if the volume is empty. If the volume does not exist, it is \
-            created with the saved layout, options and quota. With --store, the backup of the \
-            configuration store is copied to a node that runs etcd, but is not applied. To apply \
-            it, run glustercli cluster snapshot restore.
+            By default, nothing is overwritten. If the file or directory exists, the restored \
+            copy is named NAME.restored-TIME. Without --path, all files are restored into \
+            /restored-TIME, or into the volume's root if the volume is empty. If the volume does \
+            not exist, it is created with the saved layout, options and quota. With --store, the \
+            backup of the cluster configuration is copied to a node that runs etcd, but is not \
+            applied. To apply it, run glustercli cluster snapshot restore.
             """)
 
     @OptionGroup var common: CommonOptions
@@ -36,14 +36,14 @@ struct BackupRestore: AsyncParsableCommand {
     var overwrite = false
     @Flag(help: "If the volume already exists, also restore its options and quota.")
     var withOptions = false
-    @Flag(help: "Restore even if the files seem too large for the volume.") var skipSpaceCheck =
-        false
+    @Flag(help: "Restore even if the volume may not have enough free space.")
+    var skipSpaceCheck = false
     @Option(parsing: .upToNextOption, help: "The bricks of a new volume, as HOST:/PATH.")
     var bricks: [String] = []
     @Option(
         help: ArgumentHelp(
-            "If the volume does not exist, create it on managed devices with this size, such as "
-                + "100G (default: the size saved in the backup)."),
+            "If the volume does not exist, create it with this size on gd2-managed devices. "
+                + "Example: 100G (default: the size saved in the backup)."),
         transform: { try SizeArgument($0).bytes })
     var size: UInt64?
     @Flag(help: "Create brick directories that don't exist.") var createBrickDir = false

@@ -19,7 +19,8 @@ struct BackupTargetCommand: AsyncParsableCommand {
         _ change: ChangeOptions
     ) async throws {
         try common.refuseKey(
-            because: "gd2 would then save a hash of the request, including any credentials")
+            because: "gd2 would save a hash of the request, which could be used to guess "
+                + "the credentials")
         if change.dryRun { return try await common.plan(request) }
         let info = try await common.client.send(request).value
         try render(info, as: common.output, names: [info.name]) {

@@ -46,7 +46,8 @@ struct DeviceSettings: ParsableArguments {
     var tags: String?
     @Option(
         help: ArgumentHelp(
-            "The maximum combined size of the device's bricks, as a multiple of the device size.",
+            "The maximum combined size of the device's bricks, as a multiple of the device size, "
+                + "such as 1.5.",
             valueName: "factor"))
     var overcommit: Double?
 

@@ -97,7 +97,8 @@ enum SnapshotSettings {
             guard let count = counts[volume.id], count > limits.soft else { return nil }
             return FeatureFinding(
                 code: "SNAPSHOTS_MANY", isError: false, volume: volume.name,
-                why: "the volume has \(count.counted("snapshot")), and the limit is \(limits.hard)",
+                why: "the volume has \(count.counted("snapshot")), and the limit is "
+                    + "\(limits.hard) (snap-max-hard-limit)",
                 next: "delete the snapshots that you no longer need",
                 command: "glustercli snapshot list \(volume.name)")
         }

@@ -46,7 +46,7 @@ struct BrickAnnouncer: Sendable {
         }
         throw GD2Error(
             .unavailable,
-            "waiting for the old brick's process to stop; see glustercli job list")
+            "timed out waiting for the old brick's process to stop; see glustercli job list")
     }
 
     static func isReplacing(_ volume: VolumeID, _ view: MirrorView) -> Bool {

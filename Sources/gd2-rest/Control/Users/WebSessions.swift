@@ -91,7 +91,7 @@ struct WebSessions: Hashable, Sendable, Codable {
                 .notAllowed,
                 "cannot create a sign-in link: \(name) has reached the limit of \(entries.count) "
                     + "links in \(Limits.webSessionSeconds / 3_600) hours; "
-                    + "sign in with a token instead")
+                    + "sign in with an API token instead")
         }
         entries.append(
             Entry(

@@ -136,7 +136,7 @@ struct JoinAcceptance: Sendable {
                 .unavailable,
                 "the cluster node that received the join request does not have the CA key, "
                     + "so it cannot add nodes; "
-                    + "join through a node that is an etcd voter (see glustercli cluster members)"
+                    + "join through a node that glustercli cluster members lists as leader or voter"
             )
         }
         try check(request, peer)
@@ -218,9 +218,9 @@ struct JoinAcceptance: Sendable {
         _ peer: PeerID, _ name: String, _ addresses: [String], among peers: [Peer]
     ) -> GD2Error? {
         let rejoin =
-            "stop gd2-store and gd2-etcd on the joining node and delete everything in its state "
-            + "directory (/var/lib/gd2/store by default), including identity.json and any store "
-            + "snapshots. Then start both services and join again"
+            "stop gd2-store and gd2-etcd on the joining node and delete everything in gd2-store's "
+            + "state directory there (/var/lib/gd2/store by default), including identity.json and "
+            + "any store snapshots. Then start both services and join again"
         if let known = peers.first(where: { $0.id == peer }) {
             // Either the response to an earlier join was lost, or the node is a clone.
             return GD2Error(
@@ -254,14 +254,15 @@ struct JoinAcceptance: Sendable {
         guard let found else {
             throw GD2Error(
                 .unavailable,
-                "the cluster's store is still being initialized; try again in a few seconds")
+                "the cluster's configuration is still being initialized; try again in a few seconds"
+            )
         }
         let present = try RecordCoding.decode(StoredSchemaVersion.self, from: found.value).version
         guard Int(request.schema) >= present else {
             throw GD2Error(
                 .conflict,
-                "gd2 \(request.version) on \(request.name) is too old for this cluster's store "
-                    + "(schema version \(present)); "
+                "gd2 \(request.version) on \(request.name) is too old for this cluster's "
+                    + "configuration store (schema version \(present)); "
                     + "install gd2 \(node.schema.version) or newer on that node"
             )
         }

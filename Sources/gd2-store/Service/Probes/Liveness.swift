@@ -240,7 +240,8 @@ final class Liveness: Service {
         found.address = nodes.address(of: peer.id)
         if reply.peerID != peer.id.description {
             found.isReachable = false
-            found.message = "a different node (\(reply.peerID)) responded at the node's address"
+            found.message =
+                "a different node (peer ID \(reply.peerID)) responded at the node's address"
         }
         let final = found
         let was = seen.withLock { seen in

@@ -6,7 +6,7 @@ package struct FenceOption: ParsableArguments {
         help: ArgumentHelp(
             "Make the change even though HOST is unreachable. First power it off or block "
                 + "clients from reaching it. Writes can be lost if clients use HOST before it "
-                + "has reconnected to the other nodes. Can be repeated.",
+                + "has reconnected to the other nodes. Repeat for each unreachable node.",
             valueName: "host"))
     package var fence: [String] = []
 

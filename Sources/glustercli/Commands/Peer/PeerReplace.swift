@@ -83,7 +83,8 @@ struct PeerReplace: AsyncParsableCommand {
 
     private func prompt(_ old: PeerInfo, _ count: Int) -> String {
         let prompt =
-            "Replace \(count.counted("brick")) on \(old.name) and remove the node?"
+            "Replace \(count.counted("brick")) on \(old.name) with bricks on the new node, "
+            + "and remove the old node from the cluster?"
         guard !old.online else { return prompt }
         return prompt + " The node is offline and must stay offline. If it comes back, clients "
             + "could write to its bricks, and those writes would be lost."
@@ -216,7 +217,9 @@ struct NodeReplacement {
         isNameTaken = coming != nil
         guard !isNameTaken || !leaving.online else {
             throw GD2Error(
-                .conflict, "cannot give the new node the name \(old): the old node is still online")
+                .conflict,
+                "cannot give the new node the name \(old): the old node is still online; "
+                    + "use a different name")
         }
     }
 

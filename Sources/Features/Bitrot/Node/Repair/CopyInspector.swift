@@ -103,8 +103,8 @@ final class CopyInspector: Sendable {
             copy.names.count + 1 == Int(status.st_nlink)
         else {
             return ScrubbedCopy(
-                failure: "cannot list all of the file's hard links; use a client mount to "
-                    + "restore the file from a backup instead")
+                failure: "cannot list all of the file's hard links; mount the volume and "
+                    + "restore the file from a backup")
         }
         // If a directory is healed from the brick that has lost a name, the name is deleted on the
         // other bricks (afr-self-heal-name.c, `__afr_selfheal_name_do`).

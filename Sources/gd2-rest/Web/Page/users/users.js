@@ -9,9 +9,9 @@ import { table } from "../widgets/table.js";
 
 const ROLES = {
   viewer: "Can view everything except users and the change history.",
-  operator: "Like a viewer, but can also start, stop, tune and heal volumes, and take snapshots.",
+  operator: "Like a viewer, but can also start, stop and heal volumes, set volume options, and take snapshots.",
   admin: "Can do everything.",
-  provisioner: "For the Kubernetes and Docker plugins. Can manage only the volumes you specify, and can create bricks only on gd2-managed disks.",
+  provisioner: "For the Kubernetes and Docker plugins. Can manage only the volumes you specify, and can create bricks only on gd2-managed devices.",
 };
 
 export function view() {
