@@ -23,7 +23,7 @@ extension GD2Brickd {
         var source: [String] = []
         @Option(
             name: [.long, .customLong("folder")],
-            help: "The mount point. The mount is visible only to this process.")
+            help: "Where to mount the volume temporarily. Only this process sees the mount.")
         var directory: String
         @Option(help: "The name of the brick's replicate xlator. Only needed with a thin arbiter.")
         var arbitratedSet: String?

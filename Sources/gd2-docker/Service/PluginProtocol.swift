@@ -52,7 +52,7 @@ struct PluginProtocol: Sendable {
         else {
             let expected =
                 "up to \(Limits.nameBytes) letters, digits, underscores, dots and hyphens"
-            return Self.failure(400, "invalid request: expected a volume name of \(expected)")
+            return Self.failure(400, "missing or invalid volume name: use \(expected)")
         }
         let verb = path == Self.releasePath ? "Release" : path.trimmingPrefix("/VolumeDriver.")
         // resume-containers looks for this text in the errors of containers.

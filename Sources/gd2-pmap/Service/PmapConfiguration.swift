@@ -41,8 +41,8 @@ public struct PmapConfiguration: DaemonConfiguration {
             + "GlusterFS's default directory or, if there are none, those in "
             + "brickd-certificate-directory.",
         "brickd-certificate-directory":
-            "Directory with the certificates for management encryption. gd2-brickd generates "
-            + "them if you do not provide your own.",
+            "Directory where gd2-brickd generates certificates for management encryption. "
+            + "To use your own certificates, see certificate-directory.",
         "require-encryption":
             "Whether to reject GlusterFS clients that connect over TCP without management "
             + "encryption (true or false).",

@@ -123,7 +123,7 @@ enum BackupRoutes {
         do throws(GD2Error) {
             guard operation == .backup || plan.good != nil else {
                 throw GD2Error(
-                    .conflict, "there is no good backup to test; run glustercli backup create"
+                    .conflict, "there is no successful backup to test; run glustercli backup create"
                 )
             }
             _ = try await BackupNodes(target: target, core: core).choose(near: volume)
@@ -197,7 +197,7 @@ enum BackupRoutes {
         guard volume.head.snapshot == nil else {
             throw GD2Error(
                 .invalid,
-                "volume \(name) is a snapshot; specify the volume that the snapshot was taken from")
+                "\(name) is a snapshot; specify the volume that the snapshot was taken from")
         }
         return volume
     }

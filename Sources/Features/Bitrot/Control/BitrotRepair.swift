@@ -38,7 +38,9 @@ struct BitrotRepair {
             throw GD2Error(.conflict, first)
         }
         if info.next != nil {
-            notes.append("this dry run checked only some of the volume's corrupted files")
+            notes.append(
+                "this dry run checked only the first batch of corrupted files; "
+                    + "the volume may have more")
         }
         return DryRunInfo(changes: changes, notes: notes)
     }

@@ -7,7 +7,8 @@ extension API {
         query: [
             .text(
                 "daemon",
-                "The daemon to query: `shd`, `quotad` or `snapd`. Only for `memory` and `calls`.")
+                "The daemon to query: `shd`, `quotad` or `snapd`. "
+                    + "Applies only when `part` is `memory` or `calls`.")
         ])
     public static let volumeDaemons = APIRoute<String, Void, [DaemonInfo]>(
         "VolumeDaemons", .get, "/v1/volumes/{volume}/daemons",

@@ -28,7 +28,8 @@ struct DeviceAdd: AsyncParsableCommand {
     var provisioner: String?
     @Option(
         help: ArgumentHelp(
-            "Erase the disk before adding it. To confirm, pass its path again.", valueName: "disk"))
+            "Erase the disk before adding it. To confirm, repeat its path after --wipe.",
+            valueName: "disk"))
     var wipe: String?
 
     func run() async throws {

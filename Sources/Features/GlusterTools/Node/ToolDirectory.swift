@@ -59,7 +59,9 @@ struct ToolDirectory {
             try durable.write("", to: name)
         } else if FileStatus("\(root)/\(name)") == nil {
             throw GD2Error(
-                .conflict, "the command's result was lost because this node rebooted")
+                .conflict,
+                "the command's result was lost because this node rebooted; "
+                    + "check whether the command took effect before you run it again")
         }
     }
 

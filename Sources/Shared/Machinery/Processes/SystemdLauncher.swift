@@ -58,7 +58,7 @@ public struct SystemdLauncher: ProcessLauncher {
             if String(decoding: groups, as: UTF8.self).contains("/" + process.scope) { return }
             usleep(UInt32(pidPollMs) * 1_000)
         }
-        throw .systemd("timed out moving process \(process.pid) into \(process.scope)")
+        throw .systemd("timed out moving process \(process.pid) into systemd unit \(process.scope)")
     }
 
     private static func start(_ spec: ProcessSpec) throws(ProcessError) -> Int32 {

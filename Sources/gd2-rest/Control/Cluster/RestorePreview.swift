@@ -28,8 +28,8 @@ struct RestorePreview {
         let notes = volumes.sorted { $0.name < $1.name }.compactMap { volume in
             change(of: volume, view, identity.keys).map {
                 "restoring the store may stop volume \(volume.name), because \($0) after "
-                    + "the snapshot was taken; if the volume stops, run glustercli volume attach "
-                    + "\(volume.name)"
+                    + "the store snapshot was taken; if the volume stops, "
+                    + "run glustercli volume attach \(volume.name)"
             }
         }
         // Revision numbers are reused after a restore, so a later change can have a lower revision

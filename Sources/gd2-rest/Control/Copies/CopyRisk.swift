@@ -40,7 +40,7 @@ struct CopyRisk {
             isAccepted = removal.acceptedLoss == .anything
         case .unsafe(let defects):
             cause =
-                "the remaining bricks do not have all of the data, because "
+                "the remaining bricks in the set do not have all of the data, because "
                 + defects.map(describe).joined(separator: " and ")
             remedy =
                 defects.contains { $0.kind == .corrupted }

@@ -116,7 +116,9 @@ struct JobRoutes: Sendable {
             return try await presenter.stored(id) ?? job
         }
         throw GD2Error(
-            .unavailable, "cannot cancel job \(id): its state kept changing; try again")
+            .unavailable,
+            "cannot cancel job \(id): the request conflicted with updates "
+                + "from the running job; try again")
     }
 
     private func planCancel(_ id: JobID) async throws -> DryRunInfo {
@@ -130,7 +132,7 @@ struct JobRoutes: Sendable {
                 .cancel, "job/\(id)",
                 what
                     + (isWait
-                        ? "would be cancelled, but the volume would still start or stop"
+                        ? "would be cancelled, but the requested start or stop would still happen"
                         : "would be rolled back"),
                 from: job.state.rawValue, to: "cancelled")
         ])
@@ -172,7 +174,7 @@ struct JobRoutes: Sendable {
             return GD2Error(
                 .conflict,
                 "cannot cancel job \(job.id) (\(what)): this type of job cannot be rolled back; "
-                    + "use its stop command instead, such as "
+                    + "stop the operation instead, for example with "
                     + "glustercli volume rebalance VOLUME stop"
             )
         }

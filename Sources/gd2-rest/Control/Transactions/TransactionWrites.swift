@@ -47,7 +47,8 @@ extension TransactionRunner {
             throw GD2Error(
                 .tooLarge,
                 "cannot apply the change: the volume has too many bricks "
-                    + "for its configuration to fit in the store (etcd); use fewer bricks per volume"
+                    + "for its configuration to fit in the store (etcd); use fewer bricks "
+                    + "per volume"
             )
         }
         let journalKey = keys.transaction(record.id)

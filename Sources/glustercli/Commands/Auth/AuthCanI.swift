@@ -21,7 +21,8 @@ struct AuthCanI: AsyncParsableCommand {
     var other: String?
     @Argument(
         help: ArgumentHelp(
-            "The action to check, optionally followed by a volume.", valueName: "action"))
+            "The command or API operation to check, optionally followed by a volume.",
+            valueName: "action"))
     var arguments: [String] = []
 
     /// Commands whose routes have other names.

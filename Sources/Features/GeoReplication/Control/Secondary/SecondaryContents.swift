@@ -21,7 +21,8 @@ enum SecondaryContents {
             throw GD2Error(
                 .conflict,
                 "\(refusal): cannot check that the secondary volume is empty (\(error.message)); "
-                    + "allow this cluster's nodes to mount the secondary volume, "
+                    + "allow this cluster's nodes to mount the secondary volume "
+                    + "(check auth.allow and firewalls), "
                     + "or add --force if you are sure that it is empty")
         }
         let examples = names.map(\.debugDescription).joined(separator: ", ")

@@ -25,7 +25,7 @@ extension API {
         query: [
             .text("user", "List only the requests of this user."),
             .text("object", "List only records for this object, such as `volume/NAME`."),
-            .text("action", "List only records with this operation ID, such as `VolumeStop`."),
+            .text("action", "List only records of this API operation, such as `VolumeStop`."),
             .text("result", "Filter records by result: `begun`, `done`, `failed` or `denied`."),
             .text("since", "List only records at or after this time (RFC 3339)."),
             .number("limit", "Maximum number of records. Defaults to 100; 0 means no limit."),

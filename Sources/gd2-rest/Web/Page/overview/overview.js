@@ -30,7 +30,7 @@ export function view() {
     h(".tiles", doctor && healthTile(doctor), nodeTile(peers), volumeTile(summary), samples && capacityTile(samples)),
     doctor?.data?.findings.length > 0 && problemList(doctor.data.findings),
     runningJobs(),
-    samples && charts(samples, "Totals for all bricks. Replicated data is counted once per replica."),
+    samples && charts(samples, "Totals for all bricks. Data with three replicas counts three times."),
     h(
       ".columns.wide-first",
       card(

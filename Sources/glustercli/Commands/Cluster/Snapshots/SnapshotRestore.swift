@@ -4,12 +4,13 @@ import CLIClient
 struct SnapshotRestore: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
-        abstract: "Restore the store from a snapshot, with this node as the only etcd voter.",
+        abstract: "Restore the cluster configuration from a store (etcd) snapshot.",
         discussion: """
             Example:
               glustercli cluster snapshot restore NAME --dry-run
               glustercli cluster snapshot restore NAME
             This does the same as glustercli cluster recover --snapshot NAME.
+            The restored store starts with this node as its only etcd voter.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
