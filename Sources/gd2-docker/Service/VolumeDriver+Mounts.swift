@@ -89,7 +89,7 @@ extension VolumeDriver {
             throw ClaimError(
                 .refused,
                 "an earlier attempt to remove the volume was interrupted; "
-                    + "remove the volume again")
+                    + "to finish removing it, run docker volume rm \(name)")
         }
         let (target, isFirst) = (mountPoint(name), try !isMounted(name))
         // The record comes first, so that `catchUp` finds whatever a kill leaves behind.

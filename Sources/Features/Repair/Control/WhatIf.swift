@@ -51,7 +51,8 @@ enum WhatIf {
             return (
                 .unknown,
                 "cannot check whether there is enough space to rebuild the bricks: "
-                    + "you need permission to view all volumes"
+                    + "other volumes may use the same devices, "
+                    + "and you do not have permission to view all volumes"
             )
         }
         switch blocker.kind {
@@ -101,7 +102,7 @@ enum WhatIf {
         default:
             throw GD2Error(
                 .invalid,
-                "specify what would fail: set the query parameter \"node\" or \"zone\", "
+                "specify the failure to simulate: set the query parameter \"node\" or \"zone\", "
                     + "or both \"node\" and \"device\"")
         }
     }

@@ -92,7 +92,8 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
         case .distribute:
             "a distribute volume has no replicas to rebuild the brick from; "
                 + "use add-brick and then remove-brick to migrate the files, "
-                + "or move the brick's directory yourself and then run move-brick"
+                + "or move the brick's directory yourself and then record its new location "
+                + "with glustercli volume move-brick"
         case .noBrick(let path): "\(path) is not a brick of this volume"
         case .samePlace(let path):
             "the old and the new brick are both \(path); specify a different directory for the "

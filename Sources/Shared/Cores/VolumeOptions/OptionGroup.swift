@@ -104,7 +104,7 @@ public struct OptionGroup: Hashable, Sendable {
             ]),
         OptionGroup(
             name: "metadata-cache",
-            description: "caches file metadata on clients until a brick invalidates it",
+            description: "caches file metadata on clients until a brick reports a change",
             options: [
                 "features.cache-invalidation": "on",
                 "features.cache-invalidation-timeout": "600",

@@ -57,7 +57,8 @@ enum RootHandlers {
         guard volume.topology.subvolumes.count == 1 else {
             throw GD2Error(
                 .unavailable,
-                "this operation requires a volume with only one replica set or disperse set"
+                "cannot set the DHT layout of the root directory: "
+                    + "volume \(volume.name) has more than one subvolume"
             )
         }
         return volume

@@ -74,8 +74,8 @@ struct NetworkSpec {
         guard network.subnets.count + network.clients.count <= Self.rangesMax else {
             throw GD2Error(
                 .invalid,
-                "network \(network.name) exceeds the limit of \(Self.rangesMax) subnets and "
-                    + "client ranges"
+                "network \(network.name) can have at most \(Self.rangesMax) subnets and "
+                    + "client address ranges in total"
             )
         }
         let isBack = network.name == Network.back
@@ -98,7 +98,8 @@ struct NetworkSpec {
             throw GD2Error(
                 .conflict,
                 "cannot require TLS on network \(network.name) until there is a separate network "
-                    + "for traffic between nodes; first create a network named \"back\""
+                    + "for traffic between nodes; create that network first, "
+                    + "with the reserved name \"back\""
             )
         }
         for range in network.subnets + network.clients {
@@ -137,8 +138,9 @@ struct NetworkSpec {
         else {
             throw GD2Error(
                 .invalid,
-                "invalid host name \"\(text.prefix(hostNameBytesMax))\": use {node} as a "
-                    + "placeholder for the node's name, as in {node}.office.example.net"
+                "invalid host name \"\(text.prefix(hostNameBytesMax))\": expected a DNS name that "
+                    + "contains {node} exactly once, such as {node}.office.example.net; "
+                    + "gd2 replaces {node} with each node's name"
             )
         }
         return pattern

@@ -23,7 +23,8 @@ struct ReadinessRoute: Sendable {
         guard view.identity != nil else {
             throw GD2Error(
                 .unavailable,
-                "this node has not connected to the store yet; check the logs of gd2-store and etcd"
+                "this node has not connected to the store (etcd) yet; "
+                    + "check the logs of gd2-store and etcd"
             )
         }
         guard !needsCurrent || view.freshness == .current else {

@@ -199,7 +199,7 @@ struct ClusterController: Service {
         guard try await write(peer, over: old, at: key) else {
             throw RPCError(
                 code: .aborted,
-                message: "cannot update this node's entry in the store: "
+                message: "cannot update this node's entry in the store (etcd): "
                     + "another request changed the entry at the same time")
         }
     }

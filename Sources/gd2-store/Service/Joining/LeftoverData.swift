@@ -29,7 +29,8 @@ enum LeftoverData {
         let data = hasGlusterdVolumes ? "glusterd volumes" : "bricks left over from earlier volumes"
         throw GD2Error(
             .conflict,
-            "cannot add the new node with a probe token: the node has \(data). To add it anyway, "
+            "cannot add the new node with only the shared secret (probe token): "
+                + "the node has \(data). To add it anyway, "
                 + "use a join token (glustercli peer token create), or get a pairing code by "
                 + "running glustercli peer pair on the new node",
             because: .inUse)
@@ -52,8 +53,8 @@ enum LeftoverData {
         }
         throw GD2Error(
             .unavailable,
-            "cannot check this node for existing bricks (see systemctl status gd2-brickd): "
-                + "\(cause)",
+            "cannot check the new node for existing bricks: \(cause); "
+                + "run systemctl status gd2-brickd on that node",
             because: .busy)
     }
 }

@@ -162,7 +162,9 @@ package struct CommonOptions: ParsableArguments {
         let text = String(decoding: bytes.filter { (0x21..<0x7f).contains($0) }, as: UTF8.self)
         guard text.hasPrefix("gd2_") else {
             throw GD2Error(
-                .invalid, "\(source) does not contain a user token; tokens start with gd2_")
+                .invalid,
+                "\(source) does not contain a user token; tokens start with gd2_ "
+                    + "(see glustercli user token create --help)")
         }
         return .token(text)
     }

@@ -5,7 +5,8 @@ import RESTAPI
 
 struct TaskRunCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "run", abstract: "Run a task now, and wait up to 40 seconds for it to finish.",
+        commandName: "run",
+        abstract: "Run a background task now, and wait up to 40 seconds for it to finish.",
         discussion: """
             Example:
               glustercli task run device-mounts --node h2

@@ -23,8 +23,8 @@ package enum VolumeOperations {
             let use = hasClaims ? "It holds Kubernetes or Docker volumes. " : ""
             let fate =
                 volume?.capacity != nil
-                ? "Its bricks will be moved to the trash and later deleted with all their files "
-                    + "(see glustercli trash --help)."
+                ? "Its bricks will be moved to gd2's brick trash and later deleted "
+                    + "with all their files (see glustercli trash --help)."
                 : "The files on its bricks will be kept."
             try common.confirm("Delete volume \(name)? \(use)\(fate)")
         }

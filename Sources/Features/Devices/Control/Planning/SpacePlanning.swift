@@ -224,7 +224,8 @@ extension DevicePlacer {
             {
                 throw GD2Error(
                     .conflict,
-                    "cannot grow volume \(volume.name) on \(entry?.name ?? space.device): \(why); "
+                    "cannot grow volume \(volume.name) on device "
+                        + "\(entry?.name ?? space.device): \(why); "
                         + "use --distribute \(sets.count + 1) to add new bricks "
                         + "on other devices")
             }

@@ -14,7 +14,7 @@ extension API {
         query: [
             .text(
                 "bricks",
-                "Check that the current removal is for these bricks (`HOST:/PATH,...`).")
+                "Fail if any of these bricks is not being removed (`HOST:/PATH,...`).")
         ])
     public static let volumeShrinkStatus = APIRoute<String, Void, RebalanceStatus>(
         "VolumeShrinkStatus", .get, "/v1/volumes/{volume}/shrink",
@@ -22,14 +22,15 @@ extension API {
         query: [
             .text(
                 "bricks",
-                "Check that the current removal is for these bricks (`HOST:/PATH,...`).")
+                "Fail if any of these bricks is not being removed (`HOST:/PATH,...`).")
         ])
     public static let replaceBrick = APIRoute<String, ReplaceBrickReq, VolumeInfo>(
         "ReplaceBrick", .post, "/v1/volumes/{volume}/replacebrick",
         "Replace a brick with an empty one.", traits: [.job])
     public static let moveBrick = APIRoute<String, ReplaceBrickReq, VolumeInfo>(
         "MoveBrick", .post, "/v1/volumes/{volume}/movebrick",
-        "Update a brick's host and path after you have moved its files.", traits: [.job])
+        "Update a brick's host and path after you have moved its directory yourself.",
+        traits: [.job])
     public static let resetBrickStart = APIRoute<String, ResetBrickReq, VolumeInfo>(
         "ResetBrickStart", .post, "/v1/volumes/{volume}/resetbrick/start",
         "Stop a brick so that its disk can be replaced.", traits: [.job])
@@ -41,7 +42,8 @@ extension API {
         traits: [.job])
     public static let restartBricks = APIRoute<String, Void, Void>(
         "RestartBricks", .post, "/v1/volumes/{volume}/restart-bricks",
-        "Run the volume's pending brick restarts now, even if this interrupts clients.",
+        "Restart bricks now to apply changed brick multiplexing options, "
+            + "even if this interrupts clients.",
         access: RouteAccess(.operator))
     public static let rebalanceStart = APIRoute<String, RebalanceReq, String>(
         "RebalanceStart", .post, "/v1/volumes/{volume}/rebalance/start",

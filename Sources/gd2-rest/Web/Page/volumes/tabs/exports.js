@@ -75,7 +75,12 @@ function createExport(volume, gateways) {
         value: "/",
         hint: "Relative to the volume's root. gd2 creates the directory if it does not exist.",
       },
-      { name: "name", label: "Name", isOptional: true, hint: "The default is the name of the directory or volume." },
+      {
+        name: "name",
+        label: "Name",
+        isOptional: true,
+        hint: "Defaults to the directory's name, or to the volume's name if you export the whole volume.",
+      },
       {
         name: "clients",
         label: "Clients",
