@@ -20,10 +20,12 @@ package struct CSIConfiguration: DaemonConfiguration {
         "driver-name":
             "Name of the CSI driver. Do not change it after the driver has provisioned volumes, "
             + "because those volumes refer to the driver by this name.",
-        "node-id": "Name of this node in the orchestrator. If empty, the host name is used.",
+        "node-id":
+            "Name of this node in the container orchestrator, such as Kubernetes. "
+            + "If empty, the host name is used.",
         "state-directory":
             "Directory for the mount points and logs of GlusterFS clients. "
-            + "It must be shared between the host and the node service's container.",
+            + "It must be shared between the host and the container running the CSI node service.",
     ]) { $1 }
 
     package init() {}

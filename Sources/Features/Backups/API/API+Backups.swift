@@ -6,11 +6,12 @@ extension API {
     // An idempotency key would store a digest of the secrets.
     public static let backupTargetAdd = APIRoute<Void, BackupTargetAddReq, BackupTargetInfo>(
         "BackupTargetAdd", .post, "/v1/backup-targets",
-        "Add a backup target, and create its repository if there is none.", status: [201],
+        "Add a backup target, and create its restic repository if it does not exist.",
+        status: [201],
         traits: [.refusesKey])
     public static let backupTargetEdit = APIRoute<String, BackupTargetOptions, BackupTargetInfo>(
         "BackupTargetEdit", .post, "/v1/backup-targets/{name}",
-        "Change the secrets or nodes of a backup target. Omitted fields are unchanged.",
+        "Change a backup target's secrets or the nodes that use it. Omitted fields are unchanged.",
         traits: [.refusesKey])
     public static let backupTargetRemove = APIRoute<String, Void, Void>(
         "BackupTargetRemove", .delete, "/v1/backup-targets/{name}",
@@ -21,7 +22,8 @@ extension API {
         query: [.text("volume", "List only the backups of volumes with this name.")])
     public static let backupRestore = APIRoute<String, BackupRestoreReq, BackupJobInfo>(
         "BackupRestore", .post, "/v1/backup-targets/{name}/restore",
-        "Start restoring a volume, a directory, a file or a store snapshot.", status: [202])
+        "Start restoring a volume, a directory, a file or a backup of the configuration store.",
+        status: [202])
     public static let backupPrune = APIRoute<String, Void, BackupJobInfo>(
         "BackupPrune", .post, "/v1/backup-targets/{name}/prune",
         "Start deleting expired backups and freeing their space.",
@@ -29,7 +31,7 @@ extension API {
 
     public static let backupStatusList = APIRoute<Void, Void, [BackupStatus]>(
         "BackupStatusList", .get, "/v1/backups",
-        "List every volume's schedule, last backup and last drill (test restore) for each target.")
+        "List the backup schedule, last backup and last drill (test restore) by volume and target.")
     public static let backupScheduleSet = APIRoute<Void, BackupScheduleReq, BackupStatus>(
         "BackupScheduleSet", .post, "/v1/backup-schedules", "Create or replace a backup schedule.")
     public static let backupScheduleDelete = APIRoute<String, Void, Void>(
@@ -43,10 +45,11 @@ extension API {
 
     public static let volumeBackupStatus = APIRoute<String, Void, [BackupStatus]>(
         "VolumeBackupStatus", .get, "/v1/volumes/{volume}/backup-status",
-        "Get a volume's schedule, last backup and last drill (test restore) for each target.")
+        "Get a volume's backup schedule, last backup and last drill (test restore) for each target."
+    )
     public static let volumeBackupList = APIRoute<String, Void, [BackupInfo]>(
         "VolumeBackupList", .get, "/v1/volumes/{volume}/backups",
-        "List a volume's backups, oldest first. Reading the targets can take several seconds.",
+        "List a volume's backups, oldest first. Querying backup targets can take several seconds.",
         query: [.text("target", "Read only this target.")])
     public static let volumeBackupCreate = APIRoute<String, BackupStartReq, BackupJobInfo>(
         "VolumeBackupCreate", .post, "/v1/volumes/{volume}/backups", "Start a backup of a volume.",

@@ -120,9 +120,9 @@ struct BackupDrill: AsyncParsableCommand {
         commandName: "drill", abstract: "Test that the last good backup can be restored.",
         discussion: """
             Example: glustercli backup drill gv0
-            A drill restores up to 24 files, and compares them with the checksums and metadata \
-            that were recorded during the backup. It then checks the repository's structure and \
-            256 MiB of its data.
+            A drill restores up to 24 files to a temporary directory, and compares them with \
+            the checksums and metadata that were recorded during the backup. It then checks the \
+            restic repository's structure and 256 MiB of its data. The volume is not changed.
             """)
 
     @OptionGroup var common: CommonOptions
@@ -145,8 +145,8 @@ struct BackupPrune: AsyncParsableCommand {
         discussion: """
             Example: glustercli backup prune offsite
             A backup expires when it falls outside its schedule's retention policy (the --keep \
-            flags). Even without this command, expired backups are deleted after each backup, \
-            and their space is freed daily. Backups of other clusters, and of volumes without a \
+            flags). gd2 automatically deletes expired backups after each backup, and frees \
+            their space once a day. Backups of other clusters, and of volumes without a \
             schedule, never expire.
             """)
 

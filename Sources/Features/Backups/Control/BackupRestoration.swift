@@ -67,8 +67,8 @@ struct BackupRestoration {
         guard let name = volume?.name.description ?? creation?.name, let restore = run.restore
         else {
             let text =
-                "the store snapshot would be downloaded to a node that is an etcd voter; "
-                + "the running store would not be changed"
+                "the backup of the configuration store would be downloaded to a node that is "
+                + "an etcd voter; the running store would not be changed"
             return DryRunInfo(changes: [PendingChange(.create, "cluster", text)], notes: notes)
         }
         let create = PendingChange(.create, "volume/\(name)", "volume \(name) would be created")
@@ -96,8 +96,8 @@ struct BackupRestoration {
             run.volume = volume?.id
             notes.append(
                 "volume \(creation.name) was created. If you need to retry this restore, "
-                    + "omit --bricks and --size, because the volume now exists, "
-                    + "and add --with-options to restore its options and quota")
+                    + "omit --bricks and --size, and add --with-options "
+                    + "to restore the volume's options and quota")
         }
         let job = try await BackupRecords.update(core) { [run, volume, core] in
             try await $0.begin(run, of: volume, core, for: call, now: .unixSeconds)
@@ -120,7 +120,8 @@ struct BackupRestoration {
             guard let shape = BackupShape(tags: entry.tags) else {
                 throw GD2Error(
                     .conflict,
-                    "the backup does not record the volume's layout; create the volume first")
+                    "the backup does not record the volume type, so gd2 cannot create "
+                        + "volume \(name); create it yourself, then restore again")
             }
             creation = try shape.request("\(try Snapshot.name(name, of: "volume"))", request)
             if shape.hasThinArbiter {

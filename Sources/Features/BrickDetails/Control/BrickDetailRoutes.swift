@@ -11,7 +11,8 @@ enum BrickDetailRoutes {
         let word = call.parameters["part"] ?? ""
         guard let part = BrickDetailPart(rawValue: word.lowercased()) else {
             let known = BrickDetailPart.allCases.map(\.rawValue).joined(separator: ", ")
-            throw GD2Error(.invalid, "unknown brick detail \"\(word)\"; valid values: \(known)")
+            throw GD2Error(
+                .invalid, "unknown type of brick information \"\(word)\"; valid values: \(known)")
         }
         if let kind = call.query["daemon"] {
             return await daemonDetails(kind, part, of: volume, core)

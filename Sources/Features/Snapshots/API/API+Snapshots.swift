@@ -56,7 +56,8 @@ extension API {
         query: [
             .text(
                 "exclusive",
-                "If `true`, fail if the write barrier is already enabled, instead of renewing it.")
+                "If `true`, fail if the write barrier is already enabled. "
+                    + "By default, enabling it again restarts its timeout.")
         ], access: RouteAccess(.operator))
     public static let barrierDisable = APIRoute<String, Void, Void>(
         "BarrierDisable", .post, "/v1/volumes/{volume}/barrier/disable",

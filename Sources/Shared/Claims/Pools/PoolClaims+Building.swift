@@ -54,8 +54,8 @@ extension PoolClaims {
         guard entry.mark == expected else {
             throw ClaimError(
                 .exists,
-                "cannot create \(mark.name): \(entry.id.key) already exists with a different "
-                    + "owner, name or source")
+                "cannot create \(mark.name): \(entry.id.key) already exists but its owner, "
+                    + "name or source does not match this request")
         }
         guard entry.phase != .deleted else {
             throw ClaimError(
@@ -84,7 +84,8 @@ extension PoolClaims {
             case .claim(.volume), .snapshot(.snapshot):
                 throw ClaimError(
                     .invalid,
-                    "cannot copy \(origin) into a pool (a shared GlusterFS volume): "
+                    "cannot copy \(origin) into a pool "
+                        + "(a GlusterFS volume that stores container volumes as directories): "
                         + "the source must also be in a pool; "
                         + "omit the pool parameter to create a separate volume")
             }

@@ -110,9 +110,9 @@ public enum StoreError: Error, Hashable, Sendable, CustomStringConvertible {
         case .timedOut: "the request to the store timed out"
         case .denied(let why): "the store denied the request: \(why)"
         case .compacted(let revision):
-            "revision \(revision) is no longer in the store's history (compacted by etcd)"
+            "revision \(revision) is no longer available because etcd has compacted its history"
         case .epochChanged(let old, let new):
-            "the store (etcd) was restored from a snapshot or recovered after a failure "
+            "the store (etcd) was restored from a backup or recovered after a failure "
                 + "(its recovery epoch changed from \(old) to \(new))"
         case .invalid(let why): "invalid store request: \(why)"
         }

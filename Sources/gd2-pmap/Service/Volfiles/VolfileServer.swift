@@ -383,10 +383,10 @@ enum VolfileServerError: Error, CustomStringConvertible {
     var description: String {
         switch self {
         case .noSecret:
-            "volume credentials have not been loaded from the store; check that gd2-store is "
-                + "running"
+            "this node has not loaded the volume credentials from the store (etcd); "
+                + "check that gd2-store is running"
         case .unknownNetworks:
-            "cannot load the network configuration from the store; run glustercli doctor"
+            "cannot load the cluster's network list from the store (etcd); run glustercli doctor"
         }
     }
 }

@@ -67,7 +67,8 @@ extension OptionGroups {
         let count = new.options.count == 1 ? "1 option" : "\(new.options.count) options"
         return DryRunInfo(changes: [
             PendingChange(
-                .create, "group/\(new.name)", "group \(new.name) would be created with \(count)")
+                .create, "group/\(new.name)",
+                "option group \(new.name) would be created with \(count)")
         ])
     }
 
@@ -76,7 +77,7 @@ extension OptionGroups {
         return DryRunInfo(changes: [
             PendingChange(
                 .delete, "group/\(group.name)",
-                "group \(group.name) would be deleted; "
+                "option group \(group.name) would be deleted; "
                     + "options already set on volumes would not change")
         ])
     }

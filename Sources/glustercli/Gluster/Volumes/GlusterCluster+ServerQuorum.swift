@@ -21,7 +21,7 @@ extension GlusterCluster {
                 if !call.isXML {
                     writeError(
                         "\(warning); this option is cluster-wide, "
-                            + "so it will also affect volume \(other.name)")
+                            + "so setting it will also affect volume \(other.name)")
                 }
                 return
             }

@@ -141,8 +141,8 @@ struct DeviceInventory: Sendable {
         guard let entry = entries[Device.key(peer.id, plain)] else {
             throw GD2Error(
                 .notFound,
-                "device \(peer.name):\(plain.prefix(200)) does not exist; see glustercli device "
-                    + "list"
+                "device \(peer.name):\(plain.prefix(200)) is not managed by gd2; "
+                    + "see glustercli device list"
             )
         }
         return entry
@@ -150,5 +150,5 @@ struct DeviceInventory: Sendable {
 }
 
 extension DepartedBrick {
-    var blocker: String { "the old brick is being moved to the trash (job \(job))" }
+    var blocker: String { "the old brick is being moved to its device's trash (job \(job))" }
 }

@@ -132,7 +132,7 @@ export function evacuate(device) {
     title: `Evacuate device ${device.device}`,
     verb: "Move bricks",
     fields: [fenceField],
-    intro: "gd2 disables the device and rebuilds its bricks on other devices. Snapshots are not moved.",
+    intro: "gd2 disables the device and rebuilds its bricks on other devices. Existing snapshots remain on this device.",
     request: values => ({
       method: "POST",
       path: "device-moves",
@@ -148,7 +148,7 @@ export function removeDevice(device) {
   open({
     title: `Remove device ${device.device}`,
     verb: "Remove device",
-    intro: "Any bricks in the trash on this device will be permanently erased, along with their files.",
+    intro: "Any deleted bricks still in this device's trash will be permanently erased, along with their files.",
     request: () => ({
       method: "DELETE",
       path: pathOf(device),

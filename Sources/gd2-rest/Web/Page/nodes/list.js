@@ -80,6 +80,6 @@ function quorum(cluster) {
   return h(
     "footer",
     { class: up < voters.length && (cluster.writable ? "warn-text" : "bad-text") },
-    `${up} of ${count(voters.length, "etcd voter")} up. Configuration changes require at least ${needed}.`,
+    `${up} of ${count(voters.length, "etcd voter")} up. Configuration changes require at least ${needed} to be up.`,
   );
 }

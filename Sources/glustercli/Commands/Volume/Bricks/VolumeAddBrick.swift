@@ -24,7 +24,7 @@ struct VolumeAddBrick: AsyncParsableCommand {
             If a node with bricks of this volume is unreachable, bring it back online first. A \
             node that misses this change could later direct clients to the old bricks only. If you \
             cannot bring the node back, power it off or block all clients from reaching it, then \
-            add --fence HOST.
+            add --fence HOST to make the change without that node.
             The force argument allows several bricks of the same set on one node. It also implies \
             --reuse-bricks, --allow-root-dir, --allow-mount-as-brick and --create-brick-dir.
             """)

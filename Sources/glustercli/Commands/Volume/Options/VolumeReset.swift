@@ -19,7 +19,8 @@ struct VolumeReset: AsyncParsableCommand {
     var name: String
     @Argument(
         help: ArgumentHelp(
-            "The options to reset, or \"all\". Add \"force\" to reset protected options too.",
+            "The options to reset, or \"all\". Add \"force\" to reset protected options too, "
+                + "such as features.shard.",
             valueName: "options"),
         completion: .names(in: API.optionCatalogue()))
     var arguments: [String] = []
