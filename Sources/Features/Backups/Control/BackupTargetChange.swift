@@ -19,7 +19,9 @@ struct BackupTargetChange {
         guard name.wholeMatch(of: /[a-z0-9][a-z0-9_-]{0,31}/) != nil, name.allSatisfy(\.isASCII)
         else {
             throw GD2Error(
-                .invalid, "invalid target name: expected up to 32 letters, digits, - and _")
+                .invalid,
+                "invalid target name: expected 1 to 32 letters, digits, hyphens or "
+                    + "underscores, starting with a letter or digit")
         }
         location = try BackupLocation(request.url)
         (target, isNew, self.core) = (BackupTarget(name: name, url: location.url), true, core)
@@ -99,8 +101,8 @@ struct BackupTargetChange {
     private func other(on node: PeerID) -> GD2Error {
         GD2Error(
             .conflict,
-            "\(core.peerName(node)) sees a repository at \(target.url) that is not the one this "
-                + "target uses; check that the URL points to the same storage on all of the "
+            "\(core.peerName(node)) found a different backup repository at \(target.url) than "
+                + "expected; check that the URL points to the same storage on all of the "
                 + "target's nodes")
     }
 
@@ -109,8 +111,8 @@ struct BackupTargetChange {
         notes.append(
             report.isNew == true
                 ? "\(target.url) had no backups, so a new repository \(verb) created"
-                : "\(target.url) already has a repository; to list its backups, run "
-                    + "glustercli backup list \(target.name)"
+                : "\(target.url) already has a backup repository, which this target will use; to "
+                    + "list its backups, run glustercli backup list \(target.name)"
         )
         if let volume = report.volume {
             notes.append(
@@ -119,8 +121,8 @@ struct BackupTargetChange {
         }
         if location.kind == .directory, target.nodes.count == 1 {
             notes.append(
-                "only \(core.peerName(node)) uses this backup directory; "
-                    + "to let other nodes use it too, list them with --nodes")
+                "only \(core.peerName(node)) will use this backup directory; if other nodes "
+                    + "mount the same directory, list all the nodes with --nodes")
         }
         notes.append(
             "KEEP A COPY OF THE PASSWORD OUTSIDE THIS CLUSTER. gd2 never displays the password. "
@@ -163,7 +165,8 @@ struct BackupTargetChange {
             for name in names {
                 let peer = try await core.peer(name)
                 try require(
-                    !peer.isWitness, "\(peer.name) is a witness node and cannot run backups")
+                    !peer.isWitness,
+                    "\(peer.name) is a witness (tiebreaker) node and cannot run backups")
                 if !target.nodes.contains(peer.id) { target.nodes.append(peer.id) }
             }
         }
@@ -192,8 +195,7 @@ struct BackupTargetChange {
             try require(
                 location.kind == .s3 && certificates.contains("BEGIN CERTIFICATE")
                     && certificates.utf8.count <= BackupLimits.certificatesBytes,
-                "--ca-cert applies only to S3, and must be a PEM certificate file "
-                    + "of at most 64 KiB")
+                "--ca-cert requires an S3 target and a PEM certificate file of at most 64 KiB")
         }
         let values = [
             secrets.password, secrets.accessKeyID, secrets.secretAccessKey, secrets.sshKey,

@@ -30,7 +30,7 @@ extension API {
         "CapacityLimitList", .get, "/v1/capacity-limits", "List capacity limits.")
     public static let capacityLimitSet = APIRoute<Void, CapacityLimit, Void>(
         "CapacityLimitSet", .post, "/v1/capacity-limits",
-        "Limit the total size or number of the volumes that match a name or pattern.")
+        "Limit the total size or number of volumes that match a name or pattern.")
     public static let capacityLimitDelete = APIRoute<String, Void, Void>(
         "CapacityLimitDelete", .delete, "/v1/capacity-limits/{volumes}", "Delete a capacity limit.")
     public static let trashList = APIRoute<Void, Void, TrashInfo>(

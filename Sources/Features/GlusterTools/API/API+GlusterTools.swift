@@ -3,7 +3,7 @@ public import RESTAPI
 extension API {
     public static let glusterToolRun = APIRoute<Void, ToolRunReq, [ToolOutput]>(
         "GlusterToolRun", .post, "/v1/gluster-tools",
-        "Run a pending `gluster system::` command. For internal use by the gluster command.",
+        "Run a `gluster system::` command on all nodes. For internal use by the gluster command.",
         traits: [.refusesKey])
 }
 

@@ -89,8 +89,8 @@ extension Diagnosis {
             code: .clockWrong, severity: .error, object: .node(facts.localNode),
             why:
                 "the clock is at least "
-                + "\(((earliestValidTime - facts.now) / 86_400).counted("day")) "
-                + "behind, so certificates are not valid yet and the store is unreachable; "
+                + "\(((earliestValidTime - facts.now) / 86_400).counted("day")) behind, so "
+                + "certificates are not valid yet and the store (etcd) is unreachable; "
                 + "bricks and mounts keep working",
             next:
                 "set the clock and enable chrony or systemd-timesyncd; gd2 will then recover "
@@ -129,7 +129,8 @@ extension Diagnosis {
                 + (isError
                     ? "gd2 can no longer save its state, and etcd on this node will exit"
                     : "if the file system fills up, gd2 will be unable to save its state"),
-            next: "free up space or grow the file system; to see disk usage on \(name), run",
+            next: "free up space or grow the file system; to see disk usage, log in to \(name) "
+                + "and run",
             command: "du -xhd1 /var")
     }
 
@@ -139,8 +140,8 @@ extension Diagnosis {
             why: "the open-join setting is enabled, so any host that can reach TCP port 24008 "
                 + "can join the cluster",
             next:
-                "remove open-join from /etc/gd2/gd2-store.toml and add nodes with join tokens "
-                + "instead; then, on \(name), run",
+                "add nodes with join tokens instead (glustercli peer token create). On \(name), "
+                + "remove open-join from /etc/gd2/gd2-store.toml, then run",
             command: "systemctl restart gd2-store")
     }
 
@@ -156,7 +157,7 @@ extension Diagnosis {
             object: .node(name),
             why: "the node's internal TLS certificate \"\(certificate.use)\" "
                 + (isOver ? "has expired" : "expires in \(days.counted("day"))")
-                + "; it should have been renewed 30 days before expiry",
+                + "; gd2 should have renewed it automatically 30 days before expiry",
             next: "to find out why the renewal failed, check the log on \(name)",
             command: "journalctl -u gd2-store -p warning")
     }
@@ -187,8 +188,8 @@ extension Diagnosis {
                 + "Anyone with these keys can access etcd (TCP port 2380) until the CAs are "
                 + "rotated. Status: \(removed.why)\(waiting)",
             next: waiting.isEmpty
-                ? "wait for the CA rotation, or start it now with glustercli cluster ca rotate; "
-                    + "to check progress, run"
+                ? "wait for the automatic CA rotation, or start it now with "
+                    + "glustercli cluster ca rotate; to check progress, run"
                 : "start the nodes that the CA rotation is waiting for, or remove them if they "
                     + "are permanently lost; to check progress, run",
             command: "glustercli cluster ca show")
@@ -231,7 +232,8 @@ extension Diagnosis {
             .joined(separator: "; ")
         return Finding(
             code: .leftToClean, severity: .warning, object: .node(node.name),
-            why: "gd2 cannot clean up these leftover bricks until the node is back online: \(text)",
+            why: "the node was down when a volume was created or deleted, and will clean up "
+                + "these leftover bricks when it is back online: \(text)",
             next:
                 "start the node or, if it is permanently lost, remove it from the cluster; "
                 + "to check the node's status, run",
@@ -244,7 +246,7 @@ extension Diagnosis {
             why: "the clock is not synchronized, so it will drift from the other nodes' clocks",
             next:
                 "install chrony or systemd-timesyncd, or check that a time server is reachable; "
-                + "to check the clock on \(name), run",
+                + "to check the clock, log in to \(name) and run",
             command: "timedatectl status")
     }
 
@@ -268,7 +270,7 @@ extension Diagnosis {
             why:
                 "the node has no address in "
                 + "\(node.missingNetworks.count == 1 ? "network" : "networks") \(names); "
-                + "clients in that network will try the node's first listed address, "
+                + "clients in that network will be given the node's first address instead, "
                 + "which they may be unable to reach",
             next:
                 "assign the node an address in that network, or correct the network's subnets; to "
@@ -284,12 +286,12 @@ extension Diagnosis {
             code: .peerFenced, severity: .warning, object: .node(node.name),
             why:
                 "the node was fenced (declared down with --fence) and missed changes to these "
-                + "volumes: \(text). Clients must not use the node until its "
+                + "volumes: \(text). Keep clients from reaching the node until its "
                 + "configuration is up to date",
             next:
-                "before you start the node, make sure that it can reach the other nodes to "
-                + "update its configuration. If the node is permanently lost, remove it "
-                + "from the cluster. For details, run",
+                "before you start the node, make sure that it can reach the other nodes, so that "
+                + "it receives the changes it missed. If the node is permanently lost, "
+                + "remove it from the cluster. For details, run",
             command: "glustercli peer show \(node.name)")
     }
 }

@@ -28,8 +28,8 @@ extension Diagnosis {
         Finding(
             code: .storeUnresponsive, severity: .error, object: .node(node),
             why:
-                "gd2-store is not responding, so the state of the store and the other nodes is "
-                + "unknown",
+                "gd2-store is not responding, so the state of the store (etcd) and the other "
+                + "nodes is unknown",
             next: "on \(node), check whether gd2-store has stopped or is hung",
             command: "systemctl status gd2-store")
     }
@@ -44,9 +44,9 @@ extension Diagnosis {
                 + ". Bricks keep running, but you cannot list or change the affected volumes "
                 + "or other objects",
             next:
-                "if other nodes run a newer gd2 version, upgrade this node. "
-                + "Otherwise, restore the latest store snapshot (see docs/operators/recovery.md). "
-                + "To list the store snapshots, run",
+                "if other nodes run a newer gd2 version, upgrade this node. Otherwise, restore "
+                + "the latest store snapshot from before the damage (see "
+                + "docs/operators/recovery.md). To list the store snapshots, run",
             command: "glustercli cluster snapshot list")
     }
 
@@ -144,8 +144,8 @@ extension Diagnosis {
         return Finding(
             code: .storeNearlyFull, severity: isError ? .error : .warning, object: .node(node),
             why:
-                "etcd is using \(bytes) bytes of its \(quota)-byte quota; "
-                + "the store becomes read-only when the quota is reached",
+                "the store (etcd) is using \(bytes) of its \(quota) bytes; when it is full, it "
+                + "becomes read-only and you cannot change the configuration",
             next:
                 "raise etcd-quota-bytes in /etc/gd2/gd2-store.toml on each node that runs etcd; "
                 + "then, on one node at a time, run",
@@ -170,11 +170,11 @@ extension Diagnosis {
     private func snapshotDamaged(_ names: [String], _ node: String) -> Finding {
         Finding(
             code: .snapshotDamaged, severity: .warning, object: .node(node),
-            why: "these store snapshots are damaged and cannot be restored: "
+            why: "these snapshots of the store (etcd) are damaged and cannot be restored: "
                 + names.joined(separator: ", "),
             next:
-                "check the disk, delete the damaged files and take a new snapshot; to list the "
-                + "files, run",
+                "check the disk, delete the damaged files and take a new snapshot with "
+                + "glustercli cluster snapshot save; to list the files, run",
             command: "glustercli cluster snapshot list")
     }
 
@@ -196,8 +196,8 @@ extension Diagnosis {
         return Finding(
             code: .twoNodesWithoutWitness, severity: .warning, object: .cluster,
             why:
-                "the cluster has two nodes and only one etcd voter; "
-                + "if that voter fails, you will not be able to change the configuration",
+                "only one of the cluster's two nodes is a voting member of the store (etcd); if "
+                + "that node fails, you will not be able to change the configuration",
             next:
                 "add a third node as a tiebreaker; it does not need any bricks (see \"witness\" in "
                 + "docs/operators/nodes.md). To create a join token for the new node, run",

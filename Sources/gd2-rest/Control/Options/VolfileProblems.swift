@@ -40,8 +40,8 @@ struct VolfileProblems: Sendable {
 
     private static func finding(_ problem: VolfileProblem, others: Int) -> FindingInfo {
         let restart =
-            "stop and start the volume, or restart its bricks one node at a time with "
-            + "glustercli peer maintenance"
+            "stop and start the volume, or restart its bricks by taking one node at a time into "
+            + "and out of maintenance (glustercli peer maintenance)"
         let next =
             switch problem.kind {
             case .rejected:

@@ -63,8 +63,8 @@ struct WebSessionRoutes: Sendable {
         guard role != .provisioner else {
             throw GD2Error(
                 .invalid,
-                "a user with the provisioner role cannot use the web page; "
-                    + "choose another user")
+                "a user with the provisioner role cannot sign in to gd2's web page; choose "
+                    + "another user")
         }
         let owner = user.map(WebSessions.owner(user:)) ?? WebSessions.owner(caller.origin)
         let (token, name) = (UserToken(newFor: owner), user ?? caller.accountName)

@@ -110,10 +110,10 @@ extension PeerChanges {
         guard node.configuration.openJoin else {
             throw GD2Error(
                 .notAllowed,
-                "cannot add \(text) without a pairing code or probe token. "
-                    + "To get a code, run glustercli peer pair on that node. "
-                    + "To use a probe token, generate a secret with openssl rand -hex 32 "
-                    + "and save it in \(node.probeToken.path) on both nodes "
+                "cannot add \(text) without a pairing code or probe token (a shared secret for "
+                    + "adding nodes). To get a code, run glustercli peer pair on that node. To "
+                    + "use a probe token, generate a secret with openssl rand -hex 32 and save "
+                    + "it in \(node.probeToken.path) on both nodes "
                     + "(owner root:gd2-store, mode 640)"
             )
         }

@@ -51,8 +51,8 @@ enum TrashRoutes {
             let names = survey.failures.keys.map(core.peerName).sorted().joined(separator: ", ")
             throw GD2Error(
                 .unavailable,
-                "cannot empty the trash on unreachable nodes (\(names)); "
-                    + "the trash was emptied on all other nodes"
+                "cannot empty the trash on unreachable nodes (\(names)); the trash was emptied "
+                    + "on all other nodes. Run the command again when all nodes are reachable"
             )
         })
 
@@ -74,7 +74,8 @@ enum TrashRoutes {
     private static let configure = API.trashConfigure.change(
         plan: { request, _, core in
             let change = PendingChange(
-                .set, "trash", "the trash would keep bricks for \(request.keepSeconds) seconds")
+                .set, "trash",
+                "the trash would keep deleted bricks for \(request.keepSeconds) seconds")
             let isSame = try await valid(request) == TrashConfig.current(core)
             return DryRunInfo(changes: isSame ? [] : [change])
         },

@@ -31,9 +31,9 @@ struct VolumeCheck: Sendable {
                     "the volume's configuration differs between \(there) and \(here) (\(keys)); "
                         + "glusterd reports this mismatch as Peer Rejected",
                     next: isTie
-                        ? "check which node has the correct configuration, then stop glusterd "
-                            + "and copy that node's /var/lib/glusterd/vols/\(name) "
-                            + "to the other nodes"
+                        ? "check which node has the correct configuration, then stop glusterd on "
+                            + "the other nodes and copy the correct "
+                            + "/var/lib/glusterd/vols/\(name) to them"
                         : "the import uses the configuration on \(copies.kept[0]); check that it "
                             + "is the correct one",
                     "cat /var/lib/glusterd/vols/\(name)/info", isError: isTie))

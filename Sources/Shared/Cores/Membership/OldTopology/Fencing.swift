@@ -65,9 +65,9 @@ public struct Fencing: Hashable, Sendable {
                     "\(names) \(holders.count == 1 ? "is" : "are") reachable, and --fence "
                     + "applies only to unreachable nodes; retry without --fence for \(names)"
             case .fencedElsewhere(let names):
-                return "\(names.joined(separator: ", ")) "
-                    + "\(names.count == 1 ? "has" : "have") no bricks of this volume, "
-                    + "so --fence does not apply; retry without --fence"
+                return "\(names.joined(separator: ", ")) \(names.count == 1 ? "has" : "have") no "
+                    + "bricks of this volume, so --fence does not apply; retry without --fence "
+                    + "for \(names.count == 1 ? "that node" : "those nodes")"
             }
         }
 

@@ -104,8 +104,8 @@ extension TopologyChanges {
                 .map(\.name).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
-                "cannot fence \(names): the store (etcd) is still receiving heartbeats from "
-                    + "\(names), which this node cannot reach. Check this node's network. Use "
+                "cannot fence \(names): this node cannot reach \(names), but the store (etcd) is "
+                    + "still receiving heartbeats from \(names). Check this node's network. Use "
                     + "--fence only for nodes that no other node can reach"
             )
         }
