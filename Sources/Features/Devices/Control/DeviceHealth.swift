@@ -118,7 +118,7 @@ struct DeviceHealth {
     private func spaceAdvice() async -> Advice {
         if let volume = await largestInTrash() {
             return (
-                "old bricks of volume \(volume.name) are using space in the trash; "
+                "old bricks of volume \(volume.name) are using space in gd2's brick trash; "
                     + "if you no longer need their files, run",
                 "glustercli trash empty \(volume.id)"
             )

@@ -109,8 +109,8 @@ enum DeviceRoutes {
             throw GD2Error(
                 .conflict,
                 "cannot remove device \(entry.name): a former brick of volume \(old.volume) is "
-                    + "still being moved to the trash; run glustercli job wait \(old.job), then "
-                    + "try again"
+                    + "still being moved to gd2's brick trash; "
+                    + "run glustercli job wait \(old.job), then try again"
             )
         }
         guard let volume = entry.bricks.first?.volume else { return entry }
@@ -261,7 +261,8 @@ extension FormerSurvey {
             throw GD2Error(
                 .conflict,
                 "cannot evacuate or remove device \(entry.name): it has a brick of volume "
-                    + "\(volume.name) that is missing from the restored cluster configuration; "
+                    + "\(volume.name) that has been missing from the cluster configuration "
+                    + "since the store (etcd) was restored; "
                     + "first run glustercli volume attach \(volume.name)"
             )
         }

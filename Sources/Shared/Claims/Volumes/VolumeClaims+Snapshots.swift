@@ -74,7 +74,8 @@ extension VolumeClaims {
             throw ClaimError(
                 .invalid,
                 "cannot copy \(origin) to a separate volume: "
-                    + "a directory in a pool (a shared volume) can be copied only into a pool; "
+                    + "it is a directory in a pool (a volume that holds many claims) "
+                    + "and can be copied only into a pool; "
                     + "set the \"pool\" parameter")
         case .snapshot(let handle):
             guard case .snapshot(let volume, let name, _) = handle,

@@ -107,11 +107,11 @@ public struct APIClient: Sendable {
     static func staleness(_ age: String, laterEpoch: String?) -> String {
         let time = age == "unknown" ? "since gd2-rest started" : "for \(age) s"
         let warning =
-            "warning: the store has been unreachable \(time); showing its last known state"
+            "warning: the store (etcd) has been unreachable \(time); showing its last known state"
         guard let laterEpoch else { return warning }
         return warning
             + ". The store has since been recovered or restored (recovery epoch \(laterEpoch)), "
-            + "so some of the changes shown may have been rolled back"
+            + "so the output may include changes that were rolled back"
     }
 
     private static let hasNoted = Mutex(false)
@@ -320,7 +320,7 @@ public struct APIClient: Sendable {
         }
         return GD2Error(
             code,
-            "\(message); to sign requests, use --secret-file with a copy of the server's "
+            "\(message); to authenticate, use --secret-file with a copy of the server's "
                 + TokenSigner.standardFile)
     }
 }

@@ -119,9 +119,9 @@ struct VolumeRules {
         switch (key, volume.head.state) {
         case ("storage.linux-aio", .started): "the volume is started; stop it first"
         case ("cluster.granular-entry-heal", .started), ("cluster.granular-entry-heal", .stopped):
-            "this option cannot be set directly after the volume's first start; "
-                + "use glustercli volume heal \(volume.name) "
-                + "granular-entry-heal enable (or disable) instead"
+            "once a volume has been started, this option can be changed only with "
+                + "glustercli volume heal \(volume.name) "
+                + "granular-entry-heal enable (or disable)"
         default: nil
         }
     }
@@ -131,7 +131,7 @@ struct VolumeRules {
         case "features.quota-deem-statfs" where !isOn("features.quota"):
             "quota is off; enable quota on the volume first"
         case "features.trash-dir" where !isOn("features.trash"):
-            "the trash is disabled; set features.trash to on first"
+            "this option requires features.trash; turn on features.trash first"
         case "performance.read-after-open" where isOn("server.root-squash"):
             "this option cannot be changed while server.root-squash is on; "
                 + "turn off server.root-squash first"

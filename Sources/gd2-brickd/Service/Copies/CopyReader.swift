@@ -154,7 +154,8 @@ struct CopyReader {
                 failure = Self.unreadable(error.code)
             }
             if ContinuousClock.now > deadline {
-                failure = Failure(reason: "reading its heal index timed out (too many entries)")
+                failure = Failure(
+                    reason: "reading its heal index timed out (it may have too many entries)")
             }
             return failure == nil
         }

@@ -87,13 +87,15 @@ struct OptionGroups: Sendable {
         guard OptionGroup.isName(info.name), !isOption(info.name) else {
             throw GD2Error(
                 .invalid,
-                "invalid group name \"\(info.name)\": it must consist of 1 to 64 letters, digits, "
-                    + "dots, hyphens and underscores, and must not be the name of an option"
+                "invalid option group name \"\(info.name)\": it must consist of 1 to 64 "
+                    + "letters, digits, dots, hyphens and underscores, "
+                    + "and must not be the name of an option"
             )
         }
         guard OptionGroup.builtIn(named: info.name) == nil else {
             throw GD2Error(
-                .conflict, "cannot create group \(info.name): a built-in group has that name")
+                .conflict, "cannot create option group \(info.name): a built-in group has that name"
+            )
         }
         guard !info.options.isEmpty, info.options.count <= Limits.optionsAtOnce else {
             throw GD2Error(

@@ -73,7 +73,7 @@ struct AuthorityChanges: Sendable {
         case .certificate: "node has no certificate from the new CA yet"
         case .keys: "node has not received the new CA keys yet"
         case .member: "etcd is not running; check systemctl status gd2-etcd"
-        case .restart: "etcd needs a restart, but cannot restart until all etcd voters are online"
+        case .restart: "gd2 will restart etcd on the node when all etcd voters are online"
         case .memberCertificate: "etcd has no certificate from the new CA yet"
         case .retirement: "node still trusts the old CA"
         }

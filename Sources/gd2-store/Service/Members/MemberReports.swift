@@ -64,7 +64,7 @@ struct MemberReports: Sendable {
         if let member = stored.first(where: { $0.id == leader }) {
             let reported = polled[member.peer].map(\.message) ?? ""
             why =
-                "the etcd leader, \(peers.name(of: member.peer)), has not reported its plan"
+                "the etcd leader, \(peers.name(of: member.peer)), has not reported them"
                 + (reported.isEmpty ? " (newly elected; try again)" : " (\(reported))")
         } else {
             why = "there is no reachable etcd leader (see glustercli peer status)"

@@ -3,7 +3,9 @@ extension API {
         "SelfHealInfoSummary", .get, "/v1/volumes/{volume}/info-summary/heal-info",
         "Count the entries that need healing on each brick.",
         query: [
-            .text("set-of", "List only the replica or disperse set of this brick (`HOST:/PATH`).")
+            .text(
+                "set-of",
+                "Include only the replica or disperse set that contains this brick (`HOST:/PATH`).")
         ])
     public static let selfHealInfo = APIRoute<String, Void, [BrickHealInfo]>(
         "SelfHealInfo", .get, "/v1/volumes/{volume}/heal-info",
