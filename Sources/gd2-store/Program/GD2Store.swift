@@ -8,7 +8,7 @@ import StoreService
 struct GD2Store: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gd2-store",
-        abstract: "Manage the cluster's store (etcd), node identity and certificates.",
+        abstract: "Manage the cluster's store (etcd) and this node's identity and certificates.",
         discussion: DaemonOptions.discussion(
             of: "gd2-store", example: "gd2-store --set address=10.0.0.1"),
         version: suiteVersion, subcommands: [Serve.self, RunEtcd.self, Join.self],
@@ -16,7 +16,7 @@ struct GD2Store: AsyncParsableCommand {
 
     struct Serve: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Run the store daemon on store.sock. This is the default command.",
+            abstract: "Run the store daemon, which listens on store.sock (default command).",
             discussion: "Example: gd2-store serve --check-config")
 
         @OptionGroup var options: DaemonOptions

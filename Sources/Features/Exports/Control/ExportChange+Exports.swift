@@ -172,7 +172,7 @@ extension ExportChange {
                 .invalid,
                 "client address \(text.debugDescription) would allow access from the whole subnet "
                     + "\(subnet); correct the prefix length, "
-                    + "or specify \(subnet) if that is intended"
+                    + "or specify \(subnet) to allow the whole subnet"
             )
         }
         return subnet

@@ -36,9 +36,10 @@ struct ImportStatusCommand: AsyncParsableCommand {
                 "Volumes cannot be changed during the import. "
                     + "Next, run this command on \(left.node): glustercli import start"
             } else if nodes.contains(where: \.converted) {
-                "All nodes have moved to gd2. To make this permanent: glustercli import finish"
+                "All nodes have moved to gd2. Once you are sure that you will not "
+                    + "switch back to glusterd, run glustercli import finish"
             } else {
-                "No import is in progress. To begin: glustercli import start"
+                "No import is in progress. To migrate from glusterd, run glustercli import start"
             }
         return Table(headers: ["NODE", "MANAGED BY"], rows: rows).text + next + "\n"
     }

@@ -40,8 +40,9 @@ struct VolumeAbandon: AsyncParsableCommand {
             Example: glustercli volume abandon gv0 --discard-data
             Use this command after you restore the store (the cluster configuration) from a \
             backup. Bricks that were added to the volume after the backup are discarded. If the \
-            volume itself is not in the backup, it is treated as deleted. Discarded bricks go \
-            to the trash if gd2 created them; otherwise, their files stay on disk.
+            volume itself is not in the backup, it is treated as deleted. Discarded bricks that \
+            gd2 created go to gd2's trash and are later deleted with all their files (see \
+            glustercli trash list). The files of other bricks stay on disk.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -57,7 +58,8 @@ struct VolumeAbandon: AsyncParsableCommand {
                 throw GD2Error(
                     .invalid,
                     "cannot abandon volume \(name) without --discard-data: "
-                        + "bricks added since the store (etcd) was backed up would be discarded; "
+                        + "this command discards the bricks that were added "
+                        + "since the store (etcd) was backed up; "
                         + "to keep them, run glustercli volume attach \(name)")
             }
             try await common.confirmLoss(of: request, if: discard.discardData)

@@ -9,6 +9,7 @@ struct ClusterRestarts: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli cluster restarts
+            A change to brick multiplexing applies to a running brick only after it restarts.
             Bricks restart automatically, one at a time. Each brick waits until its replica or \
             disperse set is online and healed. If a restart would interrupt access to a volume, \
             you must restart that volume's bricks yourself with glustercli volume restart-bricks.

@@ -64,7 +64,8 @@ struct SecondarySite {
         guard outcome.end != .status(0) else { return }
         throw Refusal(
             "cannot copy the SSH key to \(address.host) (\(Self.lastLine(Self.text(outcome)))); "
-                + "the session was created anyway. To retry, run the same command with \"force\"")
+                + "the session was created anyway. To retry the copy, "
+                + "run the same command with \"force\" at the end")
     }
 
     /// Starts with glusterd's phrase, which scripts match.
@@ -94,7 +95,9 @@ struct SecondarySite {
     static func line(for key: String, volumeID: String) throws(Refusal) -> String {
         let fields = key.split(whereSeparator: \.isWhitespace).prefix(2).joined(separator: " ")
         guard fields.wholeMatch(of: #/(?:ssh|ecdsa)-[a-z0-9\-]+ [A-Za-z0-9+/=]+/#) != nil else {
-            throw Refusal("the volume's SSH key is invalid; see glustercli geo-replication key")
+            throw Refusal(
+                "the SSH public key for geo-replication is malformed; to view it, "
+                    + "run glustercli geo-replication key PRIMARY-VOLUME")
         }
         return "command=\"\(forcedCommand)\",restrict \(fields) gd2-copy-\(volumeID)"
     }

@@ -76,7 +76,7 @@ class Backup:
             if self._expected:
                 self.job.progress(
                     "reading", 100 * done // self._expected,
-                    lambda: f"{counted(done, 'file')}, {size_text(message.get('bytes_done', 0))} so far; "
+                    lambda: f"{counted(done, 'file')} ({size_text(message.get('bytes_done', 0))}) processed so far; "
                             f"the last backup had {counted(self._expected, 'file')}")
                 return
             self.job.progress(
@@ -156,7 +156,7 @@ def back_up(job: Job) -> Json:
     backup, spec = Backup(job, job.spec["origin"]), job.spec["mount"]
     location = job.spec["location"]
     if location["kind"] == "directory" and target.mounted_volume(location["path"]) == spec["name"]:
-        raise Failure(f"the target directory {location['path']} is on the volume being backed up",
+        raise Failure(f"the backup target {location['path']} is on the volume being backed up",
                       "choose a target on other disks",
                       f"glustercli backup unschedule {spec['name']} --target {job.spec['target']['name']}")
     excluded = ["/" + STAGING_PREFIX]

@@ -167,7 +167,7 @@ struct ClusterCheck: Sendable {
                     "these snapshots will remain on disk, but gd2 will not manage them: "
                         + converted.omitted.joined(separator: ", "),
                     next:
-                        "check these snapshots, and copy out any files you need before the import",
+                        "before the import, copy any files that you need out of these snapshots",
                     "gluster snapshot status volume \(volume.name)", isError: false)
             ]
         } catch {

@@ -11,7 +11,7 @@ extension API {
         "Save a snapshot of the store (etcd) on this node.", status: [201])
     public static let recover = APIRoute<Void, RecoverReq, OutcomeInfo>(
         "Recover", .post, "/v1/cluster/recover",
-        "Rebuild the store from this node's etcd database or from a snapshot.",
+        "Rebuild the store (etcd) from this node's copy or from a store snapshot.",
         defaultBody: RecoverReq(), traits: [.refusesKey])
     public static let getAuthorities = APIRoute<Void, Void, AuthoritiesInfo>(
         "GetAuthorities", .get, "/v1/cluster/authorities",

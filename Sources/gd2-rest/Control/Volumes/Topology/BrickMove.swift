@@ -36,8 +36,8 @@ struct BrickMove: Sendable {
         guard old.space == nil else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): it is on a device that gd2 manages; use glustercli device evacuate "
-                    + "instead"
+                "\(refusal): the brick is on a device that gd2 manages; "
+                    + "use glustercli device evacuate instead"
             )
         }
         let move = try BrickReplacement.replacement(of: old, volume, request, state, or: refusal)

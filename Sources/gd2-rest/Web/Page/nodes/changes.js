@@ -41,7 +41,7 @@ export function addNode() {
             body: {},
             command: command("peer token create"),
             done: made => [
-              "Run this as root on the new node, within an hour:",
+              "Run this command as root on the new node. It expires in one hour.",
               copyable(made.command, "join command"),
               h("p.detail", "This single-use command is shown only once. Treat it like a password."),
             ],
