@@ -19,7 +19,7 @@ package struct SizeRange: Hashable, Sendable {
         guard bytes <= most else {
             throw ClaimError(
                 .outOfRange,
-                "the volume needs at least \(ByteSize.text(bytes)), but the maximum size is "
+                "the volume needs at least \(ByteSize.text(bytes)), but this request is limited to "
                     + ByteSize.text(most))
         }
         return min(most, (bytes + Limits.mebibyte - 1) / Limits.mebibyte * Limits.mebibyte)

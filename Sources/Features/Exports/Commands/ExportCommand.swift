@@ -38,7 +38,7 @@ struct ExportFlags: ParsableArguments {
     var users: [String] = []
     @Flag(
         inversion: .prefixedNo,
-        help: "SMB: show activated snapshots under Previous Versions in Windows.")
+        help: "SMB: show activated snapshots on the Previous Versions tab in Windows.")
     var previousVersions: Bool?
 
     var options: ExportOptions {

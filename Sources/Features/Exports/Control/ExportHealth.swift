@@ -70,7 +70,7 @@ enum ExportHealth {
             FeatureFinding(
                 code: "GATEWAY_DEGRADED", isError: false, volume: $0,
                 why: "gateway \(name) is degraded: " + unfit.map(\.summary).joined(separator: ", "),
-                next: "fix the listed nodes so that the gateway can fail over to them",
+                next: "fix these nodes so that the gateway can fail over to them",
                 command: show)
         }
     }

@@ -12,10 +12,10 @@ struct GeoFailbackCommand: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli geo-replication failback copy h1::gv0
-            Run this command at the secondary site. Specify the local volume first, then the \
-            original primary volume. Clients can write to the local volume until most changes \
-            have been copied. The volume is then made read-only. After the remaining changes are \
-            copied, it becomes the secondary again.
+            Run this command at the secondary site. Specify the local volume first ("copy" in the \
+            example), then the original primary volume. Clients can write to the local volume \
+            until most changes have been copied. The volume is then made read-only. After the \
+            remaining changes are copied, it becomes the secondary again.
             If the command is interrupted, run it again to resume.
             """)
     @OptionGroup var common: CommonOptions

@@ -56,7 +56,10 @@ enum SiteHandlers {
         let remote = try RemoteAddress(visit.address)
         for program in ["ssh", "rsync"]
         where !FileManager.default.isExecutableFile(atPath: "/usr/bin/\(program)") {
-            throw GD2Error(.unavailable, "\(program) is not installed on the primary site's node")
+            throw GD2Error(
+                .unavailable,
+                "\(program) is missing on a node at the primary site; "
+                    + "install it on every node that hosts a brick of volume \(visit.volume)")
         }
         try await Gsyncd.prepare(on: node)
         let login =

@@ -180,7 +180,7 @@ struct SavedVolume: Sendable {
         let losses =
             running.map {
                 "attaching would remove brick \(core.name(of: $0)) from the volume, but "
-                    + "clients may have written files to that brick since the store (etcd) was "
+                    + "clients may have written files to that brick after the store (etcd) was "
                     + "restored"
             }
             + newest.topology.bricks.filter { !peers.contains($0.peer) }.map {
@@ -192,7 +192,8 @@ struct SavedVolume: Sendable {
             running.isEmpty
             ? "Add the node back to the cluster first"
             : "To keep that brick, run glustercli volume abandon \(newest.name) instead. That "
-                + "command discards the bricks that were added after the store was backed up"
+                + "command keeps the volume's restored configuration and "
+                + "discards the bricks that were added after the store was backed up"
         throw GD2Error(
             .conflict,
             "cannot attach volume \(newest.name): \(loss). \(next). To attach anyway, pass "

@@ -49,7 +49,8 @@ extension PoolClaims {
             throw ClaimError(
                 .outOfRange,
                 "cannot allocate \(ByteSize.text(claimBytes)): "
-                    + "the total size of pool \(pool.name) is only \(ByteSize.text(total))")
+                    + "the total size of pool volume \(pool.name) is only "
+                    + ByteSize.text(total))
         }
     }
 
@@ -105,7 +106,7 @@ extension PoolClaims {
         guard pool.metadata[VolumeClaims.Key.volume] != name else {
             throw ClaimError(
                 .invalid,
-                "cannot use volume \(name) as a shared pool: "
+                "cannot use volume \(name) as a pool volume: "
                     + "it is already dedicated to a single Kubernetes or Docker volume")
         }
         return pool

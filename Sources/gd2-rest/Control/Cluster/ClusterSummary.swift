@@ -100,7 +100,7 @@ struct ClusterSummary {
                 ? "the configuration cannot be changed"
                 : spare == 0
                     ? "one more failure will block configuration changes"
-                    : "the store can tolerate \(spare.counted("more failure"))"
+                    : "the store (etcd) can tolerate \(spare.counted("more failure"))"
             let names = (quorum.votersSilent ?? []).joined(separator: ", ")
             let unreachable = names.isEmpty ? "" : "; unreachable: \(names)"
             warnings.append(
@@ -169,7 +169,7 @@ struct ClusterSummary {
         let hours = (now - newest.created) / 3_600
         guard hours >= Limits.snapshotOldHours else { return damaged }
         return damaged + [
-            "the newest store snapshot on this node is \(hours) h old; "
+            "the newest store (etcd) snapshot on this node is \(hours) h old; "
                 + "take a new one with glustercli cluster snapshot save"
         ]
     }

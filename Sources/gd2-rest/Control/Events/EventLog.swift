@@ -157,8 +157,8 @@ final class EventLog: Service {
         guard await catchUp() else {
             throw GD2Error(
                 .unavailable,
-                "cannot find event \(id): this node has not received it yet, and the store is "
-                    + "unreachable"
+                "cannot find event \(id): this node has not received it yet, and the store "
+                    + "(etcd) is unreachable"
             )
         }
         return state.withLock { $0.place(after: id) }

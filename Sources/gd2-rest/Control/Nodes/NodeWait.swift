@@ -41,7 +41,10 @@ struct NodeWait: Sendable {
         return peers.subtracting(unreachable).flatMap { peer -> [String] in
             guard let report = report(peer, view), report.headRevision >= revision else {
                 let name = names.name(of: peer)
-                return ["node \(name) has not confirmed the change (check gd2-brickd on \(name))"]
+                return [
+                    "node \(name) has not confirmed the change "
+                        + "(see systemctl status gd2-brickd on \(name))"
+                ]
             }
             guard !report.converged else { return [] }
             let wanted: BrickReport.Phase = volume.head.state == .started ? .online : .offline

@@ -43,7 +43,8 @@ struct SnapshotDirectory: Sendable {
             unlink(unfinished)
             throw GD2Error(
                 .internal,
-                "the snapshot from etcd is damaged: \(file?.problem ?? "file is unreadable")")
+                "cannot save a store snapshot: the data received from etcd is damaged: "
+                    + "\(file?.problem ?? "file is unreadable")")
         }
         guard rename(unfinished, made.path) == 0 else {
             throw GD2Error(

@@ -19,13 +19,14 @@ extension API {
         "VolumeCapacity", .get, "/v1/capacity",
         "Estimate the space available on gd2-managed devices for a new volume.",
         query: [
-            .text("volume", "Name of the new volume, used to look up its capacity limits."),
+            .text("volume", "Name of the new volume. Determines which capacity limits apply."),
             .number("bricks", "Number of bricks in each replica or disperse set. Defaults to 1."),
             .number("data-bricks", "Number of data bricks in a disperse set. Defaults to 1."),
-            .text("provisioner", "Count only devices of this type."),
-            .text("device-tags", "Count only devices that have all these tags (comma-separated)."),
-            .text("zones", "Count only devices in these zones (comma-separated)."),
-            .flag("snapshot", "Count only devices that support snapshots."),
+            .text("provisioner", "Include only devices of this type."),
+            .text(
+                "device-tags", "Include only devices that have all these tags (comma-separated)."),
+            .text("zones", "Include only devices in these zones (comma-separated)."),
+            .flag("snapshot", "Include only devices that support snapshots."),
         ], access: RouteAccess(.viewer))
     public static let volumeDelete = APIRoute<String, Void, Void>(
         "VolumeDelete", .delete, "/v1/volumes/{volume}", "Delete a stopped volume.", status: [204],

@@ -10,7 +10,9 @@ struct IgnoredInput {
 
     /// The lines that `--check-config` prints.
     var text: String {
-        let warnings = files.map { "warning: \($0) is ignored; gd2 reads only \(Self.expected)\n" }
+        let warnings = files.map {
+            "warning: \($0) is ignored; the supported file names are \(Self.expected)\n"
+        }
         let notes = variables.map {
             "note: \($0) is ignored; it was set by Kubernetes or Docker and is not a gd2 setting\n"
         }

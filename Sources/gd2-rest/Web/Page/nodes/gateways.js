@@ -85,7 +85,7 @@ export function createSMBUser() {
         name: "password",
         label: "Password",
         type: "password",
-        hint: "The equivalent glustercli command reads the password from standard input, so the password is not shown.",
+        hint: "The password does not appear in the equivalent glustercli command, which reads it from standard input.",
       },
       { name: "repeated", label: "Password again", type: "password" },
     ],
