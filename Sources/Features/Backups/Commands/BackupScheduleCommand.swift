@@ -24,8 +24,8 @@ struct BackupScheduleCommand: AsyncParsableCommand {
     @Option(help: "The time between backups, such as 6h, 1d or 1w.") var every: String
     @Option(
         help: ArgumentHelp(
-            "When to start the first backup of each day, as HH:MM in UTC. Without this option, "
-                + "one backup runs now, and later backups run as if you had specified 00:00."))
+            "The time of day that --every counts from, as HH:MM in UTC. Without this option, "
+                + "one backup runs now, and later backups are counted from 00:00."))
     var at: String?
     @Option(help: "The time between test restores, such as 30d, or \"never\" (default: 1w).")
     var drillEvery: String?

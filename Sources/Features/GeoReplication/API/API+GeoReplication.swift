@@ -11,7 +11,7 @@ extension API {
         "GeorepCreateByName", .post, "/v1/geo-replication", "Create a geo-replication session.")
     public static let georepCreate = APIRoute<(String, String), GeorepCreateReq, GeorepSession>(
         "GeorepCreate", .post, "/v1/geo-replication/{volume}/{remote}",
-        "Create a session between two volumes, using their IDs (as in GlusterD2).",
+        "Create a session between two volumes, using their IDs (for older API clients).",
         access: RouteAccess(.admin, isScoped: false))
     public static let georepDelete = APIRoute<(String, String), Void, Void>(
         "GeorepDelete", .delete, "/v1/geo-replication/{volume}/{remote}",

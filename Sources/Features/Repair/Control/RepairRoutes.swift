@@ -76,7 +76,7 @@ enum RepairRoutes {
         guard RepairLimits.afterSeconds.contains(request.afterSeconds) else {
             throw GD2Error(
                 .invalid,
-                "invalid delay of \(request.afterSeconds) s: expected 10 seconds to 30 days")
+                "invalid repair delay of \(request.afterSeconds) s: expected 10 seconds to 30 days")
         }
         let atOnce = request.atOnce ?? RepairLimits.atOnceDefault
         guard RepairLimits.atOnce.contains(atOnce) else {

@@ -45,7 +45,8 @@ extension SplitBrainSpec {
             guard let host = await node.host(of: brick.peer) else {
                 throw GD2Error(
                     .unavailable,
-                    "this node has not loaded the source brick's address yet; try again"
+                    "this node has not loaded the source brick's address "
+                        + "from the store (etcd) yet; try again"
                 )
             }
             guard !host.contains(":") else {

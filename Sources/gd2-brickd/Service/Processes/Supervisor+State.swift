@@ -107,11 +107,11 @@ extension Supervisor {
             report.phase = .failed
             report.message =
                 namesakes.contains(volume.id)
-                ? "this is an old volume from a restored store snapshot, and its name is now "
-                    + "used by a newer volume; to recover the newer volume, follow "
+                ? "this is an old volume from a restored configuration backup, and its name "
+                    + "is now used by a newer volume; to recover the newer volume, follow "
                     + "docs/operators/recovery.md, then run glustercli volume attach "
                     + "\(volume.name)"
-                : "the cluster configuration was restored from a store snapshot that has an "
+                : "the cluster configuration was restored from a backup that has an "
                     + "outdated brick list for this volume; to update the list, run glustercli "
                     + "volume attach \(volume.name)"
         }

@@ -130,7 +130,7 @@ actor CLIResponder {
         guard !request.isDetailed else {
             throw CLIFailure(
                 "detailed status is not supported with the original gluster command; "
-                    + "on a cluster node, use glustercli or gd2's own gluster command")
+                    + "on a cluster node, use glustercli or the gluster command provided by gd2")
         }
         guard topologies.isCurrent else { throw CLIFailure.unavailable }
         guard let name = request.volume else {

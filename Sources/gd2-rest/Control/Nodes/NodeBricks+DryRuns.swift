@@ -24,7 +24,8 @@ extension NodeBricks {
         guard !unasked.isEmpty else { return [] }
         return [
             "the directories on \(unasked.joined(separator: ", ")) were not checked because "
-                + "gd2-brickd timed out; they will be checked when you make the change"
+                + "gd2-brickd timed out during this dry run; "
+                + "they will be checked when you make the change"
         ]
     }
 

@@ -18,7 +18,9 @@ enum PeerGuard {
             let key = keys.peer(peer)
             guard let record = view.values[key] else {
                 throw GD2Error(
-                    .conflict, "node \(peer) was just removed from the cluster; try again")
+                    .conflict,
+                    "node \(peer) was removed from the cluster during this request; "
+                        + "check glustercli peer list, then try again")
             }
             return Compare.createRevision(key: key, equals: record.createRevision)
         }

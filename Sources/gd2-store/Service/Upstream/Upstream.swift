@@ -137,7 +137,7 @@ final class Upstream: Service, StoreRoute {
             code: .unavailable,
             message:
                 "the store is unreachable: "
-                + "no etcd voter responded to this node's last health check; "
+                + "no voting etcd member responded to this node's last health check; "
                 + "see glustercli peer status")
     }
 

@@ -16,7 +16,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
 
 struct MaintenanceEnter: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "enter", abstract: "Stop all bricks on a node, and keep them stopped.",
+        commandName: "enter", abstract: "Stop all bricks on a node until it exits maintenance.",
         discussion: """
             Example:
               glustercli peer maintenance enter h3

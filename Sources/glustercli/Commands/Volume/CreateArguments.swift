@@ -105,12 +105,18 @@ package struct CreateArguments: Hashable, Sendable {
             }
             // gluster accepts both "replica 2 arbiter 1" and "replica 3 arbiter 1" for this.
             guard arbiter == 1, replica == 2 || replica == 3 else {
-                throw GD2Error(.invalid, "to use an arbiter, specify \"replica 2 arbiter 1\"")
+                throw GD2Error(
+                    .invalid,
+                    "to use an arbiter, specify \"replica 2 arbiter 1\" "
+                        + "or the equivalent \"replica 3 arbiter 1\"")
             }
             return .replicate(copies: 2, arbiter: true)
         }
         guard counts["arbiter"] == nil else {
-            throw GD2Error(.invalid, "to use an arbiter, specify \"replica 2 arbiter 1\"")
+            throw GD2Error(
+                .invalid,
+                "to use an arbiter, specify \"replica 2 arbiter 1\" "
+                    + "or the equivalent \"replica 3 arbiter 1\"")
         }
         return isDisperse ? try disperse(counts, bricks: bricks) : .distribute
     }

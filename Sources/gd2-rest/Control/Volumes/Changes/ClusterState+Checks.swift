@@ -82,7 +82,7 @@ extension ClusterState {
         else { return }
         throw GD2Error(
             .conflict,
-            "\(refusal): the cluster configuration was restored from a store snapshot "
+            "\(refusal): the cluster configuration was restored from a backup "
                 + "that has an outdated brick list for this volume; "
                 + "to update the list, run glustercli volume attach \(volume.name)")
     }

@@ -31,7 +31,7 @@ export const forceField = {
   label: "Force",
   type: "check",
   isAdvanced: true,
-  hint: "--force: skips directory checks, and lets bricks in a replica or disperse set share a node or zone",
+  hint: "--force: skips directory checks, and allows two bricks of the same replica or disperse set on one node or in one zone (failure domain)",
 };
 
 export const fenceField = {
@@ -39,7 +39,7 @@ export const fenceField = {
   label: "Unreachable nodes to fence",
   isOptional: true,
   isAdvanced: true,
-  hint: "--fence: makes the change without these nodes. Make sure that they are powered off or that no client can reach them",
+  hint: "--fence: makes the change without these nodes. You must first power them off or block all clients from reaching them",
 };
 
 export const discardField = {

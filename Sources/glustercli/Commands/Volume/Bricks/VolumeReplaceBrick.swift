@@ -14,8 +14,8 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
             The volume must be started, and the other bricks in the same replica or disperse set \
             must have all the data. The command returns when the new brick is online; healing \
             continues in the background. If gd2 created the old brick (volume create --size), \
-            it goes to the trash; otherwise, its files are kept. The new directory must be \
-            empty, even with --reuse-bricks.
+            it goes to gd2's brick trash (see glustercli trash list); otherwise, its files are \
+            kept. The new directory must be empty, even with --reuse-bricks.
             If a node with bricks of this volume is unreachable, bring it back online first. A \
             node that misses this change could later direct clients to the old brick. If you \
             cannot bring the node back, power it off or block all clients from reaching it, then \
