@@ -114,7 +114,8 @@ struct GlusterPrograms: Sendable {
                 refused.note(
                     connection.peer,
                     "brick \(brick) has no TLS port because it was "
-                        + "started before TLS was enabled; restart the brick")
+                        + "started before TLS was enabled; to restart this node's bricks, "
+                        + "use glustercli peer maintenance enter, then peer maintenance exit")
             }
             return PortmapMessage.portReply(port)
         }

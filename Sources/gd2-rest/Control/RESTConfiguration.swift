@@ -22,8 +22,8 @@ public struct RESTConfiguration: DaemonConfiguration {
 
     public static let meanings = [
         "state-directory":
-            "Directory for the local cache of the store, the HTTPS certificate, the secret that "
-            + "signs REST tokens, and the cached list of GlusterFS volume options.",
+            "Directory for the HTTPS certificate, the secret that signs REST tokens, and local "
+            + "caches of the store (etcd) and of the list of GlusterFS volume options.",
         "store-socket": "Path of gd2-store's socket.",
         "brickd-socket": "Path of gd2-brickd's socket.",
         "pmap-socket": "Path of gd2-pmap's socket, used to list a volume's clients.",

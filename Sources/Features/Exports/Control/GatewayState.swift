@@ -44,7 +44,7 @@ struct GatewayState {
             info.problem = report.problem ?? failed.map { "export \($0): \($1)\(more)" }
             if report.revision > gateway.revision, info.problem == nil {
                 info.problem =
-                    "this node's gateway configuration is newer than the one in the store (etcd)"
+                    "the node's gateway configuration is newer than the one in the store (etcd)"
             }
             return info
         }

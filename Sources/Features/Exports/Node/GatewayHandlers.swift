@@ -46,7 +46,8 @@ enum GatewayHandlers {
             throw GD2Error(.dependency, "install " + missing.joined(separator: ", "))
         }
         guard access("/run/systemd/system", F_OK) == 0, access(GatewayFiles.agent, F_OK) == 0 else {
-            throw GD2Error(.dependency, "gateways require systemd and gd2's systemd unit files")
+            throw GD2Error(
+                .dependency, "NFS/SMB gateways require systemd and gd2's systemd unit files")
         }
         let run = try await node.runChecked(
             "/usr/bin/python3", ["-BEsu", GatewayFiles.agent, "check", "\(needs.address)"],

@@ -82,7 +82,7 @@ extension TuningAdvice {
             "no changes suggested; no option group is expected to outperform the defaults for "
                 + "this workload"
         case .keepOptions: "keep the current options"
-        case .tooLittleData: "not enough data; run your usual workload, then try again"
+        case .tooLittleData: "not enough I/O recorded; run your usual workload, then try again"
         }
     }
 

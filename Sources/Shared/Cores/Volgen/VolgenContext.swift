@@ -118,10 +118,11 @@ public enum VolgenError: Error, Equatable, CustomStringConvertible {
         case .noSelfHeal(let volume):
             "volume \(volume) has no redundancy, so there is nothing to heal"
         case .noDaemon(let kind):
-            "cannot generate the volfile for \(kind): this node's identity is not known yet"
+            "cannot generate the volfile for \(kind): this node's peer ID is not known yet"
         case .opVersion(let needed, let known, let volume):
             "volume \(volume) requires op-version \(needed), "
-                + "but the client only supports op-version \(known)"
+                + "but the client only supports op-version \(known); "
+                + "upgrade GlusterFS on the client"
         }
     }
 }

@@ -31,8 +31,8 @@ struct CertificateRegistry: Sendable {
             throw GD2Error(
                 .conflict,
                 "client \(name) has reached the limit of \(Limits.certificatesPerClient) valid "
-                    + "certificates; run glustercli certificate revoke \(name) first, or use "
-                    + "another name"
+                    + "certificates; use another name, or revoke all its certificates with "
+                    + "glustercli certificate revoke \(name)"
             )
         }
     }
@@ -47,9 +47,9 @@ struct CertificateRegistry: Sendable {
         guard state.revoked.count <= Limits.certificatesRevoked else {
             throw GD2Error(
                 .conflict,
-                "cannot revoke more than \(Limits.certificatesRevoked) certificates; to "
-                    + "invalidate all existing certificates instead, rotate the CA with "
-                    + "glustercli certificate rotate-ca"
+                "the cluster would exceed its limit of \(Limits.certificatesRevoked) revoked "
+                    + "certificates; to invalidate all existing certificates instead, "
+                    + "rotate the CA with glustercli certificate rotate-ca"
             )
         }
     }

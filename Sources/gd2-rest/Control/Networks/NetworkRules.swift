@@ -11,8 +11,8 @@ extension NetworkMap {
         guard !volume.usesIPv6, volume.topology.thinArbiter == nil else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) uses IPv6 or a thin arbiter, so TLS between nodes on the "
-                    + "\"back\" network works only if the volume's clients also use TLS; turn on "
+                "volume \(volume.name) uses IPv6 or a thin arbiter, so it cannot use TLS only "
+                    + "between nodes (network \"back\"); to use TLS for its clients too, turn on "
                     + "the volume options client.ssl and server.ssl"
             )
         }

@@ -34,7 +34,7 @@ struct MetadataRoute: Sendable {
         throw GD2Error(
             .invalid,
             "metadata key \(key) of volume \(name) is reserved; "
-                + "set the \(SharedStorage.optionKey) option instead")
+                + "set the cluster-wide option \(SharedStorage.optionKey) instead")
     }
 
     private static func edited(_ volume: Volume, _ body: VolEditReq) throws(GD2Error)

@@ -182,7 +182,9 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
             text = "this node would join cluster \(cluster)"
         case .saveSnapshot:
             try await checkSnapshot()
-            text = "a snapshot of the store would be saved in \(snapshots.path)"
+            text =
+                "a store snapshot (a backup of the cluster configuration) "
+                + "would be saved in \(snapshots.path)"
         case nil: throw GD2Error(.invalid, "gd2-store does not support a dry run of this change")
         }
         return .with { $0.message = text }

@@ -122,8 +122,8 @@ struct SchemaInterceptor: ServerInterceptor {
         guard await schema.isKnown() else {
             throw RPCError(
                 code: .unavailable,
-                message: "gd2-store has not been able to read the store since it started; try "
-                    + "again, and if the error persists, see journalctl -u gd2-store")
+                message: "gd2-store has not been able to read the store (etcd) since startup; "
+                    + "try again, and if the error persists, see journalctl -u gd2-store")
         }
         return try await next(request, context)
     }

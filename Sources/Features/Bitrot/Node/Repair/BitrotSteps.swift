@@ -34,7 +34,7 @@ struct SetAsideCorrupted: StepAction {
             else {
                 throw GD2Error(
                     .conflict,
-                    "the file or one of its hard links is not accessible from a client mount")
+                    "gd2 mounted the volume, but cannot access the file or one of its hard links")
             }
         }
         for copy in copies { try await onDisk { () throws(GD2Error) in try copy.setAside() } }
@@ -68,7 +68,7 @@ struct RecreateCorrupted: StepAction {
             throw GD2Error(
                 .unavailable,
                 "GlusterFS did not rebuild the file from the healthy bricks; "
-                    + "see repair-mount-\(volume.name).log")
+                    + "see repair-mount-\(volume.name).log in the GlusterFS log directory")
         }
     }
 

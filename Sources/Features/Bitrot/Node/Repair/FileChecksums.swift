@@ -59,7 +59,8 @@ final class FileChecksums: Sendable {
             return true
         }
         guard fits else {
-            throw GD2Error(.unavailable, "too many files are being verified; try again later")
+            throw GD2Error(
+                .unavailable, "too many file checksums are already being verified; try again later")
         }
     }
 }

@@ -96,9 +96,9 @@ struct NodeCheck: Sendable {
         }.keys.sorted().map { name in
             .node(
                 .glusterdStopped, name,
-                "glusterd is stopped on this node but running on others, "
-                    + "so this node's glusterd configuration may be out of date",
-                next: "start glusterd", "systemctl start glusterd", isError: false)
+                "glusterd is stopped on \(name) but running on other nodes, "
+                    + "so the glusterd configuration on \(name) may be out of date",
+                next: "start glusterd on \(name)", "systemctl start glusterd", isError: false)
         }
     }
 

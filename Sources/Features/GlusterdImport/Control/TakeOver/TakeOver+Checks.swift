@@ -55,7 +55,8 @@ extension TakeOver {
         else {
             throw refusal(
                 "a cluster with more than \(Self.volumesMax) volumes or \(Self.bricksMax) bricks "
-                    + "cannot move to gd2 one node at a time; run glustercli import start --all"
+                    + "cannot move to gd2 one node at a time; to switch all nodes at once, "
+                    + "run glustercli import start --all"
             )
         }
         try await checkQuorum()
@@ -72,7 +73,7 @@ extension TakeOver {
         {
             throw refusal(
                 "volume \(name) has changed since the import and no longer matches glusterd's "
-                    + "files; undo the change before you roll back"
+                    + "configuration; undo the change in gd2 before you roll back"
             )
         }
         try await checkQuorum()
@@ -83,8 +84,8 @@ extension TakeOver {
         let left = nodes.filter { $0.isUnderGlusterd || records[$0.name]?.isRunning == true }
         guard left.isEmpty else {
             throw refusal(
-                "glusterd still manages \(VolumeCheck.list(left.map(\.name))); "
-                    + "run glustercli import start on each remaining node"
+                "glusterd still manages some nodes (\(VolumeCheck.list(left.map(\.name)))); "
+                    + "run glustercli import start on each of them"
             )
         }
         if nodes.allSatisfy({ !$0.isImporting }),

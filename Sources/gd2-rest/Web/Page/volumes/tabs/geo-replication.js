@@ -96,7 +96,7 @@ function create(name) {
         label: "Allow a secondary volume that is not empty",
         type: "check",
         isAdvanced: true,
-        hint: "Like --force, this also skips the free space check and replaces any existing session.",
+        hint: "This also skips the free space check and replaces any existing session.",
       },
     ],
     request: ({ remote, force }) => {

@@ -107,7 +107,7 @@ function resolve(name, { file, bricks, reason }) {
         name: "file",
         label: "File",
         value: file,
-        hint: "If a directory contains conflicting files, enter the path of one of those files.",
+        hint: "If this path is a directory that contains conflicting files, enter the path of one of those files.",
       },
       { name: "policy", label: "Keep", type: "radio", options },
       {
