@@ -29,7 +29,8 @@ enum UnownedBricks {
                     why: (stored == nil
                         ? "the store (etcd) was restored from a backup that does not "
                             + "include this volume"
-                        : "the restored store (etcd) has an outdated brick list for this volume, "
+                        : "the store (etcd) was restored from a backup "
+                            + "that has an outdated brick list for this volume, "
                             + "so the volume's bricks are stopped")
                         + bricks,
                     next: "to recover the volume's latest brick list and options "

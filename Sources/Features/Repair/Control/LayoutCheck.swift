@@ -77,7 +77,7 @@ struct LayoutCheck: Sendable {
             code: "SINGLE_POINT_OF_FAILURE", isError: false, volume: volume,
             why: "a failure of \(kind) \(name) would make the volume unavailable, "
                 + "because that \(kind) holds too many bricks of the same replica or disperse set",
-            next: "move some of that set's bricks to other \(kind)s with "
+            next: "spread the bricks of each set across more \(kind)s with "
                 + "glustercli volume replace-brick; "
                 + "to see what a failure of \(kind) \(name) would affect, run",
             command: "glustercli what-if \(kind) \(name.shellWord)")

@@ -104,7 +104,8 @@ enum LibraryError: Error, Equatable, CustomStringConvertible {
         case .timedOut: "loading the xlator timed out after \(Limits.xlatorTime)"
         case .tooLong: "the xlator's option table is larger than \(Limits.xlatorBytes) bytes"
         case .damaged(let why): "invalid output from the process loading the xlator: \(why)"
-        case .notReached: "the xlator was skipped because loading the other xlators took too long"
+        case .notReached:
+            "the xlator's options were not read because loading the other xlators took too long"
         }
     }
 }

@@ -7,8 +7,8 @@ public enum TableHelperError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .ended(let end): "the helper process did not return the xlator options: \(end)"
-        case .table(let why): "the helper process returned an invalid xlator option table: \(why)"
+        case .ended(let end): "the process that reads xlator options failed: \(end)"
+        case .table(let why): "invalid output from the process that reads xlator options: \(why)"
         }
     }
 }

@@ -115,7 +115,8 @@ struct SocketCall: Sendable {
         let ordered = (0..<count).compactMap { found[UInt32($0 + 1)] }
         guard ordered.count == count else {
             throw GD2Error(
-                .timedOut, "the process did not respond within \(timeoutSeconds) s")
+                .timedOut,
+                "the process listening on \(socket) did not respond within \(timeoutSeconds) s")
         }
         return ordered
     }

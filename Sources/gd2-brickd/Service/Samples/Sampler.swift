@@ -37,7 +37,13 @@ final class Sampler: Sendable {
             guard (1...SampleLimits.steps).contains(request.count),
                 (1...SampleLimits.keptSeconds).contains(request.stepSeconds),
                 (0...Int64.max / 2).contains(request.start)
-            else { throw GD2Error(.invalid, "invalid time range for throughput and usage history") }
+            else {
+                throw GD2Error(
+                    .invalid,
+                    "invalid time range for throughput and usage history: expected a valid start "
+                        + "time and 1 to \(SampleLimits.steps) steps "
+                        + "of 1 to \(SampleLimits.keptSeconds) s each")
+            }
             await self.pass(on: node, watched: request)
             guard let history = self.state.withLock({ $0.history }) else {
                 throw GD2Error(

@@ -43,7 +43,7 @@ extension TransactionRunner {
         let failure = failure(of: record, cause)
         return GD2Error(
             failure.code == .internal ? .unavailable : failure.code,
-            "\(record.operation.rawValue) has not finished and is being retried: "
+            "\(record.operation.rawValue) has not finished and is being retried after an error: "
                 + failure.message + "; wait for the result with glustercli job wait \(record.job)",
             fields: failure.fields.merging(["job": record.job.description]) { $1 })
     }

@@ -104,7 +104,7 @@ struct SpaceController: Service {
         state.status.spaceAlarm = alarmed
         if alarmed, state.status.available {
             state.status.message =
-                "the store is running out of space (\(bytes) of \(quota) bytes used); "
+                "the store (etcd) is running out of space (\(bytes) of \(quota) bytes used); "
                 + "increase etcd-quota-bytes in gd2-store.toml"
         }
         return isFull
@@ -131,7 +131,7 @@ struct SpaceController: Service {
         guard bytes * 100 < quota * Limits.reclaimBelowPercent else {
             throw GD2Error(
                 .unavailable,
-                "\(bytes) of \(quota) bytes are still in use after compacting the store; "
+                "\(bytes) of \(quota) bytes are still in use after compacting the store (etcd); "
                     + "increase etcd-quota-bytes in gd2-store.toml"
             )
         }

@@ -95,7 +95,8 @@ struct NodeIdentity: Codable, Hashable {
 
     /// The error for a store that is reachable but has lost the cluster's data.
     var emptied: String {
-        "the store no longer contains cluster \(cluster): its data was lost or replaced. gd2 "
+        "the store no longer contains the configuration of cluster \(cluster): "
+            + "the etcd data was lost or replaced. gd2 "
             + "will not read from this store or reinitialize it. Restore the data directory of "
             + "gd2-etcd, or restore a store snapshot with glustercli cluster snapshot restore "
             + "NAME (see glustercli cluster snapshot list)"
@@ -158,14 +159,14 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
             "cannot restart etcd for the CA rotation: this node does not yet trust the same CAs "
                 + "as the etcd leader; see glustercli cluster ca show"
         case .holderChanged(let peer):
-            "cannot save the CA key status of node \(peer): the node was changed or removed "
+            "cannot record which CA keys node \(peer) holds: the node was changed or removed "
                 + "by another request; gd2 will retry"
         case .oldAuthority(let voter):
             "node \(voter) still issues certificates from the old CA; see glustercli cluster "
                 + "ca show"
         case .otherData:
-            "cannot start etcd on this node: its etcd data is missing; gd2 will automatically "
-                + "retry or add this node to etcd again as a new member"
+            "cannot start etcd on this node: its etcd data is missing; gd2 will try again "
+                + "automatically, and re-add this node as a new etcd member if necessary"
         case .discarded:
             "cannot start etcd on this node: its etcd data was discarded; wait for gd2 to add "
                 + "this node to etcd again as a new member (see glustercli cluster members)"

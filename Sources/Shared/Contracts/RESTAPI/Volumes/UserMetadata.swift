@@ -24,7 +24,9 @@ package enum UserMetadata {
             .map { $0.key.utf8.count + $0.value.utf8.count }.reduce(0, +)
         guard size <= bytesMax else {
             throw GD2Error(
-                .invalid, "metadata is too large: \(size) bytes exceeds the limit of \(bytesMax)")
+                .invalid,
+                "metadata is too large: its keys and values total \(size) bytes, "
+                    + "but the limit is \(bytesMax)")
         }
     }
 }
