@@ -78,8 +78,8 @@ struct VolumeDriver: Sendable {
             guard try !isMounted(name) else {
                 throw ClaimError(
                     .refused,
-                    "the volume is in use on this host; "
-                        + "if no container is using it, run gd2-docker release VOLUME HOST")
+                    "the volume is in use on this host; if no container is using it, run "
+                        + "gd2-docker release \(name) \(marks.host)")
             }
             try await mounter.unpublish(mountPoint(name))
             if try known.get(name)?.isExisting != true,

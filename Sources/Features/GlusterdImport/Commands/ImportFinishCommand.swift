@@ -10,8 +10,8 @@ struct ImportFinishCommand: AsyncParsableCommand {
             Example:
               glustercli import finish
             Moves glusterd's files to /var/lib/glusterd/imported on all nodes. You cannot \
-            switch back to glusterd afterwards. gd2 takes over updating the files in \
-            /var/lib/glusterd that hook scripts read.
+            switch back to glusterd afterwards. Hook scripts read some files in \
+            /var/lib/glusterd, so gd2 keeps those files up to date.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

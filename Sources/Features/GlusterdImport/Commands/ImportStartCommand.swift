@@ -11,9 +11,9 @@ struct ImportStartCommand: AsyncParsableCommand {
             Example:
               glustercli import start --dry-run
               glustercli import start
-            The import starts only if all volumes can be imported. Volumes cannot be changed \
-            until all nodes are running gd2. If the command is interrupted, run it again. See \
-            docs/operators/import.md for the prerequisites.
+            The import starts only if all volumes can be imported. You cannot change their \
+            configuration until all nodes are running gd2. If the command is interrupted, run it \
+            again. See docs/operators/import.md for the prerequisites.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

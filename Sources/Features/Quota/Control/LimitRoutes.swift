@@ -80,7 +80,7 @@ enum LimitRoutes {
             throw GD2Error(
                 .conflict,
                 "cannot limit the number of files in volume \(volume.name): inode quota is off; "
-                    + "disable quota (this removes all limits), enable it again, "
+                    + "to turn it on, disable quota (this removes all limits), enable quota, "
                     + "then set the limits again")
         }
         let path = try LimitText.path(body.path)
@@ -121,8 +121,8 @@ enum LimitRoutes {
     private static func noLimit(_ path: String, _ volume: Volume) -> GD2Error {
         GD2Error(
             .notFound,
-            "\(path) in volume \(volume.name) has no matching quota limit; see "
-                + "glustercli volume quota \(volume.name) list")
+            "\(path) in volume \(volume.name) has no quota limit of the requested type (size or "
+                + "objects); see glustercli volume quota \(volume.name) list")
     }
 
     // MARK: Dry runs

@@ -99,9 +99,9 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             .manual,
             "volume \(volume) accepts writes even when only one replica is online, "
                 + "so a failed brick may have the only copy of some changes",
-            next: "bring the failed brick back online, or run glustercli device evacuate with "
-                + "--failed (changes that exist only on this brick will be lost); "
-                + "to find the brick, run",
+            next: "bring the failed brick back online, or rebuild all bricks of its device "
+                + "elsewhere with glustercli device evacuate NODE DEVICE --failed (changes that "
+                + "exist only on that device will be lost); to find the brick, run",
             command: "volume status \(volume)")
     }
 
@@ -118,7 +118,8 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func noSpace(_ reason: String) -> Self {
         Self(
             .noSpace, reason,
-            next: "check the free space, then add or enable a device, or delete unused volumes",
+            next: "check the free space on the devices, then add or enable a device, or delete "
+                + "unused volumes",
             command: "device list")
     }
 
@@ -128,7 +129,7 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             "several nodes that host the same volume are down (\(nodes.joined(separator: ", "))), "
                 + "but automatic repair can handle only one failed node per volume",
             next: "bring the nodes back online, or power them off and rebuild their bricks "
-                + "elsewhere with glustercli device evacuate NODE (add --fence HOST for each "
+                + "elsewhere with glustercli device evacuate NODE (add --fence NODE for each "
                 + "powered-off node); to see which nodes are down, run",
             command: "peer status")
     }

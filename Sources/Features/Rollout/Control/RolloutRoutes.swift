@@ -98,9 +98,10 @@ enum RolloutVerb: String {
             case .stop: isInProgress
             }
         guard isAllowed else {
+            let status = record.state == .failed ? "has failed" : "is \(record.state.rawValue)"
             let state =
                 isInProgress
-                ? "the current rollout's state is \(record.state.rawValue)"
+                ? "the current rollout \(status)"
                 : "no rollout is in progress"
             throw GD2Error(
                 .conflict, "cannot \(rawValue) a rollout: \(state); see glustercli rollout status")
@@ -116,8 +117,9 @@ enum RolloutVerb: String {
         if let problem = problems.min() {
             throw GD2Error(
                 .conflict,
-                "cannot start the rollout: \(problem); wait for heals to finish, "
-                    + "and stop any volume that cannot tolerate a node outage"
+                "cannot start the rollout: \(problem); the rollout takes each node offline in "
+                    + "turn, so first wait for any heals to finish and stop any volume that "
+                    + "needs all of its nodes"
             )
         }
         return record
@@ -131,7 +133,10 @@ enum RolloutVerb: String {
             // If a node is down or runs an older gd2, any problem is reported when the rollout
             // reaches that node.
             guard case .success(let problem) = answers[peer.id], !problem.isEmpty else { continue }
-            throw GD2Error(.conflict, "cannot start the rollout: on \(peer.name), \(problem)")
+            throw GD2Error(
+                .conflict,
+                "cannot start the rollout because node \(peer.name) cannot "
+                    + "be upgraded: \(problem)")
         }
     }
 }

@@ -43,7 +43,7 @@ enum BarrierRoutes {
                 answers,
                 or:
                     "the write barrier on volume \(volume.name) "
-                    + "\(isUp ? "could not be enabled" : "did not stay enabled on all bricks")"
+                    + "\(isUp ? "could not be enabled" : "may have been released too early")"
             )
         } catch {
             if isUp {

@@ -72,15 +72,16 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
         case .noBricks:
             "every subvolume of a volume needs at least one brick; specify bricks as HOST:/PATH"
         case .badNumber(let number):
-            "invalid count \(number): expected a number from 0 to \(Placement.numberMax)"
+            "invalid count \(number) for replica, arbiter, disperse or redundancy: expected a "
+                + "number from 0 to \(Placement.numberMax)"
         case .unknownType(let type):
             "unknown subvolume type \"\(type)\"; expected distribute, replicate or disperse"
         case .mixed: "all subvolumes of a volume must have the same type and number of bricks"
         case .badReplica(let copies):
             "invalid replica count \(copies); expected 2 to \(SubvolumeLayout.copiesMax)"
         case .badArbiter(let count, let copies):
-            "arbiter \(count) with \(copies) data bricks is not supported; use 2 data bricks and "
-                + "1 arbiter (replica 3 arbiter 1)"
+            "an arbiter count of \(count) with \(copies) data bricks is not supported; use 2 "
+                + "data bricks and 1 arbiter (replica 3 arbiter 1)"
         case .badDisperse(let bricks, let redundancy):
             "disperse \(bricks) with redundancy \(redundancy) is invalid: "
                 + (SubvolumeLayout.advice(onDisperse: bricks, redundancy: redundancy)
@@ -93,7 +94,8 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
                 + "expected \(needed) in total, got \(given)"
         case .sameName(let one, let other):
             "bricks \(one) and \(other) on the same node conflict, because GlusterFS converts "
-                + "both paths to the name \(one.dashed); rename one of the directories"
+                + "both paths to the name \(one.dashed) for internal use; choose a different "
+                + "path for one brick"
         case .overlap(let one, let other):
             "bricks \(one) and \(other) on the same node overlap; use separate directories that "
                 + "are not nested"

@@ -119,7 +119,8 @@ struct OptionChanges: Sendable {
                 throw GD2Error(
                     .conflict,
                     "cannot reset protected \(held.count == 1 ? "option" : "options") "
-                        + "\(held.joined(separator: ", ")) without --force"
+                        + "\(held.joined(separator: ", ")): a reset could break a feature that "
+                        + "the volume uses; to reset anyway, add --force"
                 )
             }
             try tables.owned.refuse(given, of: "\(volume.name)", table)

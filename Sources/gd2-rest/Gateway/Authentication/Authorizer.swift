@@ -91,7 +91,7 @@ struct Authorizer: Sendable {
             throw GD2Error(
                 .unavailable,
                 "cannot verify the token: the signing secret has not been loaded from the store "
-                    + "yet; see systemctl status gd2-store"
+                    + "(etcd) yet; see systemctl status gd2-store"
             )
         }
         let keys = JWTKeyCollection()

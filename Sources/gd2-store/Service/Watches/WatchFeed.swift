@@ -60,8 +60,8 @@ final class WatchFeed: Sendable {
         guard answersDirectly() else {
             throw RPCError(
                 code: .unavailable,
-                message: "cannot get configuration updates from another node, "
-                    + "because that node cannot reach etcd")
+                message: "cannot get configuration updates: the node that relays them cannot "
+                    + "reach etcd")
         }
         let epoch = state.identity.epoch.number
         followers.withLock { $0[peer] = Follower() }

@@ -39,8 +39,9 @@ extension GlusterVerb {
             try SnapshotSyntax.check(spec, against: config)
             if spec.changesLimit {
                 try given.confirmOnTerminal(
-                    "Change the snapshot limit? Once the limit is reached, you cannot create more "
-                        + "snapshots unless auto-delete is enabled, which deletes the oldest ones.")
+                    "Change the snapshot limit? Once the limit is reached, you cannot create "
+                        + "more snapshots. If auto-delete is enabled, the oldest snapshots are "
+                        + "deleted instead.")
             }
             try await given.common.change(API.snapshotConfigSet(body: spec))
             return spec.reply

@@ -188,7 +188,7 @@ struct BrickReplacement: Sendable {
         let brick = plan.replacement.new
         let release = PendingChange(
             .release, "brick/\(state.place(of: plan.replacement.old))",
-            "\(state.place(of: plan.replacement.old)) would no longer be a brick; "
+            "brick \(state.place(of: plan.replacement.old)) would be removed from the volume; "
                 + plan.replacement.old.fate)
         if request.sourceOnly == true {
             return DryRunInfo(

@@ -38,9 +38,9 @@ export async function grow(name) {
         label: "New number of sets (distribute count)",
         isOptional: true,
         when: isBySize,
-        hint: `The volume has ${count(sets, "set")}. A higher number adds bricks instead of enlarging existing ones.`,
+        hint: `The volume has ${count(sets, "set")}. With more sets, gd2 adds bricks instead of enlarging existing ones.`,
       },
-      bricksField(`One NODE:/PATH per line, in multiples of ${count(setSize, "brick")}.`, isFromBricks),
+      bricksField(`One NODE:/PATH per line. The number of bricks must be a multiple of ${setSize}.`, isFromBricks),
       ...flagFields(isFromBricks),
       forceField,
       fenceField,
@@ -76,7 +76,8 @@ export function resetBrick(name, brick, createsDirectory = false) {
   open({
     title: `Rebuild brick ${brick}`,
     verb: "Rebuild brick",
-    intro: "Mount the new disk at the old path first. If the brick is empty, it is healed from the other bricks.",
+    intro:
+      "If you replaced the disk, mount the new one at the same path first. An empty brick heals from the others.",
     fields: [...flagFields(null, { "create-brick-dir": createsDirectory }), discardField],
     request: values => ({
       method: "POST",
@@ -86,7 +87,7 @@ export function resetBrick(name, brick, createsDirectory = false) {
         ...flagsOf(values),
         "discard-data": values.discard,
       }),
-      done: `Brick ${brick} is online. Redundancy is reduced until the brick has healed.`,
+      done: `Brick ${brick} is online. Redundancy stays reduced until the brick has healed.`,
     }),
   });
 }
