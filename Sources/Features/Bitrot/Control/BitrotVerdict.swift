@@ -39,7 +39,8 @@ enum BitrotVerdict: Equatable {
         // A heal could use this copy as its source, and the result would get a valid signature.
         if let (brick, _) = others.first(where: { $0.1.content == .mismatched }) {
             return "the copy on \(name(brick)) is also corrupted, but no scrub has detected "
-                + "that yet; run glustercli volume bitrot VOLUME scrub ondemand first"
+                + "that yet; run glustercli volume bitrot VOLUME scrub ondemand, "
+                + "then try again when the scrub has finished"
         }
         let needed = Int(topology.layout.sizeFactor)
         guard others.count(where: { !$0.0.isArbiter }) >= needed else {

@@ -109,8 +109,8 @@ struct BlockVolumeRegistry: Sendable {
             ],
             notes: isLast
                 ? [
-                    "hosting volume \(volume.name) would also be deleted, unless it has snapshots "
-                        + "or contains other files"
+                    "volume \(volume.name) hosts no other block volumes and would also be deleted, "
+                        + "unless it has snapshots or contains other files"
                 ] : [])
     }
 

@@ -10,7 +10,8 @@ struct GeoCreateCommand: AsyncParsableCommand {
         discussion: """
             Example: glustercli geo-replication create gv0 far1::copy
             The secondary volume must be started, empty and large enough. The secondary site must \
-            accept the primary volume's SSH key; see glustercli geo-replication key gv0
+            authorize the primary volume's SSH key. To print the key, run \
+            glustercli geo-replication key gv0
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

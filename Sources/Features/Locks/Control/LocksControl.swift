@@ -34,8 +34,8 @@ enum ClearLocks {
             else {
                 throw GD2Error(
                     .invalid,
-                    "invalid entry name: expected 1 to 200 bytes without spaces or slashes; "
-                        + "omit the name to match all entries"
+                    "invalid entry name: expected a file name of 1 to 200 bytes, without spaces "
+                        + "or slashes; omit the name to match all entries"
                 )
             }
         } else if only.wholeMatch(of: /[0-2],[0-9]{1,19}-[0-9]{1,19}/) == nil {

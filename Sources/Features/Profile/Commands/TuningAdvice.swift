@@ -99,7 +99,7 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
             reasons.append(
                 "no option group improved random I/O in gd2's benchmark: the virt group "
                     + "caused 6% more requests to the bricks, and the db-workload group did not "
-                    + "reduce them")
+                    + "reduce the number of requests")
             guard options["features.shard"] != "on" else { return }
             caveats.append(
                 "the virt and distributed-virt option groups enable sharding for new files, "
@@ -109,7 +109,7 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
             reasons.append(
                 "no option group improved sequential I/O in gd2's benchmark: the virt group "
                     + "caused 79% more requests to the bricks, and the db-workload group did not "
-                    + "reduce them")
+                    + "reduce the number of requests")
         }
     }
 
@@ -162,11 +162,11 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
         }
         reasons.append(
             "in gd2's benchmark, the \(Self.cache) option group cut requests to the bricks by 8% "
-                + "on a small-file workload, and from 618 to 3 when running stat on the same 200 "
-                + "files again")
+                + "on a small-file workload; running stat on the same 200 files again took 3 "
+                + "requests instead of 618")
         caveats += [
-            "the \(Self.cache) group helps only if clients access the same files again within 10 "
-                + "min; profiling does not measure repeated access",
+            "the \(Self.cache) option group helps only if clients access the same files again "
+                + "within 10 min; profiling does not measure repeated access",
             "do not apply the \(Self.cache) group if clients must see each other's changes "
                 + "immediately: after some changes, such as a rename that replaces a hard-linked "
                 + "file, clients can see stale data for up to 10 min",

@@ -42,7 +42,7 @@ struct SnapshotRestoration {
     var notes: [String] {
         volume.topology.bricks.compactMap { brick in
             input.emptied?[brick.index].map {
-                "brick \(core.name(of: brick)) cannot be restored from the snapshot, "
+                "the snapshot has no usable copy of brick \(core.name(of: brick)), "
                     + "so the brick would be emptied"
                     + ($0 == .heal ? " and healed from the restored bricks" : "")
             }

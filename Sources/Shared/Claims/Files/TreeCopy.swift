@@ -29,7 +29,8 @@ struct TreeCopy {
     ) throws {
         guard depth <= Limits.copyDepth else {
             throw ClaimError(
-                .refused, "cannot copy more than \(Limits.copyDepth) levels of directories")
+                .refused, "cannot copy directories nested more than \(Limits.copyDepth) levels deep"
+            )
         }
         var status = stat()
         try source.succeeded(fstat(source.descriptor, &status), "stat")

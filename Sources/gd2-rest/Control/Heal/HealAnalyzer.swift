@@ -124,7 +124,9 @@ struct HealAnalyzer {
         if blocked, !away.isEmpty {
             return "the newest copy is on an offline brick (\(names))"
         }
-        if !away.isEmpty { return "a brick that stores this entry is offline (\(names))" }
+        if !away.isEmpty {
+            return "a brick that stores this file or directory is offline (\(names))"
+        }
         return SelfHealDaemon.isOn(volume) ? nil : "the self-heal daemon is off"
     }
 }

@@ -138,7 +138,8 @@ extension Diagnosis {
         let start = "glustercli volume start \(volume) force"
         guard let disk = brick.disk else {
             return (
-                "check the brick and gd2-brickd logs on \(brick.node), fix the cause, then run",
+                "check the brick's log and the gd2-brickd log on \(brick.node), "
+                    + "fix the cause, then run",
                 start
             )
         }

@@ -102,7 +102,7 @@ struct CheckIn: Sendable {
             guard .now < end else {
                 throw RPCError(
                     code: .deadlineExceeded,
-                    message: "timed out sending this node's heartbeat to the store")
+                    message: "timed out sending this node's heartbeat to etcd")
             }
             try await Task.sleep(for: .milliseconds(Limits.retryMs))
         }

@@ -56,8 +56,8 @@ enum Admission: Hashable {
             + "copy the configuration to the external etcd first "
             + "(see docs/operators/external-etcd.md). "
             + "To discard the cluster instead, stop gd2-store and gd2-etcd, delete everything in "
-            + "\(node.stateDirectory) (including any store snapshots), then start both services "
-            + "again"
+            + "\(node.stateDirectory) (including any backups of the configuration), "
+            + "then start both services again"
     }
 
     private static func unknown(_ found: Found, _ node: Node) -> String {

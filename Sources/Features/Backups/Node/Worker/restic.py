@@ -27,7 +27,7 @@ CAUSES = [
     ("password", r"wrong password or no key found", "the repository password is wrong",
      "check RESTIC_PASSWORD in the credentials file"),
     ("host key", r"Host key verification failed", "the server's SSH host key has changed",
-     "if that is expected, run glustercli backup target set {name} --new-host-key"),
+     "if you expected the key to change, run glustercli backup target set {name} --new-host-key"),
     ("key", r"Load key .*", "ssh cannot use the private key", "pass a private key that has no passphrase"),
     ("credentials", r"Access ?Denied|access key id .*not exist|InvalidAccessKeyId|signature we calculated|"
      r"Permission denied \(|Forbidden", "the server rejected the credentials",
@@ -45,7 +45,7 @@ CAUSES = [
      r"not found in (the )?(repository|index)|repository contains errors|is damaged|unexpected EOF|"
      r"key does not exist|Load\(.*(no such file|not exist)",
      "the repository is damaged",
-     "run restic check --read-data, and use another target until the repository is repaired"),
+     "run restic check --read-data, and back up to another target until the repository is repaired"),
 ]
 
 
@@ -366,7 +366,7 @@ def end(process: "subprocess.Popen[bytes]") -> None:
         try:
             process.wait(timeout=30)
         except subprocess.TimeoutExpired as error:
-            raise Stopped("restic cannot be stopped because a disk or a mount is not responding") from error
+            raise Stopped("cannot stop restic: it is blocked on a disk or mount that is not responding") from error
 
 
 class Lines:

@@ -67,8 +67,8 @@ enum MoveRoutes {
             else {
                 throw GD2Error(
                     .invalid,
-                    "specify either \"balance\" or \"peer\"; \"device\" requires \"peer\", and "
-                        + "\"to\" requires \"device\""
+                    "invalid move request: set either the \"balance\" or the \"peer\" field; "
+                        + "\"device\" requires \"peer\", and \"to\" requires \"device\""
                 )
             }
             inventory = try await DeviceInventory(core)

@@ -120,7 +120,8 @@ struct DevicePlacer: Sendable {
     func reasons(without chosen: [Brick]) -> [String] {
         let used = Set(chosen.compactMap(\.deviceKey))
         let lines = inventory.sorted.filter { !used.contains($0.device.key) }.map { entry in
-            "\(entry.name): \(rejections[entry.device.key] ?? "other devices are less loaded")"
+            "\(entry.name): "
+                + (rejections[entry.device.key] ?? "other devices spread the bricks more evenly")
         }
         return Self.shortened(lines)
     }
@@ -129,7 +130,9 @@ struct DevicePlacer: Sendable {
     func failure(_ what: String) -> GD2Error {
         guard !inventory.entries.isEmpty else {
             return GD2Error(
-                .conflict, "\(what): the cluster has no devices; see glustercli device add --help")
+                .conflict,
+                "\(what): the cluster has no devices (disks that gd2 creates bricks on); "
+                    + "see glustercli device add --help")
         }
         let lines = inventory.sorted.compactMap { entry in
             rejections[entry.device.key].map { "\(entry.name): \($0)" }

@@ -25,7 +25,8 @@ struct VolumeRemoveBrick: AsyncParsableCommand {
             set, and use the commit action. The remaining bricks must be online and fully healed. \
             If a brick cannot be checked for unhealed changes, for example because its node has \
             failed, use the force action instead.
-            After removal, bricks that gd2 created (volume create --size) go to the trash. \
+            After removal, bricks that gd2 created (volume create --size) go to gd2's trash and \
+            are deleted later (see glustercli trash list). \
             The directories of other bricks stay on disk.
             If a node with bricks of this volume is unreachable, bring it back online first. A \
             node that misses this change could later direct clients to the removed bricks. If you \
