@@ -38,7 +38,7 @@ export async function grow(name) {
         label: "New number of sets (distribute count)",
         isOptional: true,
         when: isBySize,
-        hint: `The volume has ${count(sets, "set")}. With more sets, gd2 adds bricks instead of enlarging existing ones.`,
+        hint: `The volume has ${count(sets, "set")}. With more sets, bricks are added instead of enlarged.`,
       },
       bricksField(`One NODE:/PATH per line. The number of bricks must be a multiple of ${setSize}.`, isFromBricks),
       ...flagFields(isFromBricks),
