@@ -264,8 +264,8 @@ empty_store() {
     jq 'del(.hasRun)' $store/member.json >/run/member.json && cat /run/member.json >$store/member.json
     rm -f $store/role.json
     node_release gd2-store; node_release gd2-etcd
-    says gd2-store "no longer contains cluster"
-    wait_for 20 status tells "no longer contains cluster" || { cli cluster status; fail "it is not said that the store is empty"; }
+    says gd2-store "no longer contains the configuration of cluster"
+    wait_for 20 status tells "no longer contains the configuration of cluster" || { cli cluster status; fail "it is not said that the store is empty"; }
     run_on "an empty store"
     mark; again gd2-brickd; again gd2-store
     run_on "an empty store after restarts"

@@ -48,7 +48,7 @@ node_hold gd2-store
 wait_for 20 aged aged || fail "a read says nothing of its age"
 reads "gd2-store is gone"
 change "gd2-store is gone"
-cli volume list 2>&1 >/dev/null | grep -qx "warning: the store has been unreachable for [0-9]* s; showing its last known state" ||
+cli volume list 2>&1 >/dev/null | grep -qx "warning: the store (etcd) has been unreachable for [0-9]* s; showing its last known state" ||
     fail "glustercli does not say that its answer is old"
 node_release gd2-store
 wait_for 30 fresh fresh || fail "the view stays old"

@@ -103,7 +103,7 @@ wait_for 20 doctor found || { cli_on 1 doctor; fail "doctor does not find the de
 
 say "no quorum"
 etcd_stop 2
-lost() { cli_on 1 volume list 2>&1 | grep -q "^warning: the store has been unreachable"; }
+lost() { cli_on 1 volume list 2>&1 | grep -q "^warning: the store (etcd) has been unreachable"; }
 wait_for 30 lost lost || fail "nobody says that the view is old"
 stopped() { cli_on 1 volume set gv0 user.a 3 2>"$E2E_DISK/err"; [ $? = 7 ]; }
 stopped || fail "a change without quorum"

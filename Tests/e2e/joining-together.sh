@@ -21,7 +21,7 @@ for i in 2 3 4 5 6; do
     if [ "$(cat "$E2E_DISK/status$i")" = 0 ]; then in=$((in + 1)); else out=$i; fi
 done
 [ $in = 4 ] || fail "$in of five have joined by a token for four"
-grep -q "the join token has expired or has no uses left\|the cluster rejected the token\|cannot connect to any node of the cluster" "$E2E_DISK/said$out" || fail "h$out is not told why: $(cat "$E2E_DISK/said$out")"
+grep -q "the join token has expired or has no uses left\|the cluster rejected the join token\|cannot connect to any node of the cluster" "$E2E_DISK/said$out" || fail "h$out is not told why: $(cat "$E2E_DISK/said$out")"
 none() { [ "$(cli_on 1 peer token list -o json | jq length)" = 0 ]; }
 wait_for 20 "no token" none || { cli_on 1 peer token list; fail "the token is still good"; }
 all() { [ "$(cli_on 1 peer list -o json | jq 'map(select(.online)) | length')" = 5 ]; }
@@ -29,7 +29,7 @@ wait_for 60 "five peers" all || { cli_on 1 peer status; fail "not five peers"; }
 [ "$(cli_on $out peer list -o json | jq length)" = 1 ] || fail "h$out is in a cluster"
 refused() { # expects status 4 and the reason
     cli_on "$out" ${line#glustercli } 2>"$E2E_DISK/error"; [ $? = 4 ] &&
-        grep -q "rejected the token (tried 10.9.0.1:24008, h1:24008\(, 10.9.0.[2-6]:24008, h[2-6]:24008\)*): the token has expired, reached its use limit or been revoked" "$E2E_DISK/error"
+        grep -q "rejected the join token (tried 10.9.0.1:24008, h1:24008\(, 10.9.0.[2-6]:24008, h[2-6]:24008\)*): the token has expired, reached its use limit or been revoked" "$E2E_DISK/error"
 }
 wait_for 20 refusal refused || fail "a token that is used: $(cat "$E2E_DISK/error")"
 # Changes may be briefly rejected while voters are being promoted.

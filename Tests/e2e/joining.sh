@@ -69,7 +69,7 @@ planned 'a join token for 3 nodes would be created and would expire after 1800 s
 line=$(cli_on 1 peer token create) || fail "peer token create"
 planned "^this node would join cluster $(on 1 jq -r .cluster $STATE/identity.json)$" cli_on 3 ${line#glustercli }
 planned '^token .* would be revoked; it has 1 use left$' cli_on 1 peer token revoke "$(cli_on 1 peer token list -o json | jq -r 'max_by(.created) | .id')"
-planned '^a snapshot of the store would be saved in /var/lib/gd2/store/snapshots$' cli_on 1 cluster snapshot save
+planned '^a store snapshot [(]a backup of the cluster configuration[)] would be saved in /var/lib/gd2/store/snapshots$' cli_on 1 cluster snapshot save
 cli_on 3 ${line#glustercli } || fail "h3 does not join"
 wait_for 60 h3 peers 3 || { cli_on 1 peer status; fail "h3 is no peer"; }
 skew() { cli_on 1 cluster status | grep -E "the clock on h3 is 3(599|600|601)\.[0-9] s behind h1"; }

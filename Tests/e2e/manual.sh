@@ -88,7 +88,7 @@ node_hold gd2-etcd
 has() { grep -q -- "$2" "$RUN/$1.log"; }
 wait_for 20 lost has gd2-rest "store lost" || fail "gd2-rest does not say that the store is lost"
 cli peer list -o json 2>"$E2E_DISK/note" | jq -e 'length == 1' >/dev/null || fail "no reads while the store is away"
-grep -q 'the store has been unreachable for [0-9]* s; showing its last known state' "$E2E_DISK/note" || fail "glustercli does not say that the answer is old"
+grep -q 'the store (etcd) has been unreachable for [0-9]* s; showing its last known state' "$E2E_DISK/note" || fail "glustercli does not say that the answer is old"
 wait_for 40 down up 0 || fail "gd2_etcd_up stays"
 [ "$(grep -c 'store request failed; retrying' "$RUN/gd2-store.log")" -le 16 ] || fail "the failed store request is logged again and again"
 [ "$(wc -l <"$E2E_DISK/note")" = 1 ] || fail "said more than once: $(cat "$E2E_DISK/note")"

@@ -9,7 +9,7 @@ authority ours; authority foreign
 
 say "networks"
 ! cli_on 1 network create office --subnet 10.20.0.0/24 --tls required 2>/run/out || fail "TLS without a network of servers"
-grep -q 'first create a network named "back"' /run/out || fail "$(cat /run/out)"
+grep -q 'create that network first, with the reserved name "back"' /run/out || fail "$(cat /run/out)"
 cli_on 1 network create back --subnet 10.9.0.0/24 && cli_on 1 network create office --subnet 10.20.0.0/24 --tls Required &&
     cli_on 1 network create guests --subnet 10.30.0.0/24 || fail "create"
 known() { [ "$(cli_on 2 network show "$1" -o json | jq '[.peers[].address] | index(null) == null')" = true ]; }

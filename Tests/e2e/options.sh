@@ -117,7 +117,7 @@ bad 5 "group nosuch does not exist" cli volume set rep group nosuch
 cli volume group create mine performance.cache-size 16MB network.ping-timeout 15 --description "of mine" || fail "group create"
 bad 6 "exists" cli volume group create mine network.ping-timeout 15
 bad 6 "a built-in group has that name" cli volume group create virt network.ping-timeout 15
-bad 2 "invalid group name" cli volume group create network.ping-timeout network.ping-timeout 15
+bad 2 "invalid option group name" cli volume group create network.ping-timeout network.ping-timeout 15
 bad 2 "ping-timeout" cli volume group create other network.ping-timeout abc
 cli volume set rep group mine performance.cache-size 8MB || fail "own group"
 [ "$(value rep performance.cache-size) $(value rep network.ping-timeout)" = "8MB 15" ] || fail "own group's values"

@@ -63,7 +63,7 @@ quota list -o name | grep -qx /home/ann || { quota list; fail "the new name is n
 
 say "removed, and disabled"
 quota remove /home/ann || fail remove
-refused 5 "no matching quota limit" remove /home/ann
+refused 5 "no quota limit of the requested type" remove /home/ann
 quota list -o name | grep -qx /home/ann && fail "the limit is still listed"
 on 1 bash -c 'head -c 5M /dev/urandom >/run/mnt/home/ann/big' || fail "the limit still holds"
 quota disable || fail disable

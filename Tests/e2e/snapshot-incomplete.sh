@@ -61,7 +61,7 @@ case_disk() {
 
     say "a restore that fails gives the emptied brick its files back"
     must volume stop disk --yes
-    prints "disk-0 .* would be emptied and healed" snapshot restore disk --dry-run
+    prints "disk-0, .* would be emptied and healed" snapshot restore disk --dry-run
     on 1 chattr +i $B/disk-2
     must_not "not permitted" snapshot restore disk --yes
     on 1 chattr -i $B/disk-2

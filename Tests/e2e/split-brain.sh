@@ -75,7 +75,7 @@ end_if_short
 say "why files wait"
 off 2
 on 1 bash -c 'echo more >>/run/mnt/time' || fail "no write"
-awaited() { heal info 2>&1 | grep -q "note: /time: a brick that stores this entry is offline (.*:$B/a"; }
+awaited() { heal info 2>&1 | grep -q "note: /time: a brick that stores this file or directory is offline (.*:$B/a"; }
 wait_for 60 reason awaited || { heal info; fail "no reason"; }
 boots 2
 wait_for 60 healed healed || { heal info; fail "something is left"; }

@@ -112,7 +112,7 @@ exits 3000 7 3 volume set gv0 user.x 2
 grep -qE "of 3 (etcd )?voters (is reachable \(quorum is 2|reachable, 2 required)" "$E2E_DISK/err" || fail "h3 alone makes a change, or does not say why not"
 cli_on 3 cluster status
 cli_on 3 cluster status -o json 2>/dev/null | jq -e '.degraded and (.writable | not)' >/dev/null || fail "h3 thinks that it may be changed"
-cli_on 3 volume list 2>&1 >/dev/null | grep -q "^warning: the store has been unreachable" || fail "h3 does not say that its view is old"
+cli_on 3 volume list 2>&1 >/dev/null | grep -q "^warning: the store (etcd) has been unreachable" || fail "h3 does not say that its view is old"
 mend 3
 wait_for 60 peers three || { cli_on 1 peer status; fail "h3 does not come back"; }
 same() { [ "$(cli_on 3 volume get gv0 user.x 2>&1)" = "$(cli_on 1 volume get gv0 user.x)" ]; }

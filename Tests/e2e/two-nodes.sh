@@ -22,7 +22,7 @@ cli_on 2 cluster status
 
 say "the voter is away"
 cut 1
-lost() { cli_on 2 volume list 2>&1 | grep -q "^warning: the store has been unreachable"; }
+lost() { cli_on 2 volume list 2>&1 | grep -q "^warning: the store (etcd) has been unreachable"; }
 wait_for 30 lost lost || fail "h2 does not say that its view is old"
 cli_on 2 volume status gv0
 cli_on 2 cluster status

@@ -207,7 +207,7 @@ wait_for 60 h4 test -e "$E2E_DISK/h4/ready" || { cat "$E2E_DISK/h4/log"; fail "h
 made() { line=$(cli_on "$other" peer token create); }
 wait_for 20 token made || { made; fail "peer token create"; }
 cli_on 4 ${line#glustercli } 2>"$E2E_DISK/out" && fail "h$other takes an older build in"
-grep -q "is too old for this cluster's store (schema version $next); install gd2 $version-next or newer on that node" "$E2E_DISK/out" || fail "another reason: $(cat "$E2E_DISK/out")"
+grep -q "is too old for this cluster's configuration store (schema version $next); install gd2 $version-next or newer on that node" "$E2E_DISK/out" || fail "another reason: $(cat "$E2E_DISK/out")"
 say "h$other: $(cat "$E2E_DISK/out")"
 line=$(cli_on 4 peer pair) || fail "peer pair"
 # On a busy machine, the node may first report that too few voters are reachable.

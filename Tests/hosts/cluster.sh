@@ -162,7 +162,7 @@ third() { [ "$(on "$1" glustercli cluster status -o json | jq .epoch)" = 3 ]; }
 for i in 1 2 3; do
     wait_for 60 third h$i || fail "h$i is not in epoch 3"
     said=$(on h$i glustercli volume get gv0 performance.cache-size 2>&1)
-    ! grep -q 36MB <<<"$said" || grep -q 'warning: the store has been unreachable' <<<"$said" || fail "h$i is in epoch 3 and has what was changed after the snapshot: $said"
+    ! grep -q 36MB <<<"$said" || grep -q 'warning: the store (etcd) has been unreachable' <<<"$said" || fail "h$i is in epoch 3 and has what was changed after the snapshot: $said"
 done
 cluster_wait h1 3 90
 for i in 1 2 3; do wait_for 30 shows h$i 35MB || fail "h$i does not have what the snapshot has: $said"; done

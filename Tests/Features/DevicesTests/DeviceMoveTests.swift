@@ -198,7 +198,7 @@ import Transaction
         #expect(try await bricks(site)["n1:/d1"] == 0)
         #expect(
             try await moves(site)?.map(\.obstacle) == [
-                "the old brick is being moved to the trash (job \(job))"
+                "the old brick is being moved to its device's trash (job \(job))"
             ])
         #expect(
             try await Workflow.moves.state(key, site) == .running(left: 1, "bricks left to move: 1")

@@ -27,7 +27,7 @@ import Testing
 
                 error QUOTA_ON volume gv0: it has quota
                     turn it off: x
-                1 error and 0 warnings; 0 of 1 volume can be imported from 1 node
+                1 error and 0 warnings; 0 of 1 volume can be imported (1 node checked)
 
                 """)
     }

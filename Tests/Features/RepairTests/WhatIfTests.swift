@@ -68,7 +68,7 @@ import Testing
     func exactlyOneFailureIsRequired(query: [String: String]) async throws {
         let site = try await RepairSite(nodes: 1)
         let refusal = await site.devices.refusal { _ = try await lines(site, query) }
-        #expect(refusal.hasPrefix("specify what would fail"))
+        #expect(refusal.hasPrefix("specify the failure to simulate"))
     }
 
     @Test func theTextStartsWithASummary() async throws {

@@ -137,7 +137,9 @@ import Testing
         let error = await #expect(throws: GD2Error.self) {
             try await RolloutVerb.start.plan(cluster)
         }
-        #expect(error?.message == "cannot start the rollout: on c, not executable")
+        #expect(
+            error?.message
+                == "cannot start the rollout because node c cannot be upgraded: not executable")
         await #expect(throws: GD2Error.self) { try await RolloutVerb.start.execute(cluster) }
         try await cluster.tick()
         #expect(cluster.diary.isEmpty)

@@ -67,7 +67,7 @@ import Testing
         #expect(without.code == .unauthenticated)
         #expect(
             without.message.hasPrefix(
-                "send Authorization: bearer …; to sign requests, use --secret-file"),
+                "send Authorization: bearer …; to authenticate, use --secret-file"),
             "\(without.message)")
         #expect(
             !APIClient.failure(401, body, isMissingSecret: false).message.contains("secret-file"))
@@ -114,12 +114,12 @@ import Testing
     @Test func staleResponsesHaveAWarning() {
         #expect(
             APIClient.staleness("42", laterEpoch: nil)
-                == "warning: the store has been unreachable for 42 s; "
+                == "warning: the store (etcd) has been unreachable for 42 s; "
                 + "showing its last known state")
         #expect(
             APIClient.staleness("42", laterEpoch: "3").hasSuffix(
                 "recovered or restored (recovery epoch 3), "
-                    + "so some of the changes shown may have been rolled back"
+                    + "so the output may include changes that were rolled back"
             ))
         #expect(!APIClient.staleness("unknown", laterEpoch: nil).contains("unknown"))
     }

@@ -65,7 +65,7 @@ import Testing
         ]
         let line =
             "fenced because the node was unreachable when uid 0 changed volume gv0 at "
-            + "2026-11-21T17:00:00Z (job j1). The node must not serve the volume "
+            + "2026-11-21T17:00:00Z (job j1). The fence keeps the node from serving the volume "
             + "until it has received "
             + "the change. Before you start the node, make sure that it can reach the "
             + "other nodes\n"

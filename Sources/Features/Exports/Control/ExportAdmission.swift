@@ -49,8 +49,8 @@ struct ExportAdmission: Admission {
         if volume.isSharedStorage, let gateway = records.sortedGateways.first {
             throw GD2Error(
                 .conflict,
-                "\(refusal): gateway \(gateway.name) stores its state on this volume, as every "
-                    + "gateway does; delete all gateways first"
+                "\(refusal): gateway \(gateway.name) stores its state on this volume; delete all "
+                    + "gateways first"
             )
         }
         let exports = records.exports.values.filter { $0.volume == volume.name }

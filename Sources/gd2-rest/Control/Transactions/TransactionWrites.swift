@@ -46,9 +46,8 @@ extension TransactionRunner {
         guard value.count <= StoreAPI.Limits.valueBytesMax else {
             throw GD2Error(
                 .tooLarge,
-                "cannot apply the change: the volume has too many bricks "
-                    + "for its configuration to fit in the store (etcd); use fewer bricks "
-                    + "per volume"
+                "cannot apply the change: the volume has too many bricks for its configuration "
+                    + "to fit in the store (etcd); use fewer bricks per volume"
             )
         }
         let journalKey = keys.transaction(record.id)

@@ -47,9 +47,9 @@ enum PeerText {
     private static func fences(_ peer: PeerInfo) -> [String] {
         (peer.fences ?? []).map { fence in
             "fenced because the node was unreachable when \(fence.by) changed volume "
-                + "\(fence.volume) at \(fence.since) (job \(fence.job)). The fence keeps the node "
-                + "from serving the volume until it has received the change. Before you start the "
-                + "node, make sure that it can reach the other nodes"
+                + "\(fence.volume) at \(fence.since) (job \(fence.job)). Before you start the "
+                + "node, make sure that it can reach the other nodes; otherwise, it could serve "
+                + "the volume with an outdated brick list"
         }
     }
 

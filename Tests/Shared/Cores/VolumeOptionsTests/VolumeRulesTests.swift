@@ -86,7 +86,7 @@ import VolumeOptions
 
     @Test(
         arguments: [
-            ([:], "features.trash-dir", "bin", "the trash is disabled"),
+            ([:], "features.trash-dir", "bin", "this option requires features.trash"),
             ([least: "1MB"], "performance.io-cache", "on", "would exceed"),
             (["features.worm": "on"], "features.read-only", "on", "features.worm is on"),
             (["features.read-only": "on"], "features.worm", "on", "features.read-only is on"),

@@ -24,7 +24,7 @@ import Testing
         let core = try HealVolumes(dispersed)
         let readOnly = BrickRoot(modeAndOwner: [], isWritable: false)
         #expect(await review(core, [sound, sound, sound]) == "")
-        #expect(await review(core, [sound, sound]).contains("a brick on h3 is unavailable"))
+        #expect(await review(core, [sound, sound]).contains("existing brick on h3 is unavailable"))
         #expect(await review(core, [sound, readOnly, sound]).contains("on h2 is unavailable"))
     }
 

@@ -61,7 +61,7 @@ import Testing
     @Test func theReasonNamesTheOfflineBrickOrDisabledDaemon() throws {
         #expect(try judged([[.data: [2]], [.data: [2]], [:]])?.reason == nil)
         let offline = try judged([[.data: [2]], [.data: [2]], [:]], offline: [2])
-        #expect(offline?.reason == "a brick that stores this entry is offline (b2)")
+        #expect(offline?.reason == "a brick that stores this file or directory is offline (b2)")
         let unreachable = try judged([[.data: [2]], [.data: [2]], nil])
         #expect(unreachable != nil && unreachable?.reason == nil, "a slow disk is not offline")
         let newest = try judged([[:], [:], [.data: [0, 1]]], offline: [2])

@@ -67,7 +67,7 @@ import Testing
         (#"{"name":"b","subnets":["10.0.9.0/24"],"tls":"on"}"#, 400, "off, optional or required"),
         (
             #"{"name":"b","subnets":["10.0.9.0/24"],"hostname":"h1.net"}"#, 400,
-            "use {node} as a placeholder"
+            "contains {node} exactly once"
         ),
         (#"{"name":"b","subnets":["10.0.9.0/24"],"hostname":"{node}#"}"#, 400, "invalid host"),
     ])
@@ -89,7 +89,7 @@ import Testing
             let office = #"{"name":"office","subnets":["10.0.2.0/24"],"tls":"Required"}"#
             let early = try await Self.send(rest, .post, "", office)
             #expect(
-                early.status == 409 && early.text.contains("first create a network named"),
+                early.status == 409 && early.text.contains("create that network first"),
                 "\(early)")
             let back = #"{"name":"back","subnets":["10.0.1.0/24"]}"#
             #expect(try await Self.send(rest, .post, "", back).status == 201)

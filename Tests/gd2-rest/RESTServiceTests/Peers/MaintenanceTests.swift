@@ -45,7 +45,7 @@ import Testing
             await rest.cluster.set(answer: [0xFF], of: SetOfThree.peer(9))
             let refused = try await rest.send(.post, "/v1/peers/n8/maintenance/enter")
             let text = String(decoding: refused.body, as: UTF8.self)
-            #expect(text.contains("needs 2; the state of n9:"), "\(text)")
+            #expect(text.contains("require 2; the state of n9:"), "\(text)")
         }
     }
 

@@ -61,8 +61,8 @@ extension TopologyChange {
         fencing.fenced.map { holder in
             PendingChange(
                 .fence, "peer/\(holder.name)",
-                "\(holder.name) would be fenced: when the node returns, gd2 keeps it from "
-                    + "serving the volume until it has received the new brick list")
+                "\(holder.name) would be fenced: you must keep clients from reaching the node "
+                    + "until it has reconnected and received the new brick list")
         }
     }
 
