@@ -136,7 +136,7 @@ for n in 2 3; do
     wait_for 40 "h$n" adds $n || { adds $n; fail "peer add h$n"; }
     wait_for 60 "h$n" joined $n $n || { cli_on $n peer list; fail "h$n does not see $n peers"; }
 done
-refused "an exchange of authorities" "the cluster uses an external etcd, which has its own CA" cli_on 1 cluster authority exchange
+refused "an exchange of authorities" "the cluster uses an external etcd, and CA rotation is supported only" cli_on 1 cluster authority exchange
 cli_on 1 peer status
 two() { x get --print-value-only "$(key cluster/members)" | jq -e '.members | length == 2'; }
 key() { echo "/gluster/$(on 1 jq -r .cluster /var/lib/gd2/store/identity.json)/$1"; }

@@ -43,7 +43,7 @@ test_reused_name() {
     create "$H/old"; start; save
     umount "$M"; delete
     create "$H/new"; start; write d; restore
-    eventually 20 prints "name is now used by a newer volume" cli volume status "$V"
+    eventually 20 prints "a newer volume has the same name" cli volume status "$V"
     delete
     attach; intact "$M/d"
 }

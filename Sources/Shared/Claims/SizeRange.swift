@@ -19,7 +19,8 @@ package struct SizeRange: Hashable, Sendable {
         guard bytes <= most else {
             throw ClaimError(
                 .outOfRange,
-                "the volume needs at least \(ByteSize.text(bytes)), but this request is limited to "
+                "the volume needs at least \(ByteSize.text(bytes)), but the maximum size in the "
+                    + "request is "
                     + ByteSize.text(most))
         }
         return min(most, (bytes + Limits.mebibyte - 1) / Limits.mebibyte * Limits.mebibyte)

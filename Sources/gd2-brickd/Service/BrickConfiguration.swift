@@ -23,9 +23,8 @@ public struct BrickConfiguration: DaemonConfiguration {
 
     public static let meanings = [
         "state-directory":
-            "Directory for gd2-brickd's state, such as its cache of the cluster's "
-            + "configuration, geo-replication state, and the records it uses to reject "
-            + "out-of-order brick requests.",
+            "Directory for gd2-brickd's state, such as its cache of the cluster's configuration "
+            + "and the progress of jobs and geo-replication.",
         "store-socket": "gd2-store's socket.",
         "brickd-socket": "The socket on which gd2-brickd listens for gd2-rest and gd2-pmap.",
         "local-socket": "gd2-pmap's root-only socket, from which bricks fetch their volfiles.",

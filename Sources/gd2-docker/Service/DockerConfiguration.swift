@@ -25,8 +25,8 @@ package struct DockerConfiguration: DaemonConfiguration {
             "Seconds (0 to 60) to wait for a volume to become available when mounting it. "
             + "At boot, this wait delays Docker's startup.",
         "default-options":
-            "Table of default options for new volumes, such as size or pool (an existing "
-            + "GlusterFS volume that stores each Docker volume as a directory).",
+            "Table of default options for new volumes, with the same keys as docker volume "
+            + "create -o.",
     ]) { $1 }
 
     package init() {}

@@ -113,9 +113,9 @@ struct GlusterPrograms: Sendable {
             {
                 refused.note(
                     connection.peer,
-                    "brick \(brick) has no TLS port because it was "
-                        + "started before TLS was enabled; to restart this node's bricks, "
-                        + "use glustercli peer maintenance enter, then peer maintenance exit")
+                    "brick \(brick) has no TLS port because it was started before TLS was "
+                        + "enabled; to restart this node's bricks, run glustercli peer "
+                        + "maintenance enter NODE, then glustercli peer maintenance exit NODE")
             }
             return PortmapMessage.portReply(port)
         }

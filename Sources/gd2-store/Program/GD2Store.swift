@@ -16,7 +16,7 @@ struct GD2Store: AsyncParsableCommand {
 
     struct Serve: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Run the store daemon, which listens on store.sock (default command).",
+            abstract: "Run the store daemon. This is the default command.",
             discussion: "Example: gd2-store serve --check-config")
 
         @OptionGroup var options: DaemonOptions

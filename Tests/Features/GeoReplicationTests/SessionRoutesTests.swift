@@ -40,7 +40,7 @@ struct SessionRoutesTests {
         #expect(made?.remoteHosts.map(\.host) == ["far2", "far1"])
         #expect(core.current.options["changelog.changelog"] == "on")
         #expect(await refusal("GeorepCreateByName", core, spec)?.contains("already") == true)
-        #expect(await refusal("GeorepResume", core)?.contains("is created") == true)
+        #expect(await refusal("GeorepResume", core)?.contains("is \"created\"") == true)
         for (verb, state) in [
             ("Start", GeorepSession.State.started), ("Pause", .paused), ("Resume", .started),
             ("Stop", .stopped), ("Start", .started),

@@ -118,7 +118,7 @@ import Testing
                 + "showing its last known state")
         #expect(
             APIClient.staleness("42", laterEpoch: "3").hasSuffix(
-                "recovered or restored (recovery epoch 3), "
+                "predates a recovery or restore of the store, "
                     + "so the output may include changes that were rolled back"
             ))
         #expect(!APIClient.staleness("unknown", laterEpoch: nil).contains("unknown"))

@@ -65,10 +65,9 @@ import Testing
         ]
         let line =
             "fenced because the node was unreachable when uid 0 changed volume gv0 at "
-            + "2026-11-21T17:00:00Z (job j1). The fence keeps the node from serving the volume "
-            + "until it has received "
-            + "the change. Before you start the node, make sure that it can reach the "
-            + "other nodes\n"
+            + "2026-11-21T17:00:00Z (job j1). Before you start the node, make sure that it can "
+            + "reach the other nodes; otherwise, it could serve the volume with an outdated "
+            + "brick list\n"
         #expect(PeerText.status([dead]).hasSuffix("\nh3: " + line))
         #expect(PeerText.show(dead).contains("\nFence: " + line))
     }

@@ -24,8 +24,8 @@ struct BackupScheduleCommand: AsyncParsableCommand {
     @Option(help: "The time between backups, such as 6h, 1d or 1w.") var every: String
     @Option(
         help: ArgumentHelp(
-            "The time of day that --every counts from, as HH:MM in UTC. Without this option, "
-                + "one backup runs now, and later backups are counted from 00:00."))
+            "The time of the day's first backup, as HH:MM in UTC (default: 00:00). If you omit "
+                + "this option, an extra backup also runs immediately."))
     var at: String?
     @Option(help: "The time between test restores, such as 30d, or \"never\" (default: 1w).")
     var drillEvery: String?

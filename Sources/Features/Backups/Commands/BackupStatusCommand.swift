@@ -70,8 +70,8 @@ extension BackupInfo {
 extension BackupStatus {
     /// One line for `glustercli status`.
     package var summary: String {
-        "backup of \(subject) to \(target): last succeeded: \(lastGood?.age ?? "never"); last "
-            + "test restore: "
+        "backup of \(subject) to \(target): last success: \(lastGood?.age ?? "never"); last test "
+            + "restore: "
             + (lastDrill?.age ?? "never")
     }
 

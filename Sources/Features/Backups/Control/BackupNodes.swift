@@ -26,9 +26,10 @@ struct BackupNodes {
         guard !voters.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "only a voting etcd member can back up or restore the store, but target "
-                    + "\(target.name) is limited to other nodes; run glustercli backup target "
-                    + "set \(target.name) --nodes NODES, and include a voting member in NODES"
+                "only an etcd voter can back up or restore the store, but none of the nodes that "
+                    + "may use target \(target.name) is a voter. Find a voter with glustercli "
+                    + "cluster members, and include it in glustercli backup target set "
+                    + "\(target.name) --nodes NODES"
             )
         }
         return try await first(of: voters, preferring: [])

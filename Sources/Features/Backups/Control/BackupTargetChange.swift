@@ -101,9 +101,8 @@ struct BackupTargetChange {
     private func other(on node: PeerID) -> GD2Error {
         GD2Error(
             .conflict,
-            "\(core.peerName(node)) found a different backup repository at \(target.url) than "
-                + "expected; check that the URL points to the same storage on all of the "
-                + "target's nodes")
+            "\(core.peerName(node)) found the wrong backup repository at \(target.url); check "
+                + "that the URL points to the same storage on all of the target's nodes")
     }
 
     private mutating func describe(_ report: BackupReport, on node: PeerID, isDryRun: Bool) {
@@ -121,8 +120,8 @@ struct BackupTargetChange {
         }
         if location.kind == .directory, target.nodes.count == 1 {
             notes.append(
-                "only \(core.peerName(node)) will use this backup directory; if other nodes "
-                    + "mount the same directory, list all the nodes with --nodes")
+                "only \(core.peerName(node)) will use this backup directory; if the directory is "
+                    + "shared, use --nodes to list every node that mounts it")
         }
         notes.append(
             "KEEP A COPY OF THE PASSWORD OUTSIDE THIS CLUSTER. gd2 never displays the password. "

@@ -30,7 +30,8 @@ enum BlockRoutes {
         guard call.parameters["provider"] == "virtblock" else {
             throw GD2Error(
                 .notFound,
-                "unsupported block volume provider; use virtblock (gd2 does not support iSCSI)")
+                "unsupported block volume provider; the only provider is \"virtblock\" (gd2 does "
+                    + "not support iSCSI)")
         }
         return BlockVolumeRegistry(core: core, call: call)
     }

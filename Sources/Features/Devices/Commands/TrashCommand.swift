@@ -89,7 +89,7 @@ struct TrashRetention: AsyncParsableCommand {
             """, aliases: ["keep"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "A duration such as 30m, 48h or 7d, or 0 to keep no deleted bricks.")
+    @Argument(help: "A duration such as 30m, 48h or 7d, or 0 to delete bricks immediately.")
     var time: String
 
     func run() async throws {

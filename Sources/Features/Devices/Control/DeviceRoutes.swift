@@ -260,10 +260,10 @@ extension FormerSurvey {
         {
             throw GD2Error(
                 .conflict,
-                "cannot evacuate or remove device \(entry.name): it has a brick of volume "
-                    + "\(volume.name) that has been missing from the cluster configuration "
-                    + "since the store (etcd) was restored; "
-                    + "first run glustercli volume attach \(volume.name)"
+                "cannot evacuate or remove device \(entry.name): it holds a brick of volume "
+                    + "\(volume.name) that the restored cluster configuration does not list. To "
+                    + "add the brick back to the configuration, run glustercli volume attach "
+                    + "\(volume.name)"
             )
         }
     }

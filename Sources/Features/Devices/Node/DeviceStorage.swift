@@ -46,7 +46,9 @@ package final class DeviceStorage: BrickStorage {
         }
         guard fits else {
             throw GD2Error(
-                .conflict, "another operation has just used the device's free space; try again")
+                .conflict,
+                "another operation has just allocated the device's remaining space; "
+                    + "try again")
         }
     }
 

@@ -16,8 +16,8 @@ enum ExportHealth {
             return [
                 FeatureFinding(
                     code: "EXPORT_FAILED", isError: true, volume: storage.name, why: error.message,
-                    next: "the gateways are still using their last configuration; "
-                        + "to learn how to repair or delete the damaged etcd record, run",
+                    next: "the gateways keep running with their previous configuration. To learn "
+                        + "how to repair or delete the damaged etcd record, run",
                     command: "glustercli explain EXPORT_FAILED")
             ]
         }
@@ -84,8 +84,8 @@ enum ExportHealth {
                 code: "FAILOVER_SLOW", isError: false, volume: volume.name,
                 why: "the volume's TCP timeouts are too long, "
                     + "so NFS and SMB clients can stall when a node fails",
-                next: "shorten the timeouts, then apply the change by moving each gateway to "
-                    + "another node (glustercli gateway move). To shorten the timeouts, run",
+                next: "new timeouts take effect when a gateway moves to another node (glustercli "
+                    + "gateway move). To shorten the timeouts, run",
                 command: "glustercli volume set \(volume.name) " + pairs.joined(separator: " "))
         ]
     }

@@ -48,8 +48,8 @@ extension ExportChange {
         }
         if changes.keys.contains(where: FailoverOptions.timeouts.keys.contains) {
             plan.notes.append(
-                "for faster failover, all new connections to volume \(volume.name) "
-                    + "will use a TCP timeout of 5 s (the tcp-user-timeout and keepalive options)")
+                "for faster failover, gd2 sets the TCP timeout of volume \(volume.name) to 5 s; "
+                    + "this applies to all new connections")
         }
         preparations.append { [core] in try await core.setOptions(changes, of: volume, for: $0) }
     }

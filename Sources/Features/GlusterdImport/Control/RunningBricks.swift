@@ -24,8 +24,9 @@ struct RunningBricks {
             where records.runningBricks?.contains(brick.path) == true {
                 return .volume(
                     .notPossible, "\(volume.name)",
-                    "brick \(peer.name):\(brick.path) is still running; on a node that already "
-                        + "serves gd2 volumes, bricks must be stopped before they are imported",
+                    "brick \(peer.name):\(brick.path) is still running and must be stopped "
+                        + "before the import, because gd2 already manages other volumes on that "
+                        + "node",
                     next: "find the brick's process ID, then stop that process",
                     "pgrep -a glusterfsd")
             }

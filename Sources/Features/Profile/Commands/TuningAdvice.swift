@@ -166,7 +166,7 @@ struct TuningAdvice: Hashable, Sendable, Encodable {
                 + "requests instead of 618")
         caveats += [
             "the \(Self.cache) option group helps only if clients access the same files again "
-                + "within 10 min; profiling does not measure repeated access",
+                + "within 10 min; the profile cannot show whether your workload does",
             "do not apply the \(Self.cache) group if clients must see each other's changes "
                 + "immediately: after some changes, such as a rename that replaces a hard-linked "
                 + "file, clients can see stale data for up to 10 min",

@@ -3,10 +3,10 @@ public import RESTAPI
 extension API {
     public static let volumeAttach = APIRoute<String, AttachReq, Void>(
         "VolumeAttach", .post, "/v1/former-volumes/{name}/attach",
-        "Restore a volume's deleted, missing or outdated configuration from its nodes' copies.",
+        "Recover a deleted, missing or outdated volume from the settings saved on its nodes.",
         defaultBody: AttachReq())
     public static let volumeAbandon = APIRoute<String, AttachReq, Void>(
         "VolumeAbandon", .post, "/v1/former-volumes/{name}/abandon",
-        "Discard only those bricks that the restored configuration does not list for a volume.",
+        "Discard a volume's bricks that are missing from a restored cluster configuration.",
         defaultBody: AttachReq())
 }

@@ -191,9 +191,8 @@ struct SavedVolume: Sendable {
         let next =
             running.isEmpty
             ? "Add the node back to the cluster first"
-            : "To keep that brick, run glustercli volume abandon \(newest.name) instead. That "
-                + "command keeps the volume's restored configuration and "
-                + "discards the bricks that were added after the store was backed up"
+            : "Alternatively, keep the volume's current bricks and discard those that were added "
+                + "after the store was backed up: run glustercli volume abandon \(newest.name)"
         throw GD2Error(
             .conflict,
             "cannot attach volume \(newest.name): \(loss). \(next). To attach anyway, pass "

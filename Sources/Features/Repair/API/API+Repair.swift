@@ -15,8 +15,14 @@ extension API {
         "WhatIf", .get, "/v1/what-if",
         "List the started volumes that would be affected if a node, zone or device failed.",
         query: [
-            .text("node", "The node to assume has failed (ID, name or address)."),
-            .text("device", "Path of the device to assume has failed. Requires `node`."),
-            .text("zone", "The zone to assume has failed. Cannot be combined with `node`."),
+            .text("node", "Predict the effect of losing this node (ID, name or address)."),
+            .text(
+                "device",
+                "Predict the effect of losing the device at this path. Requires "
+                    + "`node`."),
+            .text(
+                "zone",
+                "Predict the effect of losing this zone. Cannot be combined with "
+                    + "`node`."),
         ], access: RouteAccess(.viewer))
 }

@@ -99,9 +99,9 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             .manual,
             "volume \(volume) accepts writes even when only one replica is online, "
                 + "so a failed brick may have the only copy of some changes",
-            next: "bring the failed brick back online, or rebuild all bricks of its device "
-                + "elsewhere with glustercli device evacuate NODE DEVICE --failed (changes that "
-                + "exist only on that device will be lost); to find the brick, run",
+            next: "bring the failed brick back online. If its disk is dead, use glustercli "
+                + "device evacuate NODE DEVICE --failed, which loses any changes that exist only "
+                + "on that disk. To find the brick, run",
             command: "volume status \(volume)")
     }
 
@@ -128,9 +128,9 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             .fence,
             "several nodes that host the same volume are down (\(nodes.joined(separator: ", "))), "
                 + "but automatic repair can handle only one failed node per volume",
-            next: "bring the nodes back online, or power them off and rebuild their bricks "
-                + "elsewhere with glustercli device evacuate NODE (add --fence NODE for each "
-                + "powered-off node); to see which nodes are down, run",
+            next: "bring the nodes back online. If they are lost, power them off, then rebuild "
+                + "their bricks with glustercli device evacuate NODE, adding one --fence option "
+                + "for each lost node. To see which nodes are down, run",
             command: "peer status")
     }
 

@@ -117,9 +117,9 @@ enum RolloutVerb: String {
         if let problem = problems.min() {
             throw GD2Error(
                 .conflict,
-                "cannot start the rollout: \(problem); the rollout takes each node offline in "
-                    + "turn, so first wait for any heals to finish and stop any volume that "
-                    + "needs all of its nodes"
+                "cannot start the rollout: \(problem). A rollout takes one node offline at a "
+                    + "time. First wait for heals to finish, and stop any volume that cannot "
+                    + "tolerate an offline node"
             )
         }
         return record

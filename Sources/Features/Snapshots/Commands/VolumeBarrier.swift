@@ -7,7 +7,7 @@ import RESTAPI
 struct VolumeBarrier: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "barrier",
-        abstract: "Pause fsyncs, deletes and renames while you copy bricks.",
+        abstract: "Block fsyncs, deletes and renames, so that you can copy bricks consistently.",
         discussion: """
             Example:
               glustercli volume barrier gv0 enable

@@ -22,8 +22,8 @@ package final class RESTVolumes: VolumeAPI {
             "PEM file with the CA certificates used to verify the endpoints. "
             + "If empty, the system's CAs are used.",
         "volume-prefix":
-            "Name prefix for what the plugin creates: volumes, snapshots, and directories in "
-            + "shared volumes.",
+            "Prefix for the names of the volumes, snapshots and directories that the plugin "
+            + "creates.",
         "servers":
             "Volfile servers to use when mounting a volume, in addition to its bricks' hosts.",
     ]

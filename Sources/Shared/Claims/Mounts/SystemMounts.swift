@@ -71,8 +71,8 @@ package struct SystemMounts: MountHost {
         {
             throw ClaimError(
                 .unavailable,
-                "\(label) the volume is stopped, or its bricks are unreachable; "
-                    + "see glustercli volume status")
+                "cannot access \(label.hasSuffix(":") ? label : label + ":") the volume is "
+                    + "stopped, or its bricks are unreachable; see glustercli volume status")
         }
         var status = statfs()
         try directory.succeeded(fstatfs(directory.descriptor, &status), "statfs")

@@ -39,8 +39,8 @@ struct PoolArea: Sendable {
         guard let mark = ClaimMark.decoded(text) else {
             throw ClaimError(
                 .refused,
-                "the volume plugin's metadata in \(directory.label) is invalid: "
-                    + "cannot parse the target of the symbolic link named \"mark\"")
+                "the volume plugin's metadata in \(directory.label) is corrupt (the symbolic "
+                    + "link \"mark\" has an invalid target)")
         }
         let bytes = try directory.link(Self.size).flatMap { UInt64($0.text) }
         let phase: Claim.Phase =

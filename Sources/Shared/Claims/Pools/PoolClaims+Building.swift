@@ -54,8 +54,8 @@ extension PoolClaims {
         guard entry.mark == expected else {
             throw ClaimError(
                 .exists,
-                "cannot create \(mark.name): \(entry.id.key) already exists but its owner, "
-                    + "name or source does not match this request")
+                "cannot create \(mark.name): its directory name, \(entry.id.key), is already "
+                    + "used by another volume or snapshot; choose another name")
         }
         guard entry.phase != .deleted else {
             throw ClaimError(
@@ -84,10 +84,9 @@ extension PoolClaims {
             case .claim(.volume), .snapshot(.snapshot):
                 throw ClaimError(
                     .invalid,
-                    "cannot copy \(origin) into a pool "
-                        + "(a GlusterFS volume that stores container volumes as directories): "
-                        + "the source must also be in a pool; "
-                        + "omit the pool parameter to create a separate volume")
+                    "cannot copy \(origin) into a directory of a shared volume, because the "
+                        + "source is a whole GlusterFS volume or its snapshot; omit the pool "
+                        + "parameter to create a separate volume")
             }
         guard let (pool, entry) = try await ready(id, in: area) else { throw origin.missing }
         return Source(origin: origin, area: area, pool: pool, entry: entry)

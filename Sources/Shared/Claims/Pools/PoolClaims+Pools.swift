@@ -106,8 +106,8 @@ extension PoolClaims {
         guard pool.metadata[VolumeClaims.Key.volume] != name else {
             throw ClaimError(
                 .invalid,
-                "cannot use volume \(name) as a pool volume: "
-                    + "it is already dedicated to a single Kubernetes or Docker volume")
+                "cannot use volume \(name) for the \"pool\" parameter: it is already dedicated "
+                    + "to a single Kubernetes or Docker volume")
         }
         return pool
     }

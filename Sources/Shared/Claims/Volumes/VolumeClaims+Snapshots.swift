@@ -73,10 +73,9 @@ extension VolumeClaims {
         case .claim(.directory), .snapshot(.copy):
             throw ClaimError(
                 .invalid,
-                "cannot copy \(origin) to a separate volume: "
-                    + "it is a directory in a pool (a volume that holds many claims) "
-                    + "and can be copied only into a pool; "
-                    + "set the \"pool\" parameter")
+                "cannot copy \(origin) to a separate volume: the source is a directory in a "
+                    + "shared volume, so the copy must be one too; set the \"pool\" parameter to "
+                    + "the name of a shared volume")
         case .snapshot(let handle):
             guard case .snapshot(let volume, let name, _) = handle,
                 try await api.volume(volume, isFresh: true) != nil,

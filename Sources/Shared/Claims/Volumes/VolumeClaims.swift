@@ -111,8 +111,8 @@ struct VolumeClaims: Sendable {
         else {
             throw ClaimError(
                 .exists,
-                "cannot create \(request.name): volume \(key) already exists, but was created "
-                    + "for another purpose or from a different data source")
+                "cannot create \(request.name): its GlusterFS volume name, \(key), is already in "
+                    + "use; choose another name")
         }
         if claim.phase == .ready {
             guard request.size.contains(claim.bytes) else {

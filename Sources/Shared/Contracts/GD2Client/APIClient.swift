@@ -108,10 +108,10 @@ public struct APIClient: Sendable {
         let time = age == "unknown" ? "since gd2-rest started" : "for \(age) s"
         let warning =
             "warning: the store (etcd) has been unreachable \(time); showing its last known state"
-        guard let laterEpoch else { return warning }
+        guard laterEpoch != nil else { return warning }
         return warning
-            + ". The store has since been recovered or restored (recovery epoch \(laterEpoch)), "
-            + "so the output may include changes that were rolled back"
+            + ". That state predates a recovery or restore of the store, so the output may "
+            + "include changes that were rolled back"
     }
 
     private static let hasNoted = Mutex(false)

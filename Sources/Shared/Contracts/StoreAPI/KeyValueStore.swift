@@ -112,8 +112,8 @@ public enum StoreError: Error, Hashable, Sendable, CustomStringConvertible {
         case .compacted(let revision):
             "revision \(revision) is no longer available because etcd has compacted its history"
         case .epochChanged(let old, let new):
-            "the store (etcd) was restored from a backup or recovered after a failure "
-                + "(its recovery epoch changed from \(old) to \(new))"
+            "the store (etcd) was restored from a backup or recovered after a failure (its "
+                + "epoch, which counts recoveries, changed from \(old) to \(new))"
         case .invalid(let why): "invalid store request: \(why)"
         }
     }

@@ -70,7 +70,7 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .noBricks:
-            "every subvolume of a volume needs at least one brick; specify bricks as HOST:/PATH"
+            "every subvolume needs at least one brick; specify bricks as HOST:/PATH"
         case .badNumber(let number):
             "invalid count \(number) for replica, arbiter, disperse or redundancy: expected a "
                 + "number from 0 to \(Placement.numberMax)"

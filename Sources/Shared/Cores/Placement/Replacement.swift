@@ -90,10 +90,9 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .distribute:
-            "a distribute volume has no replicas to rebuild the brick from; "
-                + "use add-brick and then remove-brick to migrate the files, "
-                + "or move the brick's directory yourself and then record its new location "
-                + "with glustercli volume move-brick"
+            "a distribute volume has no replicas to rebuild the brick from; use add-brick and "
+                + "then remove-brick to migrate the files. Alternatively, move the brick's "
+                + "directory yourself, then run glustercli volume move-brick"
         case .noBrick(let path): "\(path) is not a brick of this volume"
         case .samePlace(let path):
             "the old and the new brick are both \(path); specify a different directory for the "
@@ -102,7 +101,7 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
             "\(new) overlaps \(brick), a brick of the same volume; use a separate directory"
         case .sameName(let new, let brick):
             "\(new) and brick \(brick) on the same node conflict, because GlusterFS converts "
-                + "both paths to the name \(new.dashed); choose a different path"
+                + "both paths to the name \(new.dashed) for internal use; choose a different path"
         case .sameHost(let set):
             "replica or disperse set \(set + 1) would have several bricks on the same node, "
                 + "so one node failure would take them all offline; "

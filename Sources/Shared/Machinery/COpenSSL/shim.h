@@ -22,11 +22,11 @@ static inline int gd2_tls_is_named(SSL *ssl, int *alert, void *unused) {
     return SSL_CLIENT_HELLO_RETRY; /* Only inspect the hello; do not continue the handshake. */
 }
 
-static inline void gd2_tls_look_only(SSL_CTX *context) {
+static inline void gd2_tls_peek_only(SSL_CTX *context) {
     SSL_CTX_set_client_hello_cb(context, gd2_tls_is_named, NULL);
 }
 
-/* Needs a context set up by gd2_tls_look_only. Returns 1 for a ClientHello with SNI or ALPN, or for
+/* Needs a context set up by gd2_tls_peek_only. Returns 1 for a ClientHello with SNI or ALPN, or for
    data that is not a ClientHello; 0 for a ClientHello with neither; -1 if more bytes are needed. */
 static inline int gd2_tls_hello(SSL_CTX *context, const void *bytes, int count) {
     int is_named = 1;

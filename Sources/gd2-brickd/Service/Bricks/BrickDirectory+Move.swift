@@ -25,9 +25,10 @@ extension BrickDirectory {
         guard found != nil || flags.force else {
             throw refusal(
                 .conflict,
-                "cannot verify that \(text) is the brick being moved: the directory has no "
-                    + "brick ID (normal if this version of gd2 has never started the brick); "
-                    + "if you are sure that the path is correct, run the command again with --force"
+                "cannot verify that \(text) is the brick being moved: the directory has no brick "
+                    + "ID, which is normal if this version of gd2 has never started the brick. "
+                    + "If you are sure that the path is correct, run the command again with "
+                    + "--force"
             )
         }
         guard found == nil || ids.contains(where: { $0.bytes == found }) else {

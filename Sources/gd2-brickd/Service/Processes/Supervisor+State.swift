@@ -107,8 +107,8 @@ extension Supervisor {
             report.phase = .failed
             report.message =
                 namesakes.contains(volume.id)
-                ? "this is an old volume from a restored configuration backup, and its name "
-                    + "is now used by a newer volume; to recover the newer volume, follow "
+                ? "this volume reappeared when the cluster configuration was restored, but a "
+                    + "newer volume has the same name. To recover the newer volume, follow "
                     + "docs/operators/recovery.md, then run glustercli volume attach "
                     + "\(volume.name)"
                 : "the cluster configuration was restored from a backup that has an "

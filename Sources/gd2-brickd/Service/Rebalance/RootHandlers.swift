@@ -57,8 +57,8 @@ enum RootHandlers {
         guard volume.topology.subvolumes.count == 1 else {
             throw GD2Error(
                 .unavailable,
-                "cannot set the DHT layout of the root directory: "
-                    + "volume \(volume.name) has more than one subvolume"
+                "cannot set the DHT layout of the root directory: this step applies only to "
+                    + "volumes with one subvolume, and volume \(volume.name) has more"
             )
         }
         return volume

@@ -129,8 +129,8 @@ actor CLIResponder {
     ) async throws -> [String: String] {
         guard !request.isDetailed else {
             throw CLIFailure(
-                "detailed status is not supported with the original gluster command; "
-                    + "on a cluster node, use glustercli or the gluster command provided by gd2")
+                "detailed status is not supported with GlusterFS's own gluster command; on a "
+                    + "cluster node, use glustercli or the gluster command provided by gd2")
         }
         guard topologies.isCurrent else { throw CLIFailure.unavailable }
         guard let name = request.volume else {

@@ -12,7 +12,7 @@ final class ClientHello: Sendable {
 
     init?() {
         guard let context = SSL_CTX_new(TLS_server_method()) else { return nil }
-        gd2_tls_look_only(context)
+        gd2_tls_peek_only(context)
         self.context = context
     }
 

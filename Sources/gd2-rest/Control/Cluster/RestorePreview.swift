@@ -36,8 +36,9 @@ struct RestorePreview {
         // than the snapshot.
         guard identity.epoch != epoch else { return notes }
         return notes + [
-            "the restore may stop volumes that are not listed here, because the store has "
-                + "already been restored or recovered since the snapshot was taken; \(unknown)"
+            "the restore may stop volumes that are not listed here, because the snapshot is "
+                + "older than the last restore or recovery and cannot be compared fully; "
+                + "\(unknown)"
         ]
     }
 

@@ -79,7 +79,7 @@ struct CopyAdmission: Admission {
         if let info = infos.first(where: { $0.pendingEntries == BrickHealInfo.unknown }) {
             throw GD2Error(
                 .conflict,
-                "cannot examine brick \(info.name) of volume \(volume.name): \(info.status); "
+                "cannot examine brick \(info.shownName) of volume \(volume.name): \(info.status); "
                     + "check the brick's node and disk")
         }
         if let info = infos.first(where: { $0.pendingEntries > 0 }) {
@@ -87,7 +87,7 @@ struct CopyAdmission: Admission {
                 .conflict,
                 "volume \(volume.name) has \(info.entriesText) "
                     + (info.pendingEntries == 1 ? "entry" : "entries")
-                    + " waiting to heal, as reported by brick \(info.name); wait for the heal to "
+                    + " waiting to heal, as reported by brick \(info.shownName); wait for the heal to "
                     + "finish (see glustercli volume heal \(volume.name) info summary)")
         }
         if removal.sets.contains(where: { volume.raisedQuorum(of: $0) != nil }) {

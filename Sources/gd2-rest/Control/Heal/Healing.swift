@@ -117,7 +117,7 @@ enum Healing: String, CaseIterable {
             throw GD2Error(
                 .conflict,
                 "cannot enable granular entry heal until volume \(volume.name) is healed "
-                    + "(\(brick.name): \(why)); to wait for the heal, run glustercli wait volume "
+                    + "(\(brick.shownName): \(why)); to wait for the heal, run glustercli wait volume "
                     + "\(volume.name) --for healed"
             )
         }

@@ -285,13 +285,13 @@ extension Diagnosis {
         return Finding(
             code: .peerFenced, severity: .warning, object: .node(node.name),
             why:
-                "the node was fenced (declared down with --fence) and missed changes to these "
-                + "volumes: \(text). Keep clients from reaching the node until its "
-                + "configuration is up to date",
+                "the node was fenced (declared down with --fence) and missed configuration "
+                + "changes to these volumes: \(text). Keep clients from reaching the node "
+                + "until its configuration is up to date",
             next:
                 "before you start the node, make sure that it can reach the other nodes, so that "
-                + "it receives the changes it missed. If the node is permanently lost, "
-                + "remove it from the cluster. For details, run",
+                + "it can update its configuration. If the node is permanently lost, remove "
+                + "it from the cluster. For details, run",
             command: "glustercli peer show \(node.name)")
     }
 }

@@ -132,7 +132,8 @@ struct JobRoutes: Sendable {
                 .cancel, "job/\(id)",
                 what
                     + (isWait
-                        ? "would be cancelled, but the requested start or stop would still happen"
+                        ? "would be cancelled, but the volume would still be started or stopped "
+                            + "as requested"
                         : "would be rolled back"),
                 from: job.state.rawValue, to: "cancelled")
         ])

@@ -11,9 +11,9 @@ extension NetworkMap {
         guard !volume.usesIPv6, volume.topology.thinArbiter == nil else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) uses IPv6 or a thin arbiter, so it cannot use TLS only "
-                    + "between nodes (network \"back\"); to use TLS for its clients too, turn on "
-                    + "the volume options client.ssl and server.ssl"
+                "volume \(volume.name) uses IPv6 or a thin arbiter, so it must use TLS for all "
+                    + "connections if the node network (\"back\") requires TLS; turn on the "
+                    + "volume options client.ssl and server.ssl"
             )
         }
     }

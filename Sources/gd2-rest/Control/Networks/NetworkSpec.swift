@@ -162,8 +162,9 @@ struct NetworkSpec {
         {
             throw GD2Error(
                 .conflict,
-                "cannot delete network \"back\" while network \(other.name) requires TLS: TLS "
-                    + "can be required only if traffic between nodes has a separate network"
+                "cannot delete network \"back\" while network \(other.name) requires TLS: "
+                    + "requiring TLS from clients needs a separate network for traffic between "
+                    + "nodes"
             )
         }
         return map.networks.filter { $0 != network }

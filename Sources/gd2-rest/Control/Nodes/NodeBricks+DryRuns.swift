@@ -36,8 +36,8 @@ extension NodeBricks {
         case .missing, .empty: return []
         case .unreadable, nil:
             return [
-                "\(place) must be empty, but the dry run could not read it; "
-                    + "the directory will be checked when you make the change"
+                "the dry run could not check whether \(place) is empty; the directory will be "
+                    + "checked when you make the change"
             ]
         case .populated:
             throw GD2Error(.conflict, "brick \(place) is not empty; use an empty directory")

@@ -53,7 +53,9 @@ extension RoleChoice.Reason {
         case .kept: "already holds the role"
         case .spread: "chosen to balance the load"
         case .onlyChoice: "the only eligible node that has a suitable brick online"
-        case .onlyExcluded: "excluded from node roles, but chosen because no other node is eligible"
+        case .onlyExcluded:
+            "chosen even though you excluded it, because no other node is "
+                + "eligible"
         case .noCandidate: "no brick is online"
         }
     }

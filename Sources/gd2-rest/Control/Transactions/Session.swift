@@ -86,8 +86,7 @@ final class Session: Service {
         } while (try? await clock.sleep(Limits.sessionPoll)) != nil
         throw GD2Error(
             .unavailable,
-            "the store is read-only: "
-                + "this node's etcd session expired, and the node is reconnecting; "
+            "the store is read-only while this node reconnects to etcd (its session expired); "
                 + "try again shortly, or run glustercli cluster status"
         )
     }

@@ -101,8 +101,8 @@ struct WebSessionRoutes: Sendable {
         guard let session = caller.token, WebSessions.owns(session) else {
             throw GD2Error(
                 .notAllowed,
-                "cannot sign out: you are not signed in through a sign-in link; "
-                    + "to revoke a user's token, see glustercli user token revoke"
+                "cannot sign out: this request uses an API token or a local connection, not a "
+                    + "web session; to revoke a token, see glustercli user token revoke"
             )
         }
         try await update(session.user, isDryRun: isDryRun) { old in

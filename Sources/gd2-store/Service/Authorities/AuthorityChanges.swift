@@ -85,9 +85,8 @@ struct AuthorityChanges: Sendable {
         guard !node.state.isExternal else {
             throw GD2Error(
                 .conflict,
-                "cannot rotate the CAs: the cluster uses an external etcd, which has its own CA, "
-                    + "and gd2 does not yet support rotating only the CA for node-to-node "
-                    + "traffic (TCP port 24008)"
+                "cannot rotate the CAs: the cluster uses an external etcd, and CA rotation is "
+                    + "supported only when gd2 manages etcd"
             )
         }
         try await FeatureGates(store: store, build: node.schema.build).require(.caRotation)

@@ -34,8 +34,8 @@ struct JoinAcceptance: Sendable {
         guard let reply else {
             throw GD2Error(
                 .notAllowed,
-                "the single-use join invitation sent by glustercli peer add has "
-                    + "expired or was already used; run that command again")
+                "the invitation to join the cluster has expired or was already used; run "
+                    + "glustercli peer add again")
         }
         return reply
     }

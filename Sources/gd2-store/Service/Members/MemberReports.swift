@@ -70,9 +70,9 @@ struct MemberReports: Sendable {
             why = "there is no reachable etcd leader (see glustercli peer status)"
         }
         missing.append(
-            "plan: cannot list the planned voter changes, because \(why). "
-                + "The target number of etcd voters is based on the settings of "
-                + "\(peers.name(of: peers.own)) rather than those of the leader"
+            "plan: cannot list the planned voter changes, because \(why). The target number of "
+                + "voters shown comes from the settings of \(peers.name(of: peers.own)) and may "
+                + "differ on the leader"
         )
         return missing
     }

@@ -116,9 +116,8 @@ final class Upstream: Service, StoreRoute {
                 code: .unavailable,
                 message:
                     "this node can reach only an outdated copy of the store (etcd), from before "
-                    + "the store was recovered, restored or moved "
-                    + "(epoch \(found), expected \(wanted)); "
-                    + "check the connection to the other nodes"
+                    + "the last recovery, restore or migration (epoch \(found), expected "
+                    + "\(wanted)); check the connection to the other nodes"
             )
         }
     }

@@ -31,7 +31,7 @@ final class SharedWatch: Service {
         /// The highest revision that any follower needs in order to be up to date.
         var wanted: Int64 = 0
         var followers: [Int: AsyncStream<Void>.Continuation] = [:]
-        var seatNext = 0
+        var lastNumber = 0
     }
 
     private let source: any WatchSource
@@ -147,10 +147,12 @@ final class SharedWatch: Service {
             let starts = !state.isRunning
             state.isRunning = true
             state.wanted = starts ? current : max(state.wanted, current)
-            state.seatNext += 1
-            state.followers[state.seatNext] = continuation
+            state.lastNumber += 1
+            state.followers[state.lastNumber] = continuation
             followers.record(state.followers.count)
-            return (Subscription(number: state.seatNext, run: state.run, changes: changes), starts)
+            return (
+                Subscription(number: state.lastNumber, run: state.run, changes: changes), starts
+            )
         }
         if starts { starter.yield() }
         if subscription != nil { waiter.yield() }

@@ -100,8 +100,9 @@ struct StoreSource: WatchSource {
         guard epoch == current else {
             throw RPCError(
                 code: .aborted,
-                message: "the store was recovered, restored or moved, so the local cache will be "
-                    + "reloaded (store epoch \(current), cache epoch \(epoch))"
+                message: "the store was recovered, restored or moved to another etcd, so the "
+                    + "local cache will be reloaded (store epoch \(current), cache epoch "
+                    + "\(epoch))"
             )
         }
     }

@@ -5,7 +5,7 @@ import RESTAPI
 struct ClusterOpVersion: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "op-version",
-        abstract: "Show the op-version and which nodes and clients prevent raising it.",
+        abstract: "Show the op-version, and any nodes or clients that are too old to raise it.",
         discussion: """
             Example:
               glustercli cluster op-version

@@ -6,7 +6,7 @@ import RESTAPI
 struct ClusterVersion: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "version",
-        abstract: "Show each node's versions and any features unavailable until you upgrade.",
+        abstract: "Show the software versions on each node, and which features need an upgrade.",
         discussion: """
             Example: glustercli cluster version
             The schema is the data format of the store (etcd). The cluster uses the newest schema \

@@ -23,8 +23,8 @@ struct EventsList: AsyncParsableCommand {
     @Option(help: "Show only the events of this volume.", completion: .volumes) var volume: String?
     @Option(
         help: ArgumentHelp(
-            "Show only events newer than a duration (such as 30m or 7d) "
-                + "or a UTC time (such as '2026-01-31 14:00').",
+            "Show only events from a recent period (such as 30m or 7d) or since a UTC time (such "
+                + "as '2026-01-31 14:00').",
             valueName: "time"))
     var since: String?
     @Option(help: ArgumentHelp("Show only events before this time.", valueName: "time"))

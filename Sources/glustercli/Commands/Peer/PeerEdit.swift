@@ -9,7 +9,7 @@ struct PeerEdit: AsyncParsableCommand {
             Example:
               glustercli peer edit h2 --name store2
               glustercli peer edit h2 --address h2.example.net --address 10.0.1.2
-              glustercli peer edit h2 --zone rack2 --metadata owner=ann --remove-metadata room
+              glustercli peer edit h2 --zone rack2 --metadata owner=ann --remove-metadata project
             Other settings stay the same. --address replaces all addresses. Clients connect to the \
             first address.
             """)

@@ -45,8 +45,8 @@ extension BackupStep {
         } catch {
             return failure(
                 "the files were restored, but some volume settings were not (\(error.message))",
-                next: "apply the settings manually; to see them, use restic dump to read "
-                    + "/volume.json from the backup")
+                next: "apply the settings manually; they are saved in /volume.json in the "
+                    + "backup, which the restic dump command can print")
         }
         if !notes.isEmpty { outcome.text += "; not restored: " + notes.joined(separator: ", ") }
         if definition?.quotaProblem != nil {

@@ -52,7 +52,10 @@ struct CorruptedCopy: Sendable {
         try check(lstat(aside, &copy), "read", aside)
         // A lookup of a remaining name would make the corrupted copy part of the volume again.
         guard copy.st_nlink == 1 else {
-            throw GD2Error(.conflict, "the file was renamed or linked during the repair; try again")
+            throw GD2Error(
+                .conflict,
+                "the file was renamed or hard-linked during the repair; "
+                    + "try again")
         }
         try check(unlink(entry), "remove", entry, allowing: ENOENT)
     }

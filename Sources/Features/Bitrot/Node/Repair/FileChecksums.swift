@@ -60,7 +60,7 @@ final class FileChecksums: Sendable {
         }
         guard fits else {
             throw GD2Error(
-                .unavailable, "too many file checksums are already being verified; try again later")
+                .unavailable, "too many checksum verifications are in progress; try again later")
         }
     }
 }

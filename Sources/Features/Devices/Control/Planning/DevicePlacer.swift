@@ -121,7 +121,8 @@ struct DevicePlacer: Sendable {
         let used = Set(chosen.compactMap(\.deviceKey))
         let lines = inventory.sorted.filter { !used.contains($0.device.key) }.map { entry in
             "\(entry.name): "
-                + (rejections[entry.device.key] ?? "other devices spread the bricks more evenly")
+                + (rejections[entry.device.key] ?? "not chosen, because other devices give a "
+                    + "more even layout")
         }
         return Self.shortened(lines)
     }

@@ -35,8 +35,8 @@ struct SizeRequest: Sendable {
         guard least <= Self.setsMax else {
             throw GD2Error(
                 .invalid,
-                "the volume would need a distribute count above the limit of \(Self.setsMax); "
-                    + "increase the maximum brick size (--max-brick-size)"
+                "with bricks this small, the volume would need more than \(Self.setsMax) "
+                    + "subvolumes; increase the maximum brick size (--max-brick-size)"
             )
         }
         let first = max(sets ?? 1, Int(least))

@@ -24,9 +24,9 @@ struct SessionCreation {
         if spec.isFailback == true, GeoSessions(of: volume).isPromoted != true {
             throw GD2Error(
                 .conflict,
-                "cannot fail back volume \(volume.name): no failover took place, and failback "
-                    + "copies only the changes made since a failover. To copy all files instead, "
-                    + "create a geo-replication session to an empty volume"
+                "cannot fail back volume \(volume.name): no failover took place. To copy the "
+                    + "whole volume to another site, create a geo-replication session to an "
+                    + "empty volume"
             )
         }
         let port = spec.sshPort ?? 22

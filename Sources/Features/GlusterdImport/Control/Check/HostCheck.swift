@@ -125,8 +125,8 @@ struct HostCheck {
         case .reference:
             return warning(
                 .scriptBreaks, "\(path) depends on \(detail), which gd2 does not provide",
-                "edit the file to get volume information from the gluster command, "
-                    + "and log entries from glustercli events or journalctl")
+                "update the file: use the gluster command for volume information, and journalctl "
+                    + "or glustercli events for logs")
         case .filter:
             return warning(
                 .filterLeft,

@@ -64,8 +64,8 @@ struct NodeCheck: Sendable {
                 .node(
                     .idTwice, names[1],
                     "the node has the same UUID in glusterd.info as \(names[0])",
-                    next: "to see which of the two nodes the UUID belongs to, "
-                        + "run this command on a third node",
+                    next: "to see which node glusterd associates with this UUID, run this "
+                        + "command on any other node",
                     "gluster pool list")
             }
     }

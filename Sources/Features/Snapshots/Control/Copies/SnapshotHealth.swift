@@ -68,8 +68,8 @@ enum SnapshotHealth {
             finding.command = "glustercli snapshot delete \(name.shellWord)"
         } else if !lost.isEmpty, lost.count == missing.gone.count {
             finding.next =
-                "snapshot \(name) is still readable but has lost redundancy, so take a new "
-                + "snapshot to replace it; for details, run"
+                "snapshot \(name) is still readable but has lost redundancy. Take a new snapshot "
+                + "to replace it. For details, run"
         }
         return finding
     }

@@ -14,7 +14,7 @@ extension API {
         query: [
             .text(
                 "bricks",
-                "Fail if any of these bricks is not being removed (`HOST:/PATH,...`).")
+                "The bricks being removed (`HOST:/PATH,...`), as an optional safety check.")
         ])
     public static let volumeShrinkStatus = APIRoute<String, Void, RebalanceStatus>(
         "VolumeShrinkStatus", .get, "/v1/volumes/{volume}/shrink",
@@ -22,7 +22,7 @@ extension API {
         query: [
             .text(
                 "bricks",
-                "Fail if any of these bricks is not being removed (`HOST:/PATH,...`).")
+                "The bricks being removed (`HOST:/PATH,...`), as an optional safety check.")
         ])
     public static let replaceBrick = APIRoute<String, ReplaceBrickReq, VolumeInfo>(
         "ReplaceBrick", .post, "/v1/volumes/{volume}/replacebrick",

@@ -142,8 +142,8 @@ enum SpaceHealth {
             why: "the volume's root directory has mode "
                 + String(repeating: "0", count: max(3 - octal.count, 0))
                 + "\(octal), so only root can access files",
-            next: "to set the mode to 755 through a temporary mount, run the following command "
-                + "as root on any node",
+            next: "to mount the volume temporarily and set the mode of its root directory to "
+                + "755, run this command as root on any node",
             command: "d=$(mktemp -d) && mount -t glusterfs localhost:/\(name) $d && "
                 + "chmod 755 $d && umount $d && rmdir $d")
     }

@@ -148,8 +148,8 @@ struct VolumeCreation: Sendable {
         case .peer:
             throw GD2Error(
                 .invalid,
-                "the thin arbiter cannot be on a cluster node when you specify a volume size; "
-                    + "choose a host outside the cluster")
+                "the thin arbiter cannot be on a cluster node when gd2 creates the bricks "
+                    + "(--size); choose a host outside the cluster")
         case .elsewhere(let host, let path):
             guard plan.topology.layout == .replicate(copies: 2, arbiter: false) else {
                 throw GD2Error(.invalid, "\(PlacementError.badThinArbiter)")

@@ -104,9 +104,9 @@ extension TopologyChanges {
                 .map(\.name).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
-                "cannot fence \(names): this node cannot reach \(names), but the store (etcd) is "
-                    + "still receiving heartbeats from \(names). Check this node's network. Use "
-                    + "--fence only for nodes that no other node can reach"
+                "cannot fence \(names): the store (etcd) is still receiving heartbeats from "
+                    + "\(names), so the problem may be this node's own network. Use --fence only "
+                    + "for nodes that no other node can reach"
             )
         }
     }

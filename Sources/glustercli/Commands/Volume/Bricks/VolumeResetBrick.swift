@@ -29,8 +29,8 @@ struct VolumeResetBrick: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("The brick.", valueName: "HOST:/PATH")) var brick: String
     @Argument(
         help: ArgumentHelp(
-            "The action: start, stop or commit. "
-                + "The gluster syntax \"BRICK BRICK commit\" is also accepted.",
+            "The action: start, stop or commit. As with gluster, you may name the brick a second "
+                + "time before \"commit\".",
             valueName: "action"))
     var arguments: [String]
 

@@ -76,10 +76,9 @@ package struct OptionChange {
     private func note(_ answer: APIResponse<Void>) {
         guard let keys = answer.headers[brickRestartHeader.lowercased()] else { return }
         writeError(
-            "note: the change to \(keys) takes effect when the bricks restart. To restart them, "
-                + "run glustercli volume stop \(name), then start the volume again. "
-                + "If cluster.brick-multiplex is on, gd2 may restart them automatically "
-                + "(see glustercli cluster restarts)"
+            "note: the change to \(keys) takes effect when the bricks restart. Unless glustercli "
+                + "cluster restarts lists them for an automatic restart, run glustercli volume "
+                + "stop \(name), then start the volume again"
         )
     }
 }
