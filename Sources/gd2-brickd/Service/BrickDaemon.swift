@@ -221,12 +221,23 @@ private struct Supervising: Service {
                             pendingCleanups.see(view)
                             fences.see(view, state)
                             applied.record(view)
+                            if let peer = view.identity?.peer, peer != identity.peer {
+                                restart(as: peer)
+                                break
+                            }
                         }
                         group.cancelAll()
                     }
                 }
             }
         }
+    }
+
+    /// The services use the peer ID of the first view, which changes if gd2-store's state is
+    /// erased. A graceful shutdown saves the new view, and the service manager restarts the daemon.
+    private func restart(as peer: PeerID) {
+        log.notice("peer ID changed; restarting", metadata: ["peer.id": "\(peer)"])
+        kill(getpid(), SIGTERM)
     }
 
     private func logUnreadable(_ keys: [String], unlike known: inout [String]) {

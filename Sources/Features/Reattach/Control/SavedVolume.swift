@@ -184,13 +184,13 @@ struct SavedVolume: Sendable {
                     + "restored"
             }
             + newest.topology.bricks.filter { !peers.contains($0.peer) }.map {
-                "brick \($0.path) is on a node that is not in the cluster, "
-                    + "and may have the only current copy of some files"
+                "brick \($0.path) is on a node that is not in the restored cluster, and may have "
+                    + "the only current copy of some files"
             }
         guard let loss = losses.first, !isAccepted else { return losses }
         let next =
             running.isEmpty
-            ? "Add the node back to the cluster first"
+            ? "Add the node back to the cluster first (see docs/operators/recovery.md)"
             : "Alternatively, keep the volume's current bricks and discard those that were added "
                 + "after the store was backed up: run glustercli volume abandon \(newest.name)"
         throw GD2Error(

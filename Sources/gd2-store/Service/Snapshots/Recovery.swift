@@ -41,11 +41,16 @@ struct Recovery: Sendable {
             snapshot == nil
             ? "changes that had not yet been replicated to this node"
             : "changes made since the snapshot was taken"
+        let newer =
+            snapshot == nil
+            ? ""
+            : " Nodes that joined after the snapshot must be reset and join again "
+                + "(see docs/operators/recovery.md)."
         let rest =
             others.isEmpty
             ? ""
             : " Other nodes (\(others.joined(separator: ", "))) switch to the recovered store "
-                + "when they reconnect."
+                + "when they reconnect.\(newer)"
         let what =
             "the store from \(source.what), discarding any \(loss). This node becomes the "
             + "only etcd voter, and the epoch (recovery counter) becomes \(epoch).\(rest)"
