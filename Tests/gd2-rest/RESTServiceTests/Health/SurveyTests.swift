@@ -122,7 +122,7 @@ extension SurveyedVolume {
     @Test func anUncheckedBrickIsNeverHealthy() throws {
         #expect(try summary { $0.bricks[0].state = .unknown("") } == "unknown 0")
         #expect(try summary { $0.bricks[0].state = .unreachable("") } == "degraded 0")
-        #expect(try summary { $0.bricks[0].vitals?.heal = nil } == "unknown 1 BRICK_UNCHECKED")
+        #expect(try summary { $0.bricks[0].vitals?.heal = nil } == "unknown 0 BRICK_UNCHECKED")
     }
 
     @Test func pendingHealsCostOneFailure() throws {

@@ -116,9 +116,12 @@ struct SurveyedVolume: Sendable {
         return !full.isEmpty || sets.contains { backlog(of: $0) > 0 } ? .degraded : state
     }
 
-    /// Counts only the bricks that are known to be online and complete.
+    /// Counts only the bricks that are known to be online, readable and complete.
     private var toleratedFailures: Int {
-        let isDoubtful = { (found: SurveyedBrick) in found.state != .online || isUnfilled(found) }
+        let unread = Set(unread.map(\.brick.id))
+        let isDoubtful = { (found: SurveyedBrick) in
+            found.state != .online || isUnfilled(found) || unread.contains(found.brick.id)
+        }
         // The brick that missed the writes is the one that lists the fewest entries.
         let outdated = sets.filter { backlog(of: $0) > 0 && !$0.contains(where: isDoubtful) }
             .compactMap { set in
