@@ -32,6 +32,15 @@ import Testing
         }
     }
 
+    @Test func swappedArgumentsDoNotRemoveTheHealthyNode() async throws {
+        let peers = ["h3": false, "h4": true]
+        let error = await #expect(throws: GD2Error.self) {
+            try await find("h4", "h3", nil, among: peers)
+        }
+        #expect(error?.message.hasSuffix("peer replace h3 h4") == true)
+        #expect(try await find("h3", "h4", nil, among: peers).new?.name == "h4")
+    }
+
     /// Clients use a running node's name to find its bricks.
     @Test func onlyAnOfflineNodesNameCanBeReused() async throws {
         let other = try await find("h3", "h5", "code", among: ["h3": true])

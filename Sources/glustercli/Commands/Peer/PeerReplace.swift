@@ -205,6 +205,12 @@ struct NodeReplacement {
         self.old = leaving
         let coming = try await peer(new)
         if let coming, coming.id != leaving.id {
+            guard coming.online || !leaving.online else {
+                throw GD2Error(
+                    .unavailable,
+                    "cannot replace node \(old) with \(new): \(new) is unreachable. "
+                        + "To replace \(new) instead, run glustercli peer replace \(new) \(old)")
+            }
             self.new = coming
             return
         }
