@@ -4,7 +4,7 @@ cluster_start 3
 B=/run/bricks
 shows() { # PATTERN ARGUMENTS...: the output matches and contains no address
     local out
-    out=$(cli_on 1 "${@:2}" 2>&1) && grep -- "$1" <<<"$out" && ! grep -F 198.51.100. <<<"$out"
+    out=$(cli_on 1 "${@:2}" 2>&1) && grep -- "$1" <<<"$out" && ! grep -F 10.9.0. <<<"$out"
 }
 must_show() { shows "$@" || fail "${*:2}: $(cli_on 1 "${@:2}" 2>&1)"; }
 
@@ -17,7 +17,7 @@ on 1 sh -c "mkdir /run/gv0 && mount -t glusterfs h1:/gv0 /run/gv0" || fail "moun
 wait_for 30 "the client's connections" on 1 connected_to_all /run/gv0 || fail "the client is not connected"
 must_show "h2:$B/a" volume status gv0
 must_show "^Hostname of brick h2" volume heal gv0 statistics
-must volume heal gv0 statistics -o json | jq -e ".[1].name == \"198.51.100.2:$B/a\"" || fail "JSON has no address"
+must volume heal gv0 statistics -o json | jq -e ".[1].name == \"10.9.0.2:$B/a\"" || fail "JSON has no address"
 must_show "the files on h2:$B/b would be migrated" volume remove-brick gv0 h{1,2,3}:$B/b start --dry-run
 
 must wait volume gv0 --for healed

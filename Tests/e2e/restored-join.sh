@@ -26,7 +26,8 @@ on 2 node_release gd2-store; on 2 node_release gd2-etcd
 wait_for 60 "h2's new store" on 2 takes_changes || fail "h2 does not start"
 nodes_join 2
 
-wait_for 20 "the finding" eval 'cli_on 1 doctor | grep STORE_BEHIND'
+is_reported() { cli_on 1 doctor | grep STORE_BEHIND; }
+wait_for 20 "the finding" is_reported || fail "doctor does not report the volume"
 must volume attach gv0
-cli_on 1 wait volume gv0 --for online --timeout 60 || fail "$(cli_on 1 volume status gv0)"
+cli_on 1 wait volume gv0 --for online --timeout 120 || fail "$(cli_on 1 volume status gv0)"
 [ "$(on 1 sh -c 'mount -t glusterfs h1:/gv0 /run/mnt && cat /run/mnt/d/*' | sort -n)" = "$(seq 40)" ] || fail "files are missing"

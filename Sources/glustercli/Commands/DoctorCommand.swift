@@ -1,5 +1,6 @@
 import ArgumentParser
 import CLIClient
+import Formats
 import RESTAPI
 
 struct DoctorCommand: AsyncParsableCommand {
@@ -33,7 +34,9 @@ enum DoctorText {
         let checks = "(\(found.checks) checks, as seen by \(found.node))"
         let notes = (found.notes ?? []).map(FindingText.text).joined()
         guard !found.findings.isEmpty else { return notes + "no problems found \(checks)\n" }
+        let count = found.findings.count { $0.cause != nil }
+        let effects = count == 0 ? "" : ", plus \(count.counted("resulting problem"))"
         return FindingText.problems(found.findings).joined() + notes
-            + "\(FindingText.counts(found.findings)) \(checks)\n"
+            + "\(FindingText.counts(found.findings))\(effects) \(checks)\n"
     }
 }

@@ -42,7 +42,7 @@ import Testing
                 """)
     }
 
-    @Test func consequencesAreListedBelowTheirCauseAndNotCounted() {
+    @Test func consequencesAreListedBelowTheirCauseAndCountedSeparately() {
         var consequence = FindingInfo(
             code: "BRICK_UNKNOWN", severity: "warning", kind: "volume", name: "gv0",
             why: "1 brick is in an unknown state", next: "unused", command: "unused")
@@ -57,7 +57,7 @@ import Testing
                     check the node: glustercli peer status
                     as a result:
                       warning BRICK_UNKNOWN volume gv0: 1 brick is in an unknown state
-                1 error and 0 warnings (9 checks, as seen by h1)
+                1 error and 0 warnings, plus 1 resulting problem (9 checks, as seen by h1)
 
                 """)
     }

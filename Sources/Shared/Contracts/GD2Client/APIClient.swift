@@ -279,7 +279,8 @@ public struct APIClient: Sendable {
         if let message = TLSFailure.message(error, endpoint, setting: caSetting) { return message }
         let reason =
             (error as? IOError).map { String(cString: strerror($0.errnoCode)) } ?? "\(error)"
-        return "cannot connect to \(endpoint): \(reason); check systemctl status gd2-rest"
+        return "cannot connect to \(endpoint): \(reason); check systemctl status gd2-rest, or "
+            + "start gd2 with systemctl start gd2.target"
     }
 
     private static func isRefusal(_ error: any Error) -> Bool {

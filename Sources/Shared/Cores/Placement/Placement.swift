@@ -96,6 +96,8 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
             "bricks \(one) and \(other) on the same node conflict, because GlusterFS converts "
                 + "both paths to the name \(one.dashed) for internal use; choose a different "
                 + "path for one brick"
+        case .overlap(let one, let other) where one == other:
+            "brick \(one) is already in the volume, or is listed twice for the same node"
         case .overlap(let one, let other):
             "bricks \(one) and \(other) on the same node overlap; use separate directories that "
                 + "are not nested"

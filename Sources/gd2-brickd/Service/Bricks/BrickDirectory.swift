@@ -88,8 +88,8 @@ struct BrickDirectory: Sendable {
             guard flags.createBrickDirectory || flags.force else {
                 throw refusal(
                     .invalid,
-                    "\(text) does not exist; create it, or add --create-brick-dir or \"force\" "
-                        + "to the command")
+                    "\(text) does not exist; create it, or add --create-brick-dir (with the "
+                        + "gluster command, add \"force\")")
             }
             return true
         }
@@ -132,7 +132,8 @@ struct BrickDirectory: Sendable {
             throw refusal(
                 .invalid,
                 "\(text) is a mount point; use a subdirectory so that gd2 can detect when the "
-                    + "disk is not mounted, or override with --allow-mount-as-brick or \"force\""
+                    + "disk is not mounted, or override with --allow-mount-as-brick (with the "
+                    + "gluster command, add \"force\")"
             )
         }
     }
@@ -142,7 +143,7 @@ struct BrickDirectory: Sendable {
         throw refusal(
             .invalid,
             "\(text) is on the root file system; use a separate disk, or override with "
-                + "--allow-root-dir or \"force\""
+                + "--allow-root-dir (with the gluster command, add \"force\")"
         )
     }
 
@@ -195,8 +196,8 @@ struct BrickDirectory: Sendable {
                 throw refusal(
                     .conflict,
                     "\(current) is or was part of a volume; remove its \(Self.volumeID) and "
-                        + "\(Self.gfid) extended attributes, or override with --reuse-bricks or "
-                        + "\"force\""
+                        + "\(Self.gfid) extended attributes, or override with --reuse-bricks "
+                        + "(with the gluster command, add \"force\")"
                 )
             }
             // A removed brick loses its xattrs, but keeps `.glusterfs` as long as it has files.
@@ -205,7 +206,7 @@ struct BrickDirectory: Sendable {
                     .conflict,
                     "\(text) contains files from an earlier volume, which could hide newer files "
                         + "with the same names; use an empty directory, or override with "
-                        + "--reuse-bricks or \"force\""
+                        + "--reuse-bricks (with the gluster command, add \"force\")"
                 )
             }
             guard let slash = current.lastIndex(of: "/"), slash != current.startIndex else { break }

@@ -44,14 +44,15 @@ package struct Grant: Hashable, Sendable, Codable {
         } else if !role.includes(access.role) {
             throw GD2Error(
                 .notAllowed,
-                "\(route.name) requires the \(access.role.rawValue) role, but your role is "
-                    + "\(role.rawValue)"
+                "the operation \(route.name) requires the \(access.role.rawValue) role, but your "
+                    + "role is \(role.rawValue)"
             )
         }
         guard volumes == nil || access.isScoped else {
             throw GD2Error(
                 .notAllowed,
-                "\(route.name) requires a cluster-wide role, but your role is limited to \(scope)")
+                "the operation \(route.name) requires a cluster-wide role, but your role is "
+                    + "limited to \(scope)")
         }
         if let volume { try require(volume: volume) }
     }

@@ -192,8 +192,8 @@ struct PeerChanges: Sendable {
             throw GD2Error(
                 .notAllowed,
                 "cannot remove node \(peer.name): it still hosts bricks for "
-                    + "\(used.count == 1 ? "volume" : "volumes") \(names); move the bricks to "
-                    + "other nodes or delete the volumes first",
+                    + "\(used.count == 1 ? "volume" : "volumes") \(names); use glustercli peer "
+                    + "replace \(peer.name) NEW-NODE, or delete the volumes first",
                 because: .bricks
             )
         }

@@ -18,8 +18,8 @@ final class JoinLock: Sendable {
     /// The code is not `unavailable`, which callers treat as a failed connection.
     static let busy = GD2Error(
         .conflict,
-        "one of the two nodes is already joining a cluster or adding another node; "
-            + "try again in a moment", because: .busy)
+        "one of the two nodes is already joining a cluster or adding another node; check that "
+            + "you are not joining a node to itself, then try again in a moment", because: .busy)
 
     var hasJoined: Bool { state.withLock { $0 == .joined } }
     var isJoining: Bool { state.withLock { $0 == .joining || $0 == .joined } }

@@ -167,8 +167,9 @@ struct Joins: Sendable {
         let cluster = node.state.identity.cluster
         throw GD2Error(
             .conflict,
-            "this node is already in cluster \(cluster) with \(others.counted("other node")); "
-                + "remove this node from that cluster first (glustercli peer remove)",
+            "this node is already in cluster \(cluster) with \(others.counted("other node")); to "
+                + "join a different cluster, remove this node from its current one first "
+                + "(glustercli peer remove)",
             because: .inUse, fields: ["cluster": "\(cluster)"])
     }
 

@@ -48,8 +48,8 @@ extension ClusterState {
                 guard let used else { continue }
                 throw GD2Error(
                     .conflict,
-                    "brick \(brick.path) overlaps with brick \(used.path) of volume "
-                        + "\(volume.name)")
+                    "brick \(place(of: brick)) overlaps with brick \(used.path) of volume "
+                        + "\(volume.name); choose another directory")
             }
         }
     }
