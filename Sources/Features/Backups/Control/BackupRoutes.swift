@@ -226,9 +226,10 @@ extension BackupRecords {
         }
         guard isShared else { return [] }
         return [
-            "target \(plan.target) is used for both volumes and the configuration store, "
-                + "so anyone who can read the volume backups can also read the cluster's secrets; "
-                + "back up the store to a separate target with a different password"
+            "target \(plan.target) holds backups of the configuration store as well as of "
+                + "volumes, so anyone who can read the volume backups can also read the "
+                + "cluster's secrets; back up the store to a separate target with a different "
+                + "password"
         ]
     }
 

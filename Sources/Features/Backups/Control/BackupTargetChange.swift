@@ -101,8 +101,9 @@ struct BackupTargetChange {
     private func other(on node: PeerID) -> GD2Error {
         GD2Error(
             .conflict,
-            "\(core.peerName(node)) found the wrong backup repository at \(target.url); check "
-                + "that the URL points to the same storage on all of the target's nodes")
+            "the repository that \(core.peerName(node)) sees at \(target.url) is not this "
+                + "target's repository; check that the URL points to the same storage on every "
+                + "node that uses this target")
     }
 
     private mutating func describe(_ report: BackupReport, on node: PeerID, isDryRun: Bool) {

@@ -191,8 +191,9 @@ struct SavedVolume: Sendable {
         let next =
             running.isEmpty
             ? "Add the node back to the cluster first (see docs/operators/recovery.md)"
-            : "Alternatively, keep the volume's current bricks and discard those that were added "
-                + "after the store was backed up: run glustercli volume abandon \(newest.name)"
+            : "To keep the bricks in the restored configuration and discard any that were added "
+                + "after the store snapshot was taken, run glustercli volume abandon "
+                + "\(newest.name)"
         throw GD2Error(
             .conflict,
             "cannot attach volume \(newest.name): \(loss). \(next). To attach anyway, pass "

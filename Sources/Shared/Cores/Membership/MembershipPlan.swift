@@ -178,10 +178,10 @@ public struct MembershipPlan {
         }
         if !isComplete, left.isMultiple(of: 2), left == roster.kept.count {
             return wait(
-                "\(roster.name(member)) must remain an etcd voter for now: without it, only "
-                    + "\(left) voters would be left, and \(absent). gd2 will remove this voter "
-                    + "when another node can take over, or when the unreachable nodes have been "
-                    + "down for "
+                "\(roster.name(member)) must remain an etcd voter for now: removing it would "
+                    + "leave \(left) voters, which tolerate fewer failures. It cannot be "
+                    + "replaced yet, because \(absent). gd2 will remove this voter when another "
+                    + "node can take over, or when the unreachable nodes have been down for "
                     + Roster.text(settings.replaceAfter)
             )
         }

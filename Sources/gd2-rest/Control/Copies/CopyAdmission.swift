@@ -87,8 +87,9 @@ struct CopyAdmission: Admission {
                 .conflict,
                 "volume \(volume.name) has \(info.entriesText) "
                     + (info.pendingEntries == 1 ? "entry" : "entries")
-                    + " waiting to heal, as reported by brick \(info.shownName); wait for the heal to "
-                    + "finish (see glustercli volume heal \(volume.name) info summary)")
+                    + " waiting to heal, as reported by brick \(info.shownName); wait for the "
+                    + "heal to finish (see glustercli volume heal \(volume.name) info "
+                    + "summary)")
         }
         if removal.sets.contains(where: { volume.raisedQuorum(of: $0) != nil }) {
             throw GD2Error(

@@ -117,8 +117,8 @@ enum Healing: String, CaseIterable {
             throw GD2Error(
                 .conflict,
                 "cannot enable granular entry heal until volume \(volume.name) is healed "
-                    + "(\(brick.shownName): \(why)); to wait for the heal, run glustercli wait volume "
-                    + "\(volume.name) --for healed"
+                    + "(\(brick.shownName): \(why)); to wait for the heal, run glustercli wait "
+                    + "volume \(volume.name) --for healed"
             )
         }
         return volume

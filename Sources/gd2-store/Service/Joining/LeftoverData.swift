@@ -29,10 +29,10 @@ enum LeftoverData {
         let data = hasGlusterdVolumes ? "glusterd volumes" : "bricks left over from earlier volumes"
         throw GD2Error(
             .conflict,
-            "cannot add the new node: it has \(data), and the shared secret (probe token) can "
-                + "add only empty nodes. To add it anyway, use a join token (glustercli peer "
-                + "token create), or get a pairing code by running glustercli peer pair on the "
-                + "new node",
+            "cannot add the new node: it has \(data), and only empty nodes can be added with the "
+                + "secret in the probe-token file. To add it anyway, use a join token "
+                + "(glustercli peer token create), or get a pairing code by running glustercli "
+                + "peer pair on the new node",
             because: .inUse)
     }
 

@@ -112,9 +112,9 @@ extension TakeOver {
         for name in remaining.map(\.name) {
             guard let connected = connections[name] else {
                 throw refusal(
-                    "cannot check the server quorum of glusterd on \(name); "
-                        + "check that gluster pool list works on \(name), "
-                        + "or pass --all to switch all nodes at once")
+                    "cannot check the server quorum of glusterd on \(name); make sure that "
+                        + "\"gluster pool list\" works on \(name), or pass --all to switch all "
+                        + "nodes at once")
             }
             let ratio = records[name]?.options["cluster.server-quorum-ratio"].flatMap {
                 Double($0.prefix { $0 != "%" })

@@ -49,9 +49,9 @@ struct EmptiedBrick: BrickCopy {
         guard gd2_is_mounted(path) == 0 else {
             throw GD2Error(
                 .conflict,
-                "brick \(path) is not in the snapshot, so the restore must swap its directory "
-                    + "for an empty one. That is not possible for a mount point; first replace "
-                    + "the brick with one that is not a mount point"
+                "brick \(path) is not in the snapshot and must be swapped for an empty "
+                    + "directory, which is impossible because the brick is a mount point. "
+                    + "Replace it with a brick below a mount point, then try again"
             )
         }
     }
