@@ -19,6 +19,7 @@ from restic import Restic, ResticFailure, literal
 from volume import Mount
 
 BLOCK_BYTES = 64 << 10
+SHARD_BYTES_MIN = 4 << 20  # The minimum of features.shard-block-size.
 PUNCH_HOLE = 3  # FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE
 
 
@@ -177,7 +178,25 @@ def extract(job: Job, restic: Restic, mount: Mount, staging: str, source: str, s
     if restic.version < (0, 18):
         job.progress("finalizing the restored files", 95)
         finish_tree(job, staging + "/files", punches=restic.version < (0, 15))
+    if job.spec["mount"]["layout"] == "disperse":
+        job.progress("flushing the restored files", 95)
+        flush_shards(job, staging + "/files")
     mount.check()
+
+
+def flush_shards(job: Job, directory: str) -> None:
+    """Syncs each file that is large enough to have shards, which would otherwise read as zeros after the unmount.
+
+    cluster/ec records a new size only on a flush, on an fsync or when its eager lock expires (ec-common.c,
+    `ec_flush_size_version`), and close(2) flushes only the first shard (shard.c, `shard_flush`).
+    """
+    for entry in list(os.scandir(directory)):
+        job.check()
+        if entry.is_dir(follow_symlinks=False):
+            flush_shards(job, entry.path)
+        elif entry.is_file(follow_symlinks=False) and entry.stat().st_size > SHARD_BYTES_MIN:
+            with open(entry.path, "rb") as file:
+                os.fsync(file)
 
 
 def finish_tree(job: Job, path: str, punches: bool) -> None:
