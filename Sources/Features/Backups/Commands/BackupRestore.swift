@@ -27,8 +27,9 @@ struct BackupRestore: AsyncParsableCommand {
     @Argument(help: "The target's name.", completion: .backupTargets) var target: String
     @OptionGroup var subject: BackupSubject
     @Option(
-        help: "Use the last complete backup taken by this time: a UTC date, or 2d for 2 days "
-            + "ago.")
+        help: ArgumentHelp(
+            "Use the last complete backup taken by this time: a UTC date, or 2d for 2 days "
+                + "ago."))
     var at: String?
     @Option(help: "Use the backup with this ID, even if it is incomplete.") var id: String?
     @Option(help: "Restore only this path, relative to the volume's root.") var path: String?
