@@ -80,7 +80,7 @@ import Testing
                 "skipped n1:/d1: missing tag ssd", "skipped n2:/d1: its disk does not answer",
                 "skipped n3:/d1: device is 99% full",
                 "skipped n4:/d1: not enough space (1.0 GiB free, 2.0 GiB needed)",
-                "skipped n8:/d1: other devices spread the bricks more evenly",
+                "skipped n8:/d1: not chosen, because other devices give a more even layout",
                 "skipped n9:/d1: device is marked as disabled",
             ])
     }

@@ -33,10 +33,11 @@ import Testing
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).leaving(3).gone(4, 5),
-            "h3 must remain an etcd voter for now: only 2 voters would be left, "
-                + "and h4 is unreachable. gd2 will wait until another node can become a voter, "
-                + "or until the unreachable nodes have "
-                + "been down for 10 min (3 of 3 voters healthy, 2 needed for quorum)"
+            "h3 must remain an etcd voter for now: removing it would leave 2 voters, which "
+                + "tolerate fewer failures. It cannot be replaced yet, because h4 is "
+                + "unreachable. gd2 will remove this voter when another node can take over, or "
+                + "when the unreachable nodes have been down for 10 min (3 of 3 voters healthy, "
+                + "2 needed for quorum)"
         ),
         (
             Cluster(peers: 2, voters: [1, 2]),

@@ -54,7 +54,7 @@ import Testing
             let epoch = try await rest.store.identity().epoch.number
             let notes = try await notes(rest, epoch: epoch - 1, revision: 1_000)
             #expect(notes.count == 1)
-            #expect(notes.first?.contains("already been restored or recovered") == true)
+            #expect(notes.first?.contains("older than the last restore or recovery") == true)
         }
     }
 }

@@ -66,7 +66,7 @@ import Testing
     /// Store records must stay small for every caller, and a megabyte error message is unreadable.
     @Test(arguments: [
         (HTTPRequest.Method.post, "/v1/volumes", creation(path: "/" + long, ""), "is longer than"),
-        (.post, "/v1/volumes", creation(#","metadata":{"a":"\#(long)"}"#), "limit of 4096"),
+        (.post, "/v1/volumes", creation(#","metadata":{"a":"\#(long)"}"#), "limit is 4096"),
         (.post, "/v1/volumes", creation(#","metadata":{"_a":"b"}"#), "start with _"),
         (.post, "/v1/volumes", creation(#","options":{"user.a":"\#(long)"}"#), "limit is 65536"),
         (.post, "/v1/volumes", creation(#","options":{"user.\#(long)":"a"}"#), "limit is 255"),

@@ -12,7 +12,7 @@ struct VolumeResetBrick: AsyncParsableCommand {
               glustercli volume reset-brick gv0 h3:/disk1/b start
               glustercli volume reset-brick gv0 h3:/disk1/b commit
             Actions:
-              start    begin the reset: stop the brick and keep it stopped, even after a reboot
+              start    begin the reset: stop the brick, and keep it stopped across reboots
               commit   finish the reset: start the brick, and heal it if it is empty
               stop     cancel the reset: start the brick with its existing files
             If the brick is already offline, for example after a disk failure, skip start and run \
