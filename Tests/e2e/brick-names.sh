@@ -4,7 +4,9 @@ cluster_start 3
 B=/run/bricks
 shows() { # PATTERN ARGUMENTS...: the output matches and contains no address
     local out
-    out=$(cli_on 1 "${@:2}" 2>&1) && grep -- "$1" <<<"$out" && ! grep -F 10.9.0. <<<"$out"
+    # A dry run exits with 3.
+    out=$(cli_on 1 "${@:2}" 2>&1) || [ $? = 3 ] || return
+    grep -- "$1" <<<"$out" && ! grep -F 10.9.0. <<<"$out"
 }
 must_show() { shows "$@" || fail "${*:2}: $(cli_on 1 "${@:2}" 2>&1)"; }
 

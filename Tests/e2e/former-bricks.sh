@@ -36,7 +36,8 @@ for volume in late sized grown; do fill $volume; done
 
 say "the dry run names the volumes that have changed"
 plan=$(cli cluster snapshot restore "$snapshot" --dry-run)
-[ "$(grep -o 'note: volume [a-z]* [wh]as' <<<"$plan" | cut -d' ' -f3- | xargs)" = "given has grown has late was sized was" ] || fail "$plan"
+[ "$(sed -nE 's/^note: .* stop volume ([a-z]*), because .* (changed|created) after .*/\1 \2/p' <<<"$plan" | xargs)" = \
+    "given changed grown changed late created sized created" ] || fail "$plan"
 must cluster snapshot restore "$snapshot" --yes
 behind() { [ "$(cli doctor -o json | jq -r '.findings[] | select(.code == "STORE_BEHIND").name' | xargs)" = "$1" ]; }
 wait_for 60 doctor behind "given grown late sized" || fail "$(cli doctor)"

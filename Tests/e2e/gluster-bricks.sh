@@ -22,7 +22,7 @@ test_reset_of_only_copy() {
     remount; eventually 30 intact "$M/d"
     gluster volume reset-brick "$V" "$H/b" start force || fail "cannot stop the brick"
     rm -rf "${B:?}/b"
-    refused "only copy" gluster volume reset-brick "$V" "$H/b" "$H/b" commit force
+    refused "no other brick has a copy" gluster volume reset-brick "$V" "$H/b" "$H/b" commit force
 }
 
 test_brick_change_resets_rebalance() {

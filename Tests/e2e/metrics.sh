@@ -12,7 +12,8 @@ say "who may scrape"
 scrape() { curl -sf --compressed --interface "${1:-127.0.0.2}" http://127.0.0.1:24007/metrics; }
 scrape 127.0.0.3 && fail "a stranger gets metrics"
 # Only LVM and btrfs devices have the metrics that end in _used_percent. Two others exist only during a fault; hosts/health.sh checks them.
-explained() { diff <(scrape | grep -o '^gd2_[a-z_]*' | sort -u) <(grep -ohE '`gd2_[a-z_]+`' docs/operators/*.md | tr -d '`' | grep -vE '_used_percent|gd2_problem|gd2_volume_condition' | sort -u); }
+# This node has no backups or gateways, so it has none of their metrics.
+explained() { diff <(scrape | grep -o '^gd2_[a-z_]*' | sort -u) <(grep -ohE '`gd2_[a-z_]+`' docs/operators/*.md | tr -d '`' | grep -vE '_used_percent|gd2_problem|gd2_volume_condition|gd2_backup_|gd2_gateway_' | sort -u); }
 wait_for 60 metrics explained || fail "metrics: < real, > explained: $(explained)"
 
 say "Prometheus"
