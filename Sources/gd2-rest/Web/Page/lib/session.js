@@ -66,7 +66,9 @@ export async function signOut() {
   if (credentials.isSession) {
     await send("DELETE", "web/session").catch(error => {
       if (error.status === 401) return;
-      message = `this browser is signed out, but the session could not be ended on the server (${error.message}) and stays valid until it expires`;
+      message =
+        `this browser is signed out, but the session could not be ended on the server (${error.message}) ` +
+        "and stays valid until it expires";
     });
   }
   credentials.forget();

@@ -132,7 +132,7 @@ export function evacuate(device) {
     title: `Evacuate device ${device.device}`,
     verb: "Move bricks",
     fields: [fenceField],
-    intro: "gd2 disables the device and rebuilds its bricks on other devices. Existing snapshots remain on this device.",
+    intro: "gd2 disables the device and rebuilds its bricks on other devices. Existing snapshots stay on this device.",
     request: values => ({
       method: "POST",
       path: "device-moves",

@@ -11,7 +11,9 @@ const ROLES = {
   viewer: "Can view everything except users and the change history.",
   operator: "Like a viewer, but can also start, stop and heal volumes, set volume options, and take snapshots.",
   admin: "Can do everything.",
-  provisioner: "For the Kubernetes and Docker plugins. Can manage only the volumes you specify, and can create bricks only on gd2-managed devices.",
+  provisioner:
+    "For the Kubernetes and Docker plugins. " +
+    "Can manage only the volumes you specify, and can create bricks only on gd2-managed devices.",
 };
 
 export function view() {

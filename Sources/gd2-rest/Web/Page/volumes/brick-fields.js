@@ -31,7 +31,9 @@ export const forceField = {
   label: "Force",
   type: "check",
   isAdvanced: true,
-  hint: "--force: skips directory checks, and allows two bricks of the same replica or disperse set on one node or in one zone (failure domain)",
+  hint:
+    "--force: skips directory checks, " +
+    "and allows two bricks of the same replica or disperse set on one node or in one zone (failure domain)",
 };
 
 export const fenceField = {
@@ -39,7 +41,7 @@ export const fenceField = {
   label: "Unreachable nodes to fence",
   isOptional: true,
   isAdvanced: true,
-  hint: "--fence: makes the change without these nodes. You must first power them off or block all clients from reaching them",
+  hint: "--fence: makes the change without these nodes. First power them off or block all clients from reaching them",
 };
 
 export const discardField = {

@@ -78,7 +78,7 @@ export async function apply(dialog) {
     enter(dialog, "done", { answer: await response.json().catch(() => null), warnings: warnings(response.headers) });
   } catch (error) {
     if (error.status === 412) error.message = "another request changed the volume, so your change was not applied";
-    if (!error.status) error.message += "; the change may have been applied, so check the current state before you retry";
+    if (!error.status) error.message += "; the change may have been applied, so check the current state first";
     enter(dialog, "failed", { error });
   }
   if (!dialogs.includes(dialog)) dialogs.push(dialog);

@@ -75,12 +75,7 @@ function createExport(volume, gateways) {
         value: "/",
         hint: "Relative to the volume's root. gd2 creates the directory if it does not exist.",
       },
-      {
-        name: "name",
-        label: "Name",
-        isOptional: true,
-        hint: "Defaults to the directory's name, or to the volume's name if you export the whole volume.",
-      },
+      { name: "name", label: "Name", isOptional: true, hint: "Defaults to the exported directory or volume name." },
       {
         name: "clients",
         label: "Clients",
