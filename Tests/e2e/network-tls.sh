@@ -113,7 +113,8 @@ say "restarts of the programs"
 on 2 bash -c '. Tests/e2e/node.sh; node_kill gd2-brickd; node_kill gd2-pmap'
 pid=$(cli_on 1 volume status gv0 -o json | jq -r '.[] | select(.info.host | test("3$")) | .pid')
 on 3 kill -9 "$pid"
-restarted() { [ "$(cli_on 1 volume status gv0 -o json | jq -r --arg pid "$pid" 'map(select(.pid > 0 and .pid != ($pid | tonumber))) | length >= 3')" = true ]; }
+# Each node has its own PID namespace, so a brick on another node can have the same PID.
+restarted() { [ "$(cli_on 1 volume status gv0 -o json | jq -r --arg pid "$pid" 'map(select(.pid > 0 and (.pid != ($pid | tonumber) or (.info.host | test("3$") | not)))) | length >= 3')" = true ]; }
 wait_for 60 "the brick's new process" restarted || fail "$(cli_on 1 volume status gv0)"
 for n in 20 30; do wait_for 60 "bricks in 10.$n.0.0" connected $n || fail "not all bricks are back in 10.$n.0.0"; done
 
