@@ -16,8 +16,7 @@ step ls -l /run/bricks/b1/hello /run/bricks/b2/hello /run/bricks/b3/hello
 say "kill -9 of all five programs; the mount does not notice"
 for name in gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest; do node_kill $name; done
 step cat /run/mnt/hello
-online() { cli volume status gv0 -o json --timeout 2 | jq -e 'length == 3 and all(.[]; .online)'; }
-wait_for 5 "bricks" online || fail "the node did not come back"
+wait_for 5 "bricks" online gv0 3 || fail "the node did not come back"
 step glustercli volume set gv0 performance.io-cache on
 step glustercli volume status gv0
 step umount /run/mnt

@@ -7,7 +7,6 @@ bricks() { # NAME FROM TO
     local i
     for i in $(seq "$2" "$3"); do mkdir -p "$B/$1-$i"; printf 'localhost:%s/%s-%s ' "$B" "$1" "$i"; done
 }
-online() { [ "$(cli volume status "$1" -o json | jq 'map(select(.online)) | length')" = "$2" ]; }
 sums() { (cd /run/mnt && find . -type f ! -name now -print0 | sort -z | xargs -0 sha256sum); }
 write_files() { # DIRECTORY
     mkdir -p "/run/mnt/$1" || return
@@ -52,14 +51,9 @@ short || grows arb 3 replica 3 arbiter 1
 short || grows disp 3 disperse 3 redundancy 1
 say "what is refused, and changes nothing"
 before=$(cli volume info -o json)
-refused() { # STATUS PATTERN ARGS...
-    local status=$1 words=$2 said got; shift 2
-    said=$(cli volume add-brick "$@" 2>&1 </dev/null); got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "add-brick $*: status $got: $said"
-}
-refused 6 "overlaps with brick $B/dist-1 of volume dist" rep localhost:$B/dist-1 $(bricks no 1 2) force
-refused 5 "volume none does not exist" none $(bricks no 1 1)
-refused 2 "does not exist" dist localhost:$B/none --allow-root-dir
+exits 6 "overlaps with brick $B/dist-1 of volume dist" cli volume add-brick rep localhost:$B/dist-1 $(bricks no 1 2) force
+exits 5 "volume none does not exist" cli volume add-brick none $(bricks no 1 1)
+exits 2 "does not exist" cli volume add-brick dist localhost:$B/none --allow-root-dir
 [ "$(cli volume info -o json)" = "$before" ] || fail "a refused change changed something"
 [ -z "$(getfattr -d -m trusted.glusterfs.volume-id $B/no-* 2>/dev/null)" ] || fail "a refused brick is marked"
 say "a dry run"

@@ -61,8 +61,8 @@ say "while gd2-brickd is away"
 node_hold gd2-brickd
 cli volume status gv0 --timeout 20 | grep -q "last reported as" || fail "stale status is not marked: $(cli volume status gv0)"
 node_release gd2-brickd
-online() { cli volume status gv0 -o json | jq -e 'all(.[]; .online and (.stale | not))'; }
-wait_for 30 bricks online || { cli volume status gv0 -o json | jq -c ".[]|[.online,.stale,.message]"; tail -n 12 "$RUN/gd2-brickd.log"; fail "not back"; }
+freshly_online() { cli volume status gv0 -o json | jq -e 'all(.[]; .online and (.stale | not))'; }
+wait_for 30 bricks freshly_online || { cli volume status gv0 -o json | jq -c ".[]|[.online,.stale,.message]"; tail -n 12 "$RUN/gd2-brickd.log"; fail "not back"; }
 umount /run/mnt
 
 say "a creation that fails leaves what was there"

@@ -27,7 +27,7 @@ if selected takeover; then
     must backup target set shared --nodes h1,h2,h3
     on 2 sh -c 'kill -9 $(pgrep -f "worker[.]py")' & off 2
     wait_for 120 takeover job 1 .ended && job 1 '.state == "done"' || fail "$(cli_on 1 job show "$JOB")"
-    [ -z "$(snapshots 1)$(restic -r "$R" list locks --no-lock -q)" ] || fail "a snapshot or a lock is left"
+    no_output snapshots 1 && no_output restic -r "$R" list locks --no-lock -q || fail "a snapshot or a lock is left"
     boots 2; settle
     is_clean() { [ -z "$(on 2 find $B /run/gluster/gd2-backups/workers -maxdepth 2 -path '*/.gd2-snapshots/*' -o -path '*/workers/*')" ]; }
     wait_for 60 "clean-up" is_clean || fail "h2 still has a copy of the snapshot, or a worker"
@@ -44,7 +44,7 @@ if selected takeover; then
     wait_for 60 "the old worker's end" on "$old" sh -c '! pgrep -f "gd2-backup[s]/"' || fail "the old worker remains"
     must job cancel "$JOB"
     wait_for 60 cancel job 1 '.state == "cancelled"' || fail "$(cli_on 1 job show "$JOB")"
-    [ -z "$(snapshots 1)$(restic -r "$R" list locks --no-lock -q)" ] || fail "a snapshot or a lock is left"
+    no_output snapshots 1 && no_output restic -r "$R" list locks --no-lock -q || fail "a snapshot or a lock is left"
     must backup drill gv0
 
     say "a restore that is cancelled while its node is dead leaves no files"
@@ -63,7 +63,7 @@ if selected takeover; then
 fi
 
 selected disaster || exit 0
-[ -n "$WEED" ] || { say "skipped the disaster: set WEED"; exit 0; }
+[ -n "$WEED" ] || skip "no case failed, but the disaster needs WEED"
 say "a backup to S3 while a client writes"
 ip address add 10.9.0.100/24 dev br0
 s3_start 10.9.0.100
@@ -78,7 +78,7 @@ described 1 /run/mnt/snapshot >/run/expected || fail "cannot read the snapshot"
 on 1 umount /run/mnt/snapshot
 must job wait "$JOB"
 on 1 touch /run/enough; wait $writer
-[ "$(described 1 $M)" != "$(cat /run/expected)" ] || fail "the client wrote nothing during the backup"
+differ "$(described 1 $M)" "$(cat /run/expected)" || fail "the client wrote nothing during the backup"
 
 say "the cluster is destroyed, and a new one restores"
 for i in 1 2 3; do kill -9 "${NODES[$i]}"; unset 'NODES[i]'; rm -rf "$E2E_DISK/h$i"; done

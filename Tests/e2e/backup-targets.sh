@@ -20,7 +20,7 @@ slow_backup() {
 }
 ended() { eventually 150 prints "\"state\" : \"$1\"" cli job show "$JOB" -o json; prints "${2:-}" cli job show "$JOB"; }
 nothing_left() {
-    equal "locks" "" "$(restic -r "$R" list locks --no-lock -q)"
+    no_output restic -r "$R" list locks --no-lock -q || fail "the repository is locked or unreadable"
     equal "snapshots" 0 "$(cli snapshot list -o json | jq length)"
     equal "workers and their mounts" "" "$(pgrep -f 'gd2-backup[s]/')"
 }
@@ -43,7 +43,7 @@ test_mistakes() {
     umount /usr/bin/restic
     prints "is on volume $V" target "$M/repository"
     refused "is on the volume being backed up" backup
-    prints "glustercli backup unschedule $V" cli doctor
+    exits 1 "glustercli backup unschedule $V" cli doctor
     refused "there is no successful backup" drill
     refused "password is wrong" cli backup target set "$V" --credentials <(echo RESTIC_PASSWORD=other)
     refused "same repository" cli backup target add twin "$M/repository" --credentials "$CREDENTIALS"
@@ -99,7 +99,7 @@ test_unreadable() {
     must backup schedule "$V" --target "$V" --every 1d --at 00:00 --keep-last 1 --drill-every never
     must backup prune "$V"
     equal "completeness" "true false" "$(cli backup list "$V" -o json | jq '.[].complete' | xargs)"
-    prints "using backup $(cli backup list "$V" -o name | head -n 1)" cli backup restore "$V" "$V" --dry-run
+    exits 3 "using backup $(cli backup list "$V" -o name | head -n 1)" cli backup restore "$V" "$V" --dry-run
     must backup unschedule "$V" --target "$V"
 }
 
@@ -213,7 +213,7 @@ test_store() {
     eventually 30 prints '^gd2_backup_age_seconds{operation="drill",target="store"}' metrics
     umount "$B/disk"
     refused "has no repository" cli backup create --store --yes
-    prints "backup of the store [(]target store[)] failed" cli doctor
+    exits 1 "backup of the store [(]target store[)] failed" cli doctor
 }
 
 sshd_start() {
@@ -246,7 +246,7 @@ test_sftp() {
 }
 
 test_s3() {
-    [ -n "$WEED" ] || { say "skipped: set WEED"; return; }
+    [ -n "$WEED" ] || skip "needs WEED"
     volume; s3_start 127.0.0.1; R=s3:http://127.0.0.1:8333/backups
     refused "rejected the credentials" cli backup target add "$V" $R --credentials <(sed 's/access-key$/wrong/' "$CREDENTIALS")
     refused "unreachable" cli backup target add "$V" s3:http://127.0.0.1:8334/backups --credentials "$CREDENTIALS"
@@ -265,7 +265,7 @@ test_s3() {
 }
 
 test_tls() {
-    [ -n "$WEED" ] || { say "skipped: set WEED"; return; }
+    [ -n "$WEED" ] || skip "needs WEED"
     local name url=s3:https://127.0.0.1:8443/encrypted
     for name in server other; do
         openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "/CN=$name" \
@@ -304,7 +304,7 @@ test_secrets() {
         omits "$SECRETS" cli $command -o json
     done
     must support-bundle "$B/bundle.tar.gz"
-    ! tar -xOf "$B/bundle.tar.gz" | grep -a "$SECRETS" || fail "a secret is in the support bundle"
+    no_match "$SECRETS" tar -xOf "$B/bundle.tar.gz" || fail "a secret is in the support bundle"
     ! grep -rsa "$SECRETS" "$RUN"/*.log /var/log/glusterfs /run/gluster /var/lib/gd2/{brickd,rest,pmap} || fail "a secret is in a file"
 }
 

@@ -48,7 +48,7 @@ say "a schedule backs up, drills and prunes"
 must backup schedule gv0 --every 1d --keep-last 1
 is_pruned() { cli task run backups && cli job list -o json | jq -e 'any(.operation == "backup-prune" and .state == "done")'; }
 wait_for 40 prune is_pruned || fail "no prune: $(cli job list)"
-prints "backup of gv0 to disk: last success: .* ago; last test restore: .* ago" cli status
+exits '[01]' "backup of gv0 to disk: last success: .* ago; last test restore: .* ago" cli status
 equal "the backups" "$(cli backup status -o json | jq -r '.[0]."last-good".text' | cut -d ' ' -f 2) true true" \
     "$(cli backup list disk -o json | jq -r '.[] | "\(.id) \(.complete) \(."from-snapshot")"')"
 

@@ -29,8 +29,8 @@ done
 wait_for 20 finding reported || fail "doctor has no finding: $(cli_on 1 doctor)"
 # h2 starts from its cached view, which has the record.
 on 2 node_kill gd2-store
-online() { cli_on "$1" peer list -o json | jq -e 'map(select(.online)) | length == 3' | grep true; }
-for i in 1 2; do wait_for 60 peers online $i || fail "h$i: $(cli_on $i peer list)"; done
+sees_all_peers() { cli_on "$1" peer list -o json | jq -e 'map(select(.online)) | length == 3' | grep true; }
+for i in 1 2; do wait_for 60 peers sees_all_peers $i || fail "h$i: $(cli_on $i peer list)"; done
 
 say "h3 corrects its record when it restarts"
 on 3 node_kill gd2-store

@@ -36,7 +36,7 @@ on 2 sh -c 'printf X | dd of=/run/bricks/a/d/f conv=notrunc status=none' || fail
 cli_on 3 volume bitrot gv0 scrub pause || fail pause
 paused() { status | grep -x 'State of scrub: Paused (Idle)'; }
 wait_for 20 pause paused || { status; fail "not paused"; }
-cli_on 3 volume bitrot gv0 scrub ondemand && fail "a paused scrubber is started"
+exits 6 paused cli_on 3 volume bitrot gv0 scrub ondemand
 cli_on 3 volume bitrot gv0 scrub resume || fail resume
 scrub() { cli_on 3 volume bitrot gv0 scrub ondemand; }
 wait_for 30 scrub scrub || { scrub; fail "scrub ondemand"; }

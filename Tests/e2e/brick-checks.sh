@@ -60,7 +60,7 @@ test_question_without_rest() {
     answer_no "$BIN/glustercli" volume delete "$V" >"$B/output"
     node_release gd2-rest; settle
     omits "will be kept" cat "$B/output"
-    prints trash answer_no "$BIN/glustercli" volume delete "$V"
+    exits 2 trash answer_no "$BIN/glustercli" volume delete "$V"
 }
 
 test_help_of_removal() {
@@ -160,11 +160,10 @@ test_advice_after_disk_change() {
     kill -STOP "$pid"
     disk ext4 100M "$B/new"; mount --bind "$B/new" "$B/disk"
     kill -9 "$pid"
-    eventually 30 prints "reset-brick $V" cli doctor
+    eventually 30 exits 1 "reset-brick $V" cli doctor
     advice=$(cli doctor -o json | grep -om 1 "volume reset-brick $V [^ ]* commit\( --[a-z-]*\)*") || fail "$(cli doctor)"
     must $advice
-    is_online() { ! cli doctor | grep "BRICK_OFFLINE.*$V"; }
-    eventually 30 is_online
+    eventually 30 no_finding "BRICK_OFFLINE $V"
     eventually 60 intact "$B/disk/c/d"
 }
 

@@ -13,10 +13,10 @@ says() {
 }
 changes() { cli volume set gv0 user.n "$RANDOM" --timeout 5; }
 reads() { cli volume list -o name | grep -qx gv0; }
-online() { cli volume status gv0 -o json | jq -e 'length > 0 and all(.[]; .online and (.stale | not))'; }
+freshly_online() { cli volume status gv0 -o json | jq -e 'length > 0 and all(.[]; .online and (.stale | not))'; }
 well() { # WHAT
     wait_for 40 changes changes || { cli volume set gv0 user.n 1; tail -n 5 "$RUN"/*.log; fail "$1: no changes"; }
-    wait_for 40 online online || { cli volume status gv0; tail -n 5 "$RUN"/*.log; fail "$1: not online"; }
+    wait_for 40 online freshly_online || { cli volume status gv0; tail -n 5 "$RUN"/*.log; fail "$1: not online"; }
     echo "$1" >/run/mnt/f && [ "$(cat /run/mnt/f)" = "$1" ] || fail "$1: the mount"
     fresh() { umount /run/new 2>/dev/null; mkdir -p /run/new && mount -t glusterfs 127.0.0.1:/gv0 /run/new && [ "$(cat /run/new/f)" = "$1" ]; }
     wait_for 40 mount fresh "$1" || { tail -n 5 "$RUN"/*.log; fail "$1: no new mount"; }
@@ -67,7 +67,7 @@ missing_glusterfsd() {
     wait_for 20 changes changes && echo x >/run/mnt/g || fail "others do not go on without glusterfsd"
     uncover /usr/sbin/glusterfsd
     # Retry manually, as an operator would after a failed start.
-    wait_for 3 online online || cli volume start gv0 force || fail "start force"
+    wait_for 3 online freshly_online || cli volume start gv0 force || fail "start force"
     well "glusterfsd missing"
 }
 

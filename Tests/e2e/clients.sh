@@ -27,16 +27,16 @@ on 2 umount /run/mnt
 mounts() { # ALLOW yes|no: checks whether a mount from h2's address succeeds
     cli_on 1 volume set gv0 auth.allow "$1" >/dev/null || fail "auth.allow $1"
     allowed() { on 1 cat /proc/self/mounts >/dev/null; on 2 sh -c 'mount -t glusterfs h1:/gv0 /run/mnt && umount /run/mnt'; }
-    refused() { on 2 sh -c ': >/var/log/glusterfs/run-mnt.log'; ! allowed && on 2 grep -q "Authentication failed" /var/log/glusterfs/run-mnt.log; }
-    if [ "$2" = yes ]; then wait_for 30 "a mount with $1" allowed; else wait_for 30 "a refusal with $1" refused; fi
+    is_denied() { on 2 sh -c ': >/var/log/glusterfs/run-mnt.log'; ! allowed && on 2 grep -q "Authentication failed" /var/log/glusterfs/run-mnt.log; }
+    if [ "$2" = yes ]; then wait_for 30 "a mount with $1" allowed; else wait_for 30 "a refusal with $1" is_denied; fi
 }
 for case in 10.9.0.2/32:yes 10.9.0.1/32:no 10.9.0.2/31:yes 10.9.16.0/20:no 10.9.0.0/20:yes; do
     mounts "${case%:*}" "${case#*:}" || fail "auth.allow ${case%:*}: not $case"
 done
-cli_on 1 volume set gv0 auth.allow 10.9.0.1-10.9.0.2 && fail "a range"
+exits 2 auth.allow cli_on 1 volume set gv0 auth.allow 10.9.0.1-10.9.0.2
 
 say "old scripts"
-on 1 sh -c "echo n | '$BIN/glustercli' volume stop gv0" 2>/dev/null && fail "stopped in spite of a no"
+exits 2 "nothing was changed" on 1 sh -c "echo n | '$BIN/glustercli' volume stop gv0"
 on 1 sh -c "'$BIN/glustercli' volume stop gv0 </dev/null" 2>"$E2E_DISK/out" && fail "stopped unasked"
 grep -q "Add --yes" "$E2E_DISK/out" || fail "no way out: $(cat "$E2E_DISK/out")"
 on 1 sh -c "echo y | '$BIN/glustercli' volume stop gv0" || fail "a piped answer is none"

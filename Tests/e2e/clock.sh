@@ -22,7 +22,6 @@ clock_1970
 mkdir -p /run/bricks/b{1,2,3} /run/mnt
 changes() { cli volume set gv0 user.n "$RANDOM" --timeout 10; }
 reads() { cli volume list -o name | grep -qx gv0; }
-online() { cli volume status gv0 -o json | jq -e 'length > 0 and all(.[]; .online)'; }
 served() { # WHAT: checks I/O and new mounts; a mount that lost its bricks reconnects within seconds
     written() { echo "$1" >/run/mnt/f && [ "$(cat /run/mnt/f)" = "$1" ]; }
     wait_for 40 mount written "$1" || fail "$1: the mount"
@@ -36,7 +35,7 @@ served() { # WHAT: checks I/O and new mounts; a mount that lost its bricks recon
 }
 well() { # WHAT
     wait_for "${2:-60}" changes changes || { tail -n 15 "$RUN"/*.log; fail "$1: $(changes 2>&1)"; }
-    wait_for 60 online online || { cli volume status gv0; fail "$1: not online"; }
+    wait_for 60 online online gv0 || { cli volume status gv0; fail "$1: not online"; }
     served "$1"
     say "$1: well"
 }

@@ -9,7 +9,7 @@ printf 'etcd-endpoints = ["http://10.9.0.100:2379"]\netcd-insecure = true\n' >/e
 # Stands in for the cluster's DNS.
 echo "127.0.0.1 localhost" >/run/hosts
 mount --bind /run/hosts /etc/hosts
-trap '[ $? = 0 ] || tail -n 12 "$E2E_DISK"/h?/log' EXIT
+at_exit '[ $? = 0 ] || tail -n 12 "$E2E_DISK"/h?/log'
 
 start() { # NODE ADDRESS: only the state and bricks persist across restarts
     local disk=$E2E_DISK/h$1 hosts

@@ -22,7 +22,7 @@ logged() { since "$1" "$2" | grep -q -- "$3"; }
 listens() { on "$1" bash -c '</dev/tcp/127.0.0.1/24008' 2>/dev/null; }
 hold_all() { local n; on "$1" bash -c "for n in $PROGRAMS; do touch $RUN/\$n.hold; done"; for n in $PROGRAMS; do on "$1" node_hold $n; done; }
 release_all() { local n; for n in $PROGRAMS; do on "$1" node_release $n; done; }
-refused() { # NODE ADDRESS: the node reports where its identity is in use, and does not act under that identity
+is_locked_out() { # NODE ADDRESS: the node reports where its identity is in use, and does not act under that identity
     wait_for 60 refused logged "$1" gd2-store "which is running at $2" || { since "$1" gd2-store; fail "h$1 is not refused"; }
     since "$1" gd2-store | grep -m 1 "which is running at $2"
     local out
@@ -49,7 +49,7 @@ on 2 tar -C /var/lib/gd2 -cf - . >"$E2E_DISK/copy.tar" 2>/dev/null
 cp -a "$E2E_DISK/h2/bricks/." "$E2E_DISK/h4/bricks/"
 on 4 bash -c "rm -rf /var/lib/gd2/* && tar -C /var/lib/gd2 -xf $E2E_DISK/copy.tar && hostname h2" || fail "no copy"
 mark 4; mark 2; release_all 4
-refused 4 10.9.0.2:24008
+is_locked_out 4 10.9.0.2:24008
 [ -z "$(on 4 brick_pids)" ] || fail "bricks of h2 run on its copy: $(on 4 brick_pids)"
 wait_for 20 "no bricks" logged 4 gd2-brickd "refusing to start bricks" || fail "gd2-brickd does not say why it starts none: $(since 4 gd2-brickd)"
 wait_for 20 "a copy" logged 2 gd2-store "peer ID is in use on two machines" || fail "h2 does not say that there is a copy of it"
@@ -66,7 +66,7 @@ hold_all 2
 on 4 node_kill gd2-store
 wait_for 120 moved is '[true,"10.9.0.4:24008"]' addresses || { cli_on 1 peer status; since 4 gd2-store; fail "the copy does not take the place of h2: $(addresses)"; }
 # The clone must not reuse its Raft state, because the original has voted since the copy was taken.
-anew() { healthy 3 && [ "$(member_of)" != "$1" ]; }
+anew() { healthy 3 && differ "$(member_of)" "$1"; }
 wait_for 120 voters anew "$first" || { cli_on 1 cluster members; on 4 cat $STATE/place.json $STATE/member.json; since 4 gd2-store; since 4 gd2-etcd | tail; fail "its etcd does not run as a new member"; }
 second=$(member_of)
 wait_for 20 etcd on 4 pgrep -x etcd || fail "no etcd on the copy"
@@ -76,7 +76,7 @@ wait_for 60 bricks bricks || fail "its bricks are not started"
 
 say "the first h2 comes back"
 mark 2; release_all 2
-refused 2 10.9.0.4:24008
+is_locked_out 2 10.9.0.4:24008
 wait_for 10 h2 is '[true,"10.9.0.4:24008"]' addresses || fail "h2 is somewhere else: $(addresses)"
 wait_for 20 "a change" serves 3 || fail "the cluster takes no change"
 

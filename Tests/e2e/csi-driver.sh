@@ -18,7 +18,7 @@ exercise() { # NAME MIB PARAMETERS
     say "$name: create and share"
     first=$(create "$name" "$size" "$parameters, \"uid\": \"1000\"") || fail "cannot create $name"
     [ "$(create "$name" "$size" "$parameters, \"uid\": \"1000\"")" = "$first" ] || fail "a repeated request creates another claim"
-    refused ALREADY_EXISTS CreateVolume "$(claim "$name" $((size * 2)) "$parameters")"
+    csi_fails ALREADY_EXISTS CreateVolume "$(claim "$name" $((size * 2)) "$parameters")"
     publish "$first" a; publish "$first" a; publish "$first" b '"readonly": true'
     [ -z "$(ls -A /run/pods/a)" ] || fail "a new claim has $(ls -A /run/pods/a)"
     as_pod sh -ec 'cd /run/pods/a; mkdir dir; head -c 300000 /dev/urandom >dir/file; ln dir/file hard; ln -s /etc link
@@ -49,7 +49,7 @@ exercise() { # NAME MIB PARAMETERS
     say "$name: a stale handle reaches nothing"
     again=$(create "$name" "$size" "$parameters") || fail "the name is not free"
     publish "$again" b; echo mine >/run/pods/b/file
-    refused NOT_FOUND NodePublishVolume "$(publication "$first" c)"
+    csi_fails NOT_FOUND NodePublishVolume "$(publication "$first" c)"
     delete "$first"
     grep -q mine /run/pods/b/file && [ ! -e /run/pods/c ] && contents a | diff /run/before - || fail "another claim was touched"
     unpublish "$again" b; unpublish "$clone" a; delete "$again"; delete "$clone"
@@ -66,7 +66,7 @@ echo one >&7 && sync /run/pods/a/file || fail "the mount ended with the plugin"
 exec 7>&-
 node_release gd2-csi; csi_ready
 publish k8s-pool/claims whole '"volume_context": {"servers": "127.0.0.1"}'
-refused UNAVAILABLE DeleteVolume "{\"volume_id\": \"$handle\"}"
+csi_fails UNAVAILABLE DeleteVolume "{\"volume_id\": \"$handle\"}"
 unpublish k8s-pool whole
 node_release gd2-rest; node_release gd2-etcd
 
@@ -90,7 +90,7 @@ node_hold gd2-csi
 group=$(findmnt -rn -t cgroup2 -o TARGET | head -n 1)$(sed -n 's/^0:://p' /proc/self/cgroup)/gd2-csi-test.${E2E_DISK##*.}
 mkdir "$group" || fail "cannot create a cgroup"
 end_group() { echo 1 >"$group/cgroup.kill" && wait_for 10 cgroup rmdir "$group"; }
-trap '[ ! -d "$group" ] || end_group' EXIT
+at_exit '[ ! -d "$group" ] || end_group'
 sh -c 'echo $$ >"$0/cgroup.procs" && exec "$@"' "$group" "$BIN/gd2-csi" --set socket=/run/csi.sock --set services=node \
     --set state-directory=/run/csi --set servers=localhost 2>/dev/null &
 csi_ready

@@ -48,7 +48,7 @@ cli volume start gv0 2>/run/said && fail "started without its mark"
 failed() { cli volume status gv0 | grep -q "has no volume ID"; }
 wait_for 20 "the failure" failed || fail "$(cli volume status gv0)"
 cli volume stop gv0 --yes || fail "stop again"
-failed && fail "a stopped volume shows why it had failed: $(cli volume status gv0)"
+no_match "has no volume ID" cli volume status gv0 || fail "a stopped volume shows why it had failed: $(cli volume status gv0)"
 setfattr -n trusted.glusterfs.volume-id -v "0x${id//-/}" /run/bricks/a || fail "no mark again"
 cli volume start gv0 || fail "a repaired volume is said not to start"
 

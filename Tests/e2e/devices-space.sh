@@ -35,6 +35,6 @@ case_offline() {
 failed=
 for name in ${CASES:-limit copies offline}; do
     say "case $name"
-    ("case_$name") || failed+=" $name"
+    isolated "case_$name" || failed+=" $name"
 done
 [ -z "$failed" ] || fail "cases:$failed"

@@ -30,23 +30,19 @@ docker() { /usr/bin/docker --host unix:///run/docker.sock "$@"; }
 podman() { command podman --storage-driver vfs "$@"; }
 in_docker() { docker run --rm --network host -v "$1:/d" box sh -ec "$2"; }
 in_podman() { podman run --rm --cgroups disabled --network host -v "$1:/d" localhost/box sh -ec "$2"; }
-rejected() { # PATTERN COMMAND...
-    local output
-    ! output=$("${@:2}" 2>&1) && grep -q "$1" <<<"$output" || fail "${*:2} does not fail with \"$1\": $output"
-}
 wait_for 60 dockerd docker info || fail "dockerd does not start: $(tail "$RUN/dockerd.log")"
 Tests/harness/box /run/box.tar && docker import /run/box.tar box >/dev/null && podman import -q /run/box.tar localhost/box >/dev/null ||
     fail "no image"
 
 say "create and share"
-rejected 'invalid size "10"' docker volume create -d gd2 -o size=10 whole
+exits '@(1|12[567])' 'invalid size "10"' docker volume create -d gd2 -o size=10 whole
 docker volume create -d gd2 -o size=400M whole && docker volume create -d gd2 -o Size=10m -o pool=pool my.small || fail create
 [ "$(docker volume inspect -f '{{.Scope}}' whole)" = global ] || fail "the scope is not global"
 for name in whole my.small; do
     in_docker $name "[ -z \"\$(ls -A /d)\" ]; echo $name >/d/file" || fail "Docker cannot write to $name"
     podman volume create --driver gd2 $name && in_podman $name "grep -x $name /d/file" || fail "Podman cannot read $name"
 done
-rejected 'quota exceeded' in_podman my.small 'dd if=/dev/zero of=/d/big bs=1M count=40 conv=fsync'
+exits '@(1|12[567])' 'quota exceeded' in_podman my.small 'dd if=/dev/zero of=/d/big bs=1M count=40 conv=fsync'
 
 say "the plugin is killed while a container writes"
 docker run -d --name writer --network host -v whole:/d box sh -ec 'while [ ! -e /d/stop ]; do echo x >>/d/log; sleep 0.1; done' ||
@@ -54,7 +50,7 @@ docker run -d --name writer --network host -v whole:/d box sh -ec 'while [ ! -e 
 node_hold gd2-docker; node_release gd2-docker
 wait_for 30 plugin listens /run/docker/plugins/gd2.sock || fail "the plugin does not return"
 docker cp writer:/d/file /run/copy && in_docker whole true || fail "no second mount"
-rejected "in use on $(hostname)" podman volume rm whole
+exits '@(1|12[567])' "in use on $(hostname)" podman volume rm whole
 in_podman whole 'touch /d/stop' && [ "$(docker wait writer)" = 0 ] || fail "the writer failed: $(docker logs writer)"
 docker rm writer
 
@@ -66,13 +62,13 @@ settle
 
 say "an unavailable volume is not replaced with an empty directory"
 cli volume stop docker-whole --yes || fail stop
-rejected 'cannot mount gd2 volume whole' in_docker whole true
-rejected 'cannot mount gd2 volume whole' in_podman whole true
+exits '@(1|12[567])' 'cannot mount gd2 volume whole' in_docker whole true
+exits '@(1|12[567])' 'cannot mount gd2 volume whole' in_podman whole true
 
 say "removal"
 docker volume create -d gd2 -o volume=pool old && in_docker old 'echo old >/d/kept' || fail "no existing volume"
 docker volume rm whole old && podman volume rm my.small || fail "cannot remove"
-[ -z "$(docker volume ls -q)" ] || fail "Docker still has $(docker volume ls -q)"
+no_output docker volume ls -q || fail "Docker still has $(docker volume ls -q)"
 [ "$(cli volume list -o json | jq -r '.[].name')" = pool ] && grep -q old /run/bricks/pool/kept || fail "volumes: $(cli volume list)"
 left=$(find /run/bricks/pool/claims /run/{gd2-docker,other}/volumes -mindepth 1)
 [ -z "$left" ] || fail "left: $left"

@@ -32,10 +32,10 @@ wait_for 30 "the end" seen volume.deleted || fail "$(names)"
 say "the list, the same on each node"
 cli_on 3 events
 listed() { cli_on "$1" events -o json | jq -r '.[].id'; }
-same() { [ "$(listed 1)" = "$(listed 2)" ] && [ "$(listed 1)" = "$(listed 3)" ]; }
+same() { alike "$(listed 1)" "$(listed 2)" && alike "$(listed 1)" "$(listed 3)"; }
 wait_for 20 "the same lists" same || fail "the lists differ"
 first=$(jq -r .id /run/stream | head -1)
-complete() { [ "$(jq -r .id /run/stream | tail -n +2)" = "$(cli_on 1 events --after "$first" -o json | jq -r '.[].id')" ]; }
+complete() { alike "$(jq -r .id /run/stream | tail -n +2)" "$(cli_on 1 events --after "$first" -o json | jq -r '.[].id')"; }
 wait_for 20 "the same stream" complete || fail "the stream differs from the list: $(names)"
 cli_on 1 events -o name | grep -cx peer.added | grep -qx 2 || fail "two peers were added: $(cli_on 1 events -o name)"
 kill $follower

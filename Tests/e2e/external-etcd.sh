@@ -79,7 +79,7 @@ fresh() { cli_on 1 volume list 2>"$E2E_DISK/err" >/dev/null && [ ! -s "$E2E_DISK
 wait_for 40 "a current view" fresh || fail "what others write makes the view old: $(cat "$E2E_DISK/err")"
 
 say "refusals"
-refused() { # WHAT PATTERN COMMAND...
+eventually_refused() { # WHAT PATTERN COMMAND...
     local what=$1 pattern=$2 got; shift 2
     is_refused() { "$@" >"$E2E_DISK/out" 2>"$E2E_DISK/err"; got=$?; [ $got = 0 ] || grep -q "$pattern" "$E2E_DISK/err"; }
     wait_for 20 refusal is_refused "$@"
@@ -87,9 +87,9 @@ refused() { # WHAT PATTERN COMMAND...
     cat "$E2E_DISK/err"
     grep -q "$pattern" "$E2E_DISK/err" || fail "$what: no clear refusal"
 }
-refused recover "the cluster uses an external etcd (https://10.9.0.100:2401" cli_on 1 cluster recover --yes
-refused "snapshot save" "contact the etcd administrator" cli_on 1 cluster snapshot save
-refused "snapshot restore" "the cluster uses an external etcd" cli_on 1 cluster snapshot restore 1-1-1.db --yes
+eventually_refused recover "the cluster uses an external etcd (https://10.9.0.100:2401" cli_on 1 cluster recover --yes
+eventually_refused "snapshot save" "contact the etcd administrator" cli_on 1 cluster snapshot save
+eventually_refused "snapshot restore" "the cluster uses an external etcd" cli_on 1 cluster snapshot restore 1-1-1.db --yes
 
 say "fail-over"
 etcd_stop 1
@@ -136,7 +136,7 @@ for n in 2 3; do
     wait_for 40 "h$n" adds $n || { adds $n; fail "peer add h$n"; }
     wait_for 60 "h$n" joined $n $n || { cli_on $n peer list; fail "h$n does not see $n peers"; }
 done
-refused "an exchange of authorities" "the cluster uses an external etcd, and CA rotation is supported only" cli_on 1 cluster authority exchange
+eventually_refused "an exchange of authorities" "the cluster uses an external etcd, and CA rotation is supported only" cli_on 1 cluster authority exchange
 cli_on 1 peer status
 two() { x get --print-value-only "$(key cluster/members)" | jq -e '.members | length == 2'; }
 key() { echo "/gluster/$(on 1 jq -r .cluster /var/lib/gd2/store/identity.json)/$1"; }
@@ -169,7 +169,7 @@ one() { x get --print-value-only "$(key cluster/members)" | jq -e '.members | le
 wait_for 60 "one in cluster/members" one || { x get "$(key cluster/members)"; fail "h1 is still said to speak to etcd"; }
 wait_for 40 "a change through h2" again || { again; fail "no change through h2"; }
 on 1 pgrep -x etcd && fail "h1 runs an etcd again"
-refused "removing the only one" "only node that connects to the external etcd" cli_on 1 peer remove h2 --yes
+eventually_refused "removing the only one" "only node that connects to the external etcd" cli_on 1 peer remove h2 --yes
 on 1 bash -c "$(declare -f settings); pki=$pki; settings good >/etc/gd2/gd2-store.toml; . Tests/e2e/node.sh; node_kill gd2-store"
 wait_for 60 "two in cluster/members" two || { x get "$(key cluster/members)"; fail "h1 does not speak to etcd again"; }
 
@@ -235,7 +235,7 @@ store_on_1
 another() { stopped && grep -q "the external etcd (ID .*) has no data for gd2 cluster" "$E2E_DISK/err"; }
 wait_for 40 "another etcd" another || fail "no clear error for another etcd: $(cat "$E2E_DISK/err")"
 cat "$E2E_DISK/err"
-[ -z "$(etcdctl --endpoints http://10.9.0.100:2410 get --prefix / --keys-only)" ] || fail "something was written into another etcd"
+no_output etcdctl --endpoints http://10.9.0.100:2410 get --prefix / --keys-only || fail "something was written into another etcd"
 [ "$(on 1 bash -c '. Tests/e2e/node.sh; brick_pids | wc -l')" -ge 1 ] || fail "the brick was stopped"
 on 1 bash -c "$(declare -f settings); pki=$pki; settings good >/etc/gd2/gd2-store.toml"
 store_on_1

@@ -66,7 +66,7 @@ boots 3
 settle
 new_everywhere() { for i in 1 2 3 4 5; do gives $i 2 && ! gives $i 4 || return 1; done; }
 wait_for 60 volfiles new_everywhere || { for i in 1 2 3 4 5; do say "h$i: $(spec $i | grep remote-host | tr '\n' ' ')"; done; fail "not all give the new topology"; }
-lifted() { ! cli_on 1 peer status | grep -q ": fenced because"; }
+lifted() { no_match ": fenced because" cli_on 1 peer status; }
 wait_for 30 lift lifted || fail "fences are not lifted"
 ended() { ! brick_runs 4 && ! on 4 getfattr -n trusted.glusterfs.volume-id $B/a 2>/dev/null; }
 wait_for 30 end ended || fail "h4 has not ended its old brick"

@@ -5,12 +5,6 @@ node_start
 B=/run/bricks H=localhost:/run/bricks
 mkdir -p /run/mnt $B/pool
 must() { cli "$@" || fail "$*"; }
-refused() { # PATTERN ARGS...
-    local words=$1 said; shift
-    said=$(cli "$@" 2>&1 </dev/null) && fail "accepted: $*"
-    grep -q -- "$words" <<<"$said" || fail "$*: $said"
-    say "refused: $said"
-}
 mounted() { mount -t glusterfs "127.0.0.1:/$1" /run/mnt || fail "mount of $1"; }
 fill() { mounted "$1"; mkdir /run/mnt/d && for f in $(seq 20); do echo "$f" >/run/mnt/d/$f || fail write; done; umount /run/mnt; }
 intact() { mounted "$1"; [ "$(cat /run/mnt/d/* | sort -n | xargs)" = "$(seq 20 | xargs)" ] || fail "$1 has lost files"; umount /run/mnt; }
@@ -50,9 +44,9 @@ cli doctor | grep "not part of any volume: .*/grown-2" || fail "$(cli doctor)"
 say "outdated volumes do not run, and cannot be changed"
 is_held() { ! pgrep -f -- "--brick-name $B/grown " && cli volume status grown | grep "volume attach grown"; }
 wait_for 30 "the stop" is_held || fail "$(cli volume status grown)"
-refused "volume attach grown" volume add-brick grown $H/grown-3 force --create-brick-dir
-refused "volume attach grown" volume start grown force
-refused "volume attach sized" device remove "$node" $B/pool --yes
+refused "volume attach grown" cli volume add-brick grown $H/grown-3 force --create-brick-dir
+refused "volume attach grown" cli volume start grown force
+refused "volume attach sized" cli device remove "$node" $B/pool --yes
 fill same
 
 say "they come back with all files"
@@ -61,8 +55,8 @@ for volume in grown late sized; do
     must volume start $volume force
     intact $volume
 done
-refused "without --discard-data" volume abandon given
-refused "given-2 would no longer be part of any volume" volume abandon given --discard-data
+refused "without --discard-data" cli volume abandon given
+refused "given-2 would no longer be part of any volume" cli volume abandon given --discard-data
 must volume abandon given --discard-data --yes
 wait_for 10 doctor behind "" || fail "$(cli doctor)"
 
@@ -72,13 +66,13 @@ delete sized
 cli trash list | grep "sized .* volume deleted" || fail "$(cli trash list)"
 grep /brick- /proc/mounts && fail "a brick in the trash is mounted"
 must trash restore sized
-[ -z "$(cli trash list -o name)" ] || fail "$(cli trash list)"
+no_output cli trash list -o name || fail "$(cli trash list)"
 must volume start sized
 intact sized
 delete sized
 must trash empty sized --yes
 [ "$(images)" = 0 ] || fail "the image is left"
-refused "cannot find a restorable volume named sized" trash restore sized
+refused "cannot find a restorable volume named sized" cli trash restore sized
 end_if_short
 
 say "and expires"

@@ -10,34 +10,28 @@ cli_on 1 volume create gv0 replica 2 h{1,2}:$B/a h{1,2}:$B/b force --create-bric
 settle 3
 cli_on 3 volume create copy h3:$B/a h3:$B/b force --create-brick-dir || fail copy
 geo() { cli_on 1 geo-replication "$@"; }
-refused() { # STATUS PATTERN ARGS...
-    local status=$1 words=$2 said; shift 2
-    said=$(geo "$@" 2>&1); local got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "geo-replication $*: $got: $said"
-    say "refused: $said"
-}
-refused 2 "is not started" create gv0 h3::copy
+exits 2 "is not started" geo create gv0 h3::copy
 cli_on 1 volume start gv0 && cli_on 3 volume start copy || fail start
 on 1 mount -t glusterfs h1:/gv0 /run/mnt && on 3 mount -t glusterfs h3:/copy /run/mnt || fail mount
 on 1 bash -c 'mkdir /run/mnt/old; for f in $(seq 20); do echo $f >/run/mnt/old/$f; done' || fail write
 
 say "the other site has an sshd, and a root of its own"
 site 3
-refused 6 "then authorize it at the secondary site" create gv0 h3::copy
+exits 6 "then authorize it at the secondary site" geo create gv0 h3::copy
 geo key gv0 || fail key
 key=$(geo key gv0 -o name)
 cli_on 3 geo-replication accept copy "${key% *}x" 2>&1 | grep -q "invalid key" || fail "another key is accepted"
 for i in 1 2; do cli_on 3 geo-replication accept copy "$key" || fail accept; done
 [ "$(on 3 grep -c gsyncd /root/.ssh/authorized_keys)" = 1 ] || fail "the key is not there once"
-refused 6 "returned no information about\|does not exist" create gv0 h3::none
+exits 6 "returned no information about\|does not exist" geo create gv0 h3::none
 on 3 touch /run/mnt/report
-refused 6 'contains files ("report")' create gv0 h3::copy
+exits 6 'contains files ("report")' geo create gv0 h3::copy
 on 3 rm /run/mnt/report
 geo create gv0 h3::copy || { on 3 cat /run/sshd/log; fail create; }
-refused 6 "already geo-replicated" create gv0 h3::copy
-refused 6 "cannot stop" stop gv0 h3::copy
-refused 5 "no geo-replication session to h3::none" start gv0 h3::none
-refused 2 "unknown geo-replication option" config gv0 h3::copy gluster-command x
+exits 6 "already geo-replicated" geo create gv0 h3::copy
+exits 6 "cannot stop" geo stop gv0 h3::copy
+exits 5 "no geo-replication session to h3::none" geo start gv0 h3::none
+exits 2 "unknown geo-replication option" geo config gv0 h3::copy gluster-command x
 must_not "geo-replication to h3::copy requires this option" volume set gv0 changelog.changelog off
 must volume reset gv0 all force
 must volume set gv0 changelog.rollover-time 3
@@ -61,7 +55,7 @@ geo pause gv0 h3::copy || fail pause
 none() { [ "$(workers 1)" = 0 ]; }
 wait_for 30 none none || { on 1 pgrep -fa gsyncd; fail "a worker is left"; }
 on 1 bash -c 'cd /run/mnt; echo more >>old/5; mv old/6 new/6b; rm new/7; mkdir paused; echo x >paused/x' || fail write
-refused 6 "cannot start" start gv0 h3::copy
+exits 6 "cannot start" geo start gv0 h3::copy
 geo resume gv0 h3::copy || fail resume
 copied "after a pause"
 

@@ -27,7 +27,7 @@ for page in '' volume peer snapshot global system 'volume quota' 'volume bitrot'
 t volume sync localhost
 t volume log gv0 rotate
 t volume start gv0
-is_online() { ! gluster --xml volume status gv0 | grep '<status>0'; }
+is_online() { no_match '<status>0' gluster --xml volume status gv0; }
 wait_for 60 bricks is_online
 t volume log gv0 rotate $H:$B/nope
 t volume log gv0 rotate $H:$B/1

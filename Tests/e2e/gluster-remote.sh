@@ -11,35 +11,30 @@ remote() {
     timeout 20 setpriv --reuid 65534 --regid 65534 --clear-groups \
         /usr/sbin/gluster --mode=script --log-file=/dev/null --remote-host=127.0.0.1 "$@" 2>&1
 }
-prints() { # PATTERN COMMAND...
-    local output
-    output=$("${@:2}")
-    grep -qE -- "$1" <<<"$output" || fail "${*:2} does not print $1: $output"
-}
 
 say "by default, only a named volume"
 prints 'Number of Bricks: 1 x 3 = 3' remote volume info gv0
 prints '<name>127.0.0.1:/run/bricks/b2</name>' remote volume info gv0 --xml
-grep -q auth.allow <<<"$(remote volume info gv0)" && fail "the access list is disclosed"
-prints 'Volume nope does not exist' remote volume info nope
-prints remote-queries remote volume list
+no_match auth.allow remote volume info gv0 || fail "the access list is disclosed"
+refused 'Volume nope does not exist' remote volume info nope
+refused remote-queries remote volume list
 remote volume info --xml && fail "a refused listing succeeds"
 
 say "root on the node can read everything, but change nothing"
 prints 'auth.allow: 127' stock volume info
-prints 'read-only queries' stock volume stop gv0
+refused 'read-only queries' stock volume stop gv0
 
 say "remote-queries = all"
 node_hold gd2-pmap
 echo 'remote-queries = "all"' >/etc/gd2/gd2-pmap.toml
 node_release gd2-pmap
-online() { [ "$(remote volume status | grep -cE '^(Brick|Self-heal).* Y ')" = 4 ]; }
-wait_for 30 "three bricks and a self-heal daemon" online || fail "not online: $(remote volume status)"
+lists_processes() { [ "$(remote volume status | grep -cE '^(Brick|Self-heal).* Y ')" = 4 ]; }
+wait_for 30 "three bricks and a self-heal daemon" lists_processes || fail "not online: $(remote volume status)"
 prints '^gv0$' remote volume list
 prints '<count>1</count>' remote volume info --xml
 prints '<nodeCount>1</nodeCount>' remote volume status gv0 127.0.0.1:/run/bricks/b1 --xml
 prints 'no active volume tasks' remote volume status gv0 tasks
-prints 'detailed status is not supported' remote volume status gv0 detail
+refused 'detailed status is not supported' remote volume status gv0 detail
 prints 'Number of Peers: 0' remote peer status
 prints 'localhost.*Connected' remote pool list
 prints '^UUID: ' remote system:: uuid get

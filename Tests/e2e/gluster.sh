@@ -22,8 +22,8 @@ t volume start gv0
 x volume start gv1
 x volume start gv1
 t volume start nope
-online gv0
-online gv1
+await_bricks gv0
+await_bricks gv1
 t vol list
 x volume list
 sorted volume info
@@ -70,7 +70,7 @@ fields volume profile gv0 info
 x volume profile gv0 stop
 t volume add-brick gv1 $H:$B/5 force
 x volume add-brick gv1 $H:$B/6 force
-online gv1
+await_bricks gv1
 t volume rebalance gv1 start
 completed volume rebalance gv1 status
 t volume rebalance gv1 status
@@ -85,7 +85,7 @@ x volume status gv1
 t volume status gv1
 t volume remove-brick gv1 $H:$B/6 commit
 x volume replace-brick gv0 $H:$B/2 $H:$B/8 commit force
-online gv0
+await_bricks gv0
 t peer status
 x peer status
 t pool list
@@ -115,8 +115,8 @@ fields() { x "$@" | grep -v "fop\|<name>\|hits>\|Latency>" | sed "s/<duration>[0
 tags() { x "$@" | grep -o "<[a-zA-Z]*" | grep -vx "<client\|<bytes.*\|<opVersion" | sort -u; }
 sorted() { t "$@" | sort; }
 state() { t get-state odir /run/ file state; sort /run/state | grep "${1:-.}" | grep -v "^Base port\|^auto-delete"; }
-is_online() { ! run --xml volume status "$1" | grep "<status>0"; }
-online() { wait_for 60 "$1" is_online "$1" || echo "not online: $1"; }
+is_online() { no_match "<status>0" run --xml volume status "$1"; }
+await_bricks() { wait_for 60 "$1" is_online "$1" || echo "not online: $1"; }
 is_completed() { run --xml "$@" | grep "<statusStr>completed"; }
 completed() { wait_for 60 "$1" is_completed "$@" || echo "not completed: $*"; }
 '

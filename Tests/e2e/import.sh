@@ -20,7 +20,7 @@ check || { check; fail "something is in the way: $(found)"; }
 
 say "a brick on the way out and a copy that is another"
 on 3 sed -i s/64MB/32MB/ /var/lib/glusterd/vols/gv0/info
-check && fail "no finding"
+exits 1 COPIES_DIFFER check
 [ "$(found)" = "COPIES_DIFFER" ] || fail "$(found)"
 
 say "import"
@@ -46,10 +46,10 @@ cli_on 1 import volumes gv0 2>"$E2E_DISK/err" && fail "imported without a brick"
 grep "10.9.0.3:$b/a has no volume ID; check that its disk is mounted" "$E2E_DISK/err" || fail "$(cat "$E2E_DISK/err")"
 [ "$(marks 1)" = "$before" ] && [ -n "$before" ] || fail "h1's brick has lost its mark"
 on 3 mv $b/away $b/a
-cli_on 1 import volumes --dry-run && fail "a dry run has nothing to do"
+exits 3 gv0 cli_on 1 import volumes --dry-run
 cli_on 1 import volumes || fail import
 check
-[ "$(cli_on 1 volume info gv0 -o json | jq -r '.[0].id')" = "$(on 1 sed -n 's/^volume-id=//p' /var/lib/glusterd/vols/gv0/info)" ] ||
+alike "$(cli_on 1 volume info gv0 -o json | jq -r '.[0].id')" "$(on 1 sed -n 's/^volume-id=//p' /var/lib/glusterd/vols/gv0/info)" ||
     fail "gv0 has another id"
 goes_on() { [ "$(on 2 timeout 10 cat /run/mnt/file)" = before ] && on 2 timeout 10 sh -c 'echo after >/run/mnt/new'; }
 wait_for 60 "the old mount" goes_on || fail "the client has lost its volume"

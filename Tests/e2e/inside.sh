@@ -62,7 +62,7 @@ for v in rep ec; do
 done
 on 1 grep new "/run/bricks/rep3/d/a b" && on 1 grep old /run/bricks/rep3/d/other || fail "not just that file was healed"
 version() { on 1 getfattr --absolute-names -n trusted.ec.version -e hex "/run/bricks/$1/d/a b" | grep '='; }
-[ "$(version ec1)" = "$(version ec3)" ] || fail "the dispersed file is not healed"
+alike "$(version ec1)" "$(version ec3)" || fail "the dispersed file is not healed"
 must_not "do not have all of the data" volume reset-brick ec $B/ec1 start --yes
 must volume heal all info summary | grep "^rep  *3 of 3  *2" || fail "$(must volume heal all info summary)"
 must volume heal rep granular-entry-heal disable

@@ -10,7 +10,7 @@ state() {
         grep -v '/reported/' | grep -E '/(volumes|names|options|txns|locks|jobs|requests)/'
 }
 settled() { # no journal, lock or running job
-    [ -z "$(etcd get --prefix "$prefix/txns/" --keys-only)$(etcd get --prefix "$prefix/locks/" --keys-only)" ] &&
+    no_output etcd get --prefix "$prefix/txns/" --keys-only && no_output etcd get --prefix "$prefix/locks/" --keys-only &&
         [ "$(cli job list -o json | jq '[.[] | select(.state == "running" or .state == "undoing")] | length')" = 0 ]
 }
 dry() { # STATUS PATTERN COMMAND...: expects a dry run with this status and output that changes nothing
@@ -71,7 +71,7 @@ cli job cancel "$id" >/run/out 2>&1; [ $? = 6 ] && grep -q "has already finished
 cli job show 00000000-0000-0000-0000-000000000000 >/run/out 2>&1; [ $? = 5 ] || fail "no such job: $(cat /run/out)"
 id=$(cli volume stop gv0 --yes --async) && cli job wait "$id" || fail "stop --async"
 id=$(cli volume delete gv0 --yes --async) && cli job wait "$id" || fail "delete --async"
-cli volume info gv0 >/dev/null 2>&1 && fail "deleted, and there"
+exits 5 gv0 cli volume info gv0
 
 say "a failed job"
 touch /run/bricks/file
@@ -89,7 +89,7 @@ cli job cancel "$id" | grep -q "will be rolled back" || fail cancel
 kill -CONT "$(cat "$RUN/gd2-brickd.pid")"
 cli job wait "$id" >/run/out 2>&1; [ $? = 6 ] && grep -q "cancelled by uid 0" /run/out || fail "wait for a cancelled one: $(cat /run/out)"
 [ "$(job "$id" .state)" = cancelled ] || fail "state: $(job "$id" .)"
-cli volume info gv0 >/dev/null 2>&1 && fail "cancelled, and there"
+exits 5 gv0 cli volume info gv0
 settled || fail "not settled after a cancel"
 getfattr -d -m - /run/bricks/b1 2>/dev/null | grep -q trusted && fail "marks are left on b1"
 
@@ -171,7 +171,7 @@ wait "${pids[1]}" "${pids[2]}" "${pids[3]}"
 cat /run/code.* | grep -q 201201201 || fail "answers: $(cat /run/code.*)"
 first=$(jq -r .id /run/body)
 # gd2-rest accepts changes once its view of the store is current again.
-fresh() { [ -z "$(cli volume list 2>&1 >/dev/null)" ]; }
+fresh() { no_warning cli volume list; }
 again() { node_kill gd2-rest; sleep 0.2; node_ready && wait_for 20 fresh fresh || fail "not ready"; }
 again
 [ "$(rest http://x/v1/volumes -H 'Idempotency-Key: once' -d "$body")" = 201 ] || fail "again: $(cat /run/body)"

@@ -27,17 +27,17 @@ wait_for 20 "no token" none || { cli_on 1 peer token list; fail "the token is st
 all() { [ "$(cli_on 1 peer list -o json | jq 'map(select(.online)) | length')" = 5 ]; }
 wait_for 60 "five peers" all || { cli_on 1 peer status; fail "not five peers"; }
 [ "$(cli_on $out peer list -o json | jq length)" = 1 ] || fail "h$out is in a cluster"
-refused() { # expects status 4 and the reason
+token_is_rejected() { # expects status 4 and the reason
     cli_on "$out" ${line#glustercli } 2>"$E2E_DISK/error"; [ $? = 4 ] &&
         grep -q "rejected the join token (tried 10.9.0.1:24008, h1:24008\(, 10.9.0.[2-6]:24008, h[2-6]:24008\)*): the token has expired, reached its use limit or been revoked" "$E2E_DISK/error"
 }
-wait_for 20 refusal refused || fail "a token that is used: $(cat "$E2E_DISK/error")"
+wait_for 20 refusal token_is_rejected || fail "a token that is used: $(cat "$E2E_DISK/error")"
 # Changes may be briefly rejected while voters are being promoted.
 made() { line=$(cli_on 1 peer token create); }
 wait_for 20 "a token" made || fail "no other token"
 revoked() { none || { cli_on 1 peer token revoke "$(cli_on 1 peer token list -o name)"; false; }; }
 wait_for 20 revocation revoked || fail "revoke"
-wait_for 20 refusal refused || fail "a token that is revoked: $(cat "$E2E_DISK/error")"
+wait_for 20 refusal token_is_rejected || fail "a token that is revoked: $(cat "$E2E_DISK/error")"
 wait_for 20 "a token" made || fail "no third token"
 joined() { cli_on $out ${line#glustercli }; }
 wait_for 30 join joined || { joined; fail "h$out does not join by another token"; }

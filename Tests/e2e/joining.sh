@@ -50,16 +50,16 @@ on 4 node_release gd2-etcd
 # gd2-rest serves reads from its cache. This request goes to gd2-store, and needs its etcd.
 ready() { cli_on 4 peer pair --dry-run; [ $? = 3 ]; }
 wait_for 30 h4 ready || fail "h4 does not start"
-refused() { # WHAT COMMAND...: expects a rejection that names the clone
+clone_is_rejected() { # WHAT COMMAND...: expects a rejection that names the clone
     local what=$1; shift
     "$@" 2>"$E2E_DISK/error"; [ $? = 6 ] || fail "$what: $(cat "$E2E_DISK/error")"
     grep -q "h4 has the same peer ID as h1 ($id)" "$E2E_DISK/error" || fail "$what, another reason: $(cat "$E2E_DISK/error")"
 }
 line=$(cli_on 1 peer token create) || fail "peer token create"
-refused "a copy would join" cli_on 4 ${line#glustercli } --dry-run
-refused "a copy would be added" cli_on 1 peer add h4 --dry-run
-refused "a copy joins" cli_on 4 ${line#glustercli }
-refused "a copy is added" cli_on 1 peer add h4
+clone_is_rejected "a copy would join" cli_on 4 ${line#glustercli } --dry-run
+clone_is_rejected "a copy would be added" cli_on 1 peer add h4 --dry-run
+clone_is_rejected "a copy joins" cli_on 4 ${line#glustercli }
+clone_is_rejected "a copy is added" cli_on 1 peer add h4
 
 say "a clock that is an hour behind"
 tokens() { cli_on 1 peer token list -o json | jq -c 'map([.id, ."uses-left"])'; }

@@ -62,7 +62,7 @@ test_failure_during_device_move() {
     eventually 40 on 1 test -e /run/reached
     on 1 umount -l /sbin/mkfs.xfs
     on 3 mount -t tmpfs -o ro none "$(sed -n 's/.*3://p' <<<"$before")" || fail "cannot hide the other brick"
-    trap 'on 3 umount "$(sed -n "s/.*3://p" <<<"$before")"' EXIT
+    at_exit 'on 3 umount "$(sed -n "s/.*3://p" <<<"$before")"'
     on 1 tee /run/resume <<<''
     is_held_or_over() { ! kill -0 $pid || prints "cannot be examined" cat "$B/output"; }
     eventually 60 is_held_or_over
@@ -75,7 +75,7 @@ test_fenced_only_copy() {
     create_sized replica 2 --yes
     start; write_without 2; device 1 new
     off 3; settle 1 2
-    trap 'boots 3; settle' EXIT
+    at_exit 'boots 3; settle'
     evacuate "cannot be examined" h3 "/run/$V-old" --fence h3
     prints 3: bricks
     prints "cannot be examined" cat "$B/output"

@@ -6,12 +6,6 @@ node_start
 B=/run/bricks H=localhost:/run/bricks
 mkdir -p /run/mnt
 must() { cli "$@" || fail "$*"; }
-refused() { # PATTERN ARGS...
-    local words=$1 said; shift
-    said=$(cli "$@" 2>&1 </dev/null) && fail "accepted: $*"
-    grep -q -- "$words" <<<"$said" || fail "$*: $said"
-    say "refused: $said"
-}
 mounted() { mount -t glusterfs "127.0.0.1:/$1" /run/mnt || fail "mount of $1"; }
 write() { mkdir -p /run/mnt/d && for f in $(seq 20); do echo "$1 $f" >/run/mnt/d/$f || fail write; done; }
 intact() { # VOLUME TEXT
@@ -40,13 +34,13 @@ healed() {
 say "all bricks of a replicated set are replaced in a row"
 filled rep replica 3 $H/r{1,2,3}
 must volume replace-brick rep $H/r1 $H/n1 force --yes
-refused "n1 is new and has not finished healing" volume replace-brick rep $H/r2 $H/n2 force --yes
+refused "n1 is new and has not finished healing" cli volume replace-brick rep $H/r2 $H/n2 force --yes
 must volume replace-brick rep $H/r2 $H/n2 force --yes --discard-data
-refused "n1 is new and has not finished healing" volume replace-brick rep $H/r3 $H/n3 commit force --yes
-refused "n2 is new and has not finished healing" volume replace-brick rep $H/r3 $H/n3 force --dry-run
-refused "cannot reset" volume reset-brick rep $H/r3 start force
-refused "cannot remove" volume remove-brick rep replica 2 $H/r3 force --yes
-refused "files on .*r3 may be lost" volume replace-brick rep $H/r3 $H/n3 force --discard-data
+refused "n1 is new and has not finished healing" cli volume replace-brick rep $H/r3 $H/n3 commit force --yes
+refused "n2 is new and has not finished healing" cli volume replace-brick rep $H/r3 $H/n3 force --dry-run
+refused "cannot reset" cli volume reset-brick rep $H/r3 start force
+refused "cannot remove" cli volume remove-brick rep replica 2 $H/r3 force --yes
+refused "files on .*r3 may be lost" cli volume replace-brick rep $H/r3 $H/n3 force --discard-data
 must volume heal rep enable
 
 say "two fragments of a dispersed set are wiped in a row"
@@ -54,8 +48,8 @@ filled ec disperse 3 redundancy 1 $H/e{1,2,3}
 must volume reset-brick ec $H/e1 start
 rm -rf $B/e1
 must volume reset-brick ec $H/e1 commit --create-brick-dir --allow-root-dir
-refused "e1 is new and has not finished healing" volume reset-brick ec $H/e2 start
-refused "e1 is new and has not finished healing" volume replace-brick ec $H/e2 $H/e4 force --yes
+refused "e1 is new and has not finished healing" cli volume reset-brick ec $H/e2 start
+refused "e1 is new and has not finished healing" cli volume replace-brick ec $H/e2 $H/e4 force --yes
 cli doctor | grep "new brick .*e1 has not finished healing" || fail "doctor does not report the empty brick"
 must volume heal ec enable
 
@@ -64,13 +58,13 @@ filled two replica 2 $H/a $H/b
 must volume reset-brick two $H/b start
 mounted two; write new; umount /run/mnt
 must volume reset-brick two $H/b commit
-refused "b has missed changes to 20 entries" volume replace-brick two $H/a $H/c force --yes
-refused "b has missed changes to 20 entries" volume remove-brick two replica 1 $H/a commit
+refused "b has missed changes to 20 entries" cli volume replace-brick two $H/a $H/c force --yes
+refused "b has missed changes to 20 entries" cli volume remove-brick two replica 1 $H/a commit
 
 say "and the disk of the other is not mounted"
 mount -t tmpfs none $B/a || fail "cannot hide the brick"
-refused "a cannot be examined" volume remove-brick two replica 1 $H/a commit
-refused "a cannot be examined" volume replace-brick two $H/a $H/c force --yes
+refused "a cannot be examined" cli volume remove-brick two replica 1 $H/a commit
+refused "a cannot be examined" cli volume replace-brick two $H/a $H/c force --yes
 umount $B/a
 must volume start two force
 
@@ -84,7 +78,7 @@ must volume remove-brick two replica 1 $H/a commit
 intact rep old; intact ec old; intact two new
 
 say "a removed brick with old files is not added again"
-refused "contains files from an earlier volume" volume add-brick two $H/a --allow-root-dir
+refused "contains files from an earlier volume" cli volume add-brick two $H/a --allow-root-dir
 
 say "a brick that never had files is reset"
 must volume create bare replica 2 $H/x $H/y force --create-brick-dir --yes
@@ -94,8 +88,8 @@ must volume reset-brick bare $H/y $H/y commit force
 
 say "sharding stays on"
 must volume set bare features.shard on
-refused "truncated to its first block" volume set bare features.shard off
-refused "truncated to its first block" volume reset bare features.shard
+refused "truncated to its first block" cli volume set bare features.shard off
+refused "truncated to its first block" cli volume reset bare features.shard
 must volume reset bare all force
 cli volume info bare | grep "features.shard: on" || fail "a reset of all options turned sharding off"
 must volume reset bare features.shard --force

@@ -13,8 +13,8 @@ say "its data is lost"
 on 2 node_hold gd2-etcd
 on 2 bash -c 'rm -rf /var/lib/gd2/store/etcd*/member'
 on 2 node_release gd2-etcd
-refused() { on 2 grep -q "cannot start etcd: its data is missing" /run/gd2-node/gd2-etcd.log; }
-wait_for 20 refusal refused || fail "h2 does not say that its data is lost"
+etcd_is_held() { on 2 grep -q "cannot start etcd: its data is missing" /run/gd2-node/gd2-etcd.log; }
+wait_for 20 refusal etcd_is_held || fail "h2 does not say that its data is lost"
 retry cli_on 1 volume set gv0 performance.cache-size 64MB || fail "the others do not go on"
 voters() { [ "$(cli_on 1 cluster status -o json | jq '.quorum.voters | length')" = 3 ]; }
 other() { local now; now=$(on 2 jq -er .member /var/lib/gd2/store/member.json) && [ "$now" != "$old" ] && voters; }

@@ -5,12 +5,6 @@ export REST_FLAGS="--set convergence-seconds=40"
 cluster_start 3
 
 B=/run/bricks
-refused() { # STATUS PATTERN ARGS...
-    local status=$1 words=$2 said; shift 2
-    said=$(cli_on 1 "$@" 2>&1); local got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "$*: $got: $said"
-    say "refused: $said"
-}
 runs() { on "$1" bash -c "pgrep -f -- '[-]-brick-name $B/a '"; }
 cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir || fail create
 cli_on 1 volume start gv0 || fail start
@@ -34,8 +28,8 @@ cli_on 1 node maintenance enter h3 --dry-run | grep -q "brick h3:$B/a of volume 
 runs 3 >/dev/null || fail "the check stopped it"
 cli_on 1 node maintenance enter h3 || fail enter
 runs 3 && fail "the brick runs on"
-refused 6 "already in maintenance" node maintenance enter H3
-refused 6 "would have 1 brick online, but writes require 2" node maintenance enter h2
+exits 6 "already in maintenance" cli_on 1 node maintenance enter H3
+exits 6 "would have 1 brick online, but writes require 2" cli_on 1 node maintenance enter h2
 on 1 bash -c 'echo two >>/run/mnt/f' || fail "clients cannot write"
 cli_on 1 volume status gv0 | grep -q "h3 is in maintenance" || { cli_on 1 volume status gv0; fail "status does not tell"; }
 off 3

@@ -112,7 +112,7 @@ test_snapshot_during_rebalance() {
     eventually 20 pgrep -f "rebalance-$V.log"
     pid=$(pgrep -f "rebalance-$V.log")
     kill -STOP $pid
-    trap 'kill -CONT $pid' EXIT
+    at_exit 'kill -CONT $pid'
     refused rebalance cli snapshot create "$V" "$V"
 }
 

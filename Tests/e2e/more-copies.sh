@@ -5,14 +5,7 @@ export REST_FLAGS="--set convergence-seconds=40"
 cluster_start 3
 
 B=/run/bricks
-refused() { # STATUS PATTERN ARGS...
-    local status=$1 words=$2 said; shift 2
-    said=$(cli_on 1 volume add-brick "$@" 2>&1); local got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "add-brick $*: $got: $said"
-    say "refused: $said"
-}
 add() { cli_on 1 volume add-brick "$@" force --create-brick-dir || { on 2 bash -c 'tail -n 30 /var/log/glusterfs/*replace-brick* | cut -c1-200'; fail "add-brick $*"; }; }
-online() { cli_on 1 volume status "$1" -o json | jq -e 'all(.[]; .online)'; }
 sums() { on "$1" bash -c "cd '$2' && find . -path ./.glusterfs -prune -o -type f ! -name now -print0 | sort -z | xargs -0 -r sha256sum"; }
 names() { on "$1" bash -c "cd '$2' && find . -path ./.glusterfs -prune -o -print | sort"; }
 same() { local one; one=$($1 "$2" "$3"); [ -n "$one" ] && [ "$one" = "$($1 "$4" "$5")" ]; }
@@ -82,7 +75,7 @@ add idle replica 2 h2:$B/i
 must volume start idle
 on 1 bash -c 'mkdir /run/idle && mount -t glusterfs h1:/idle /run/idle && echo kept >/run/idle/f && umount /run/idle' || fail write
 must volume stop idle --yes
-refused 6 "while the volume is stopped" idle replica 3 h3:$B/i
+exits 6 "while the volume is stopped" cli_on 1 volume add-brick idle replica 3 h3:$B/i
 add idle replica 3 h3:$B/i
 must_not "is new and has not finished healing" volume remove-brick idle replica 1 h1:$B/i h2:$B/i force --yes
 must volume start idle

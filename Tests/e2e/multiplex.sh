@@ -21,7 +21,7 @@ say "on"
 before=$(pid plain)
 must volume set all cluster.brick-multiplex on </dev/null 2>&1 | grep "restart-bricks plain" || fail "the volume without copies is not named"
 must cluster restarts | grep "^plain  *h1:$B/plain " || fail "the brick is not shown by its node's name"
-must volume restart-bricks plain --dry-run | grep "h1:$B/plain would be restarted" || fail "the dry run does not name the node"
+exits 3 "h1:$B/plain would be restarted" cli_on 1 volume restart-bricks plain --dry-run
 cli_on 1 volume restart-bricks rep --yes && fail "all copies were restarted at once"
 wait_for 60 "the first restarts" on 1 grep "restarting brick" "$RUN/gd2-rest.log" || fail "nothing restarts"
 on 1 node_kill gd2-rest; on 1 node_kill gd2-brickd

@@ -15,7 +15,7 @@ cli_on 1 network create back --subnet 10.9.0.0/24 && cli_on 1 network create off
 known() { [ "$(cli_on 2 network show "$1" -o json | jq '[.peers[].address] | index(null) == null')" = true ]; }
 for n in office guests; do wait_for 60 "the new cards" known $n || fail "$(cli_on 2 network show $n)"; done
 cli_on 2 network list
-! cli_on 1 network delete back --yes 2>/run/out || fail "servers lose their network"
+exits 6 "requires TLS" cli_on 1 network delete back --yes
 cli_on 1 volume create gv0 replica 3 h{1,2,3}:/run/bricks/b force --create-brick-dir && cli_on 1 volume set gv0 network.ping-timeout 3 && cli_on 1 volume start gv0 || fail "no volume"
 
 say "clients of both"
@@ -66,14 +66,14 @@ client 20 ip route add 10.9.0.0/24 via 10.20.0.1
 client 20 timeout 5 bash -c "exec 3<>/dev/tcp/10.9.0.1/$port" || fail "the port in the clear is not open at all"
 no_mount "a client that speaks to the port in the clear" glusterfs -f /run/clear.vol /run/mnt-20 -l /run/clear.log
 grep -q "Authentication failed\|SETVOLUME.*fail" /run/clear.log || fail "$(tail /run/clear.log)"
-refused() { on 1 grep -q "GlusterFS client refused.*$1" /run/gd2-node/gd2-pmap.log; }
+logs_refusal() { on 1 grep -q "GlusterFS client refused.*$1" /run/gd2-node/gd2-pmap.log; }
 client 20 rm /var/lib/glusterd/secure-access
 no_mount "a client that does not encrypt" mount -t glusterfs 10.20.0.1:/gv0 /run/mnt-20
-wait_for 20 "the refusal in the log" refused "client=10.20.0.100.*office requires TLS" || fail "$(on 1 tail /run/gd2-node/gd2-pmap.log)"
+wait_for 20 "the refusal in the log" logs_refusal "client=10.20.0.100.*office requires TLS" || fail "$(on 1 tail /run/gd2-node/gd2-pmap.log)"
 encrypt
 client 20 bash -c ". Tests/e2e/pki.sh; certificate $SSL_DIRECTORY foreign client1 && cp $E2E_DISK/client1/glusterfs.ca $SSL_DIRECTORY" || fail "no foreign certificate"
 no_mount "a client with a foreign certificate" mount -t glusterfs 10.20.0.1:/gv0 /run/mnt-20
-wait_for 20 "the refusal in the log" refused "client=10.20.0.100.*unable to get local issuer" || fail "$(on 1 tail /run/gd2-node/gd2-pmap.log)"
+wait_for 20 "the refusal in the log" logs_refusal "client=10.20.0.100.*unable to get local issuer" || fail "$(on 1 tail /run/gd2-node/gd2-pmap.log)"
 client 20 cp -a "$E2E_DISK/client1/." "$SSL_DIRECTORY"
 cli_on 1 volume set gv0 auth.ssl-allow client2 || fail "set"
 reads() {
@@ -128,7 +128,7 @@ shut_out() { # DIRECTORY REASON
     wait_for 30 "the brick's refusal" brick_refuses "$1" || fail "the brick takes $1"
     client 20 cp "$1"/glusterfs.{pem,key} "$SSL_DIRECTORY"
     no_mount "a client with $1" mount -t glusterfs 10.20.0.1:/gv0 /run/mnt-20
-    wait_for 20 "the refusal in the log" refused "client=10.20.0.100.*$2" || fail "$(on 1 tail /run/gd2-node/gd2-pmap.log)"
+    wait_for 20 "the refusal in the log" logs_refusal "client=10.20.0.100.*$2" || fail "$(on 1 tail /run/gd2-node/gd2-pmap.log)"
 }
 brick_takes "$E2E_DISK/renewed" || fail "the brick refuses a good certificate"
 shut_out "$E2E_DISK/client1" "unable to get local issuer"

@@ -6,7 +6,6 @@ cluster_start 4
 
 B=/run/bricks
 write() { on 1 bash -c "for v in gv0 gv1; do echo $1 >/run/mnt/\$v/$1 || exit 1; done" || fail "write $1"; }
-healed() { for v in gv0 gv1; do [ "$(cli_on 1 volume heal $v info summary -o json | jq '[.[]."entries-in-heal-pending"] | add')" = 0 ] || return 1; done; }
 whole() { on "$1" bash -c "cd $B && for f in $2; do [ \"\$(cat gv0/\$f)\" = \$f ] && [ -s gv1/\$f ] || exit 1; done"; }
 peers() { cli_on 1 peer list -o json | jq -r '[.[].name] | sort | join(" ")'; }
 
@@ -27,13 +26,13 @@ gone() { cli_on 1 peer show h3 -o json | jq -e '.online | not'; }
 wait_for 60 "h3's end" gone || fail "h3 seems to run"
 settle 1 2 4
 write two
-cli_on 1 peer replace h3 h4 --yes --allow-root-dir && fail "replaced without folders"
+exits 2 --create-brick-dir cli_on 1 peer replace h3 h4 --yes --allow-root-dir
 cli_on 1 volume info gv0 -o json | jq -e --arg id "$(cli_on 1 peer show h3 -o json | jq -r .id)" 'any(.. | ."peer-id"?; . == $id)' >/dev/null ||
     { cli_on 1 volume info gv0 -o json; fail "a refused replacement changed gv0"; }
 cli_on 1 peer replace h3 h4 --dry-run --create-brick-dir --allow-root-dir | grep -q "h4:$B/gv1 would replace h3:$B/gv1 in volume gv1" || fail "dry run"
 cli_on 1 peer replace h3 h4 --yes --create-brick-dir --allow-root-dir || fail "replace"
 write three
-moved() { healed && whole 4 "one two three"; }
+moved() { is_healed gv0 && is_healed gv1 && whole 4 "one two three"; }
 wait_for 90 heal moved || { cli_on 1 volume heal gv0 info; cli_on 1 volume heal gv1 info; on 4 find $B -name three; fail "h4 is not filled"; }
 [ "$(peers)" = "h1 h2 h4" ] || fail "the peers are $(peers)"
 
@@ -59,6 +58,6 @@ must_not "completed so far: .*added the new node h4" peer replace h4 h4 --code "
 cli_on 1 peer replace h4 h4 --code "$code" --yes --allow-root-dir || { cli_on 1 peer status; fail "replace"; }
 wait_for 30 "the client" on 1 connected_to_all /run/mnt/gv1 || fail "the client of gv1 does not reconnect"
 write four
-moved() { healed && whole 4 "one two three four"; }
+moved() { is_healed gv0 && is_healed gv1 && whole 4 "one two three four"; }
 wait_for 90 heal moved || { cli_on 1 volume heal gv0 info; cli_on 1 volume heal gv1 info; fail "the new h4 is not filled"; }
 [ "$(peers)" = "h1 h2 h4" ] || fail "the peers are $(peers)"

@@ -14,24 +14,22 @@
 #   timed MS COMMAND...   run the command, with its status in $status; only `make bench` checks that it took under MS
 #   short                 true in the short form that CI runs (SHORT=1); end_if_short ends the script there
 #
+# Tests/harness/checks has `fail` and the assertions.
 # Timeouts assume an idle machine. They are multiplied by PATIENCE, so that a busy machine does not fail a test.
 set -u
 PATIENCE=${PATIENCE:-4}
 export BIN=${BIN:-$PWD/.build/debug}
 RUN=${RUN:-/run/gd2-node}
 export SWIFT_BACKTRACE=enable=no
+. Tests/harness/checks
 . Tests/harness/retry
 
-short() { [ -n "${SHORT:-}" ]; }
 # Seconds between the writes of a client that works in the background.
 export WRITE_PAUSE=0.05
 ! short || WRITE_PAUSE=0.3
 end_if_short() { ! short || { say "end of the short form"; exit 0; }; }
-say() { printf '%s %s\n' "$(date +%H:%M:%S)" "$*"; }
-fail() {
-    printf 'FAILED: %s\n' "$*" >&2
+diagnose() {
     [ -z "${MNTLOG:-}" ] || grep -hE " [EW] |ended" /var/log/glusterfs/*.log /var/log/glusterfs/bricks/*.log | tail -n 40
-    exit 1
 }
 
 # Runs a program and restarts it whenever it exits. Its PID is in $RUN/NAME.pid.
@@ -65,7 +63,7 @@ milliseconds() { echo $(($(date +%s%N) / 1000000)); }
 wait_for() { # SECONDS WHAT COMMAND...
     local end=$((SECONDS + $1 * PATIENCE)) polls=0; shift 2
     type "$1" >/dev/null || fail "wait_for cannot run $1"
-    until "$@" >/dev/null 2>&1; do
+    until poll_once "$@"; do
         [ $SECONDS -le $end ] || return 1
         # Fast polling would take CPU time from the programs under test.
         if [ $((polls += 1)) -lt 4 ]; then sleep 0.1; else sleep 0.4; fi
@@ -127,10 +125,7 @@ node_witness() {
     wait_for 60 "gd2-store" test -S /run/gd2/store.sock || { tail -n 20 "$RUN"/*.log; fail "the witness did not get ready"; }
 }
 
-has_peers() {
-    # jq succeeds on empty input, so compare its output instead of its status.
-    [ "$(curl -sf --max-time 2 --unix-socket /run/gd2/rest.sock http://x/v1/peers | jq length)" -gt 0 ]
-}
+has_peers() { curl -sf --max-time 2 --unix-socket /run/gd2/rest.sock http://x/v1/peers | jq -e 'length > 0'; }
 
 takes_changes() { curl -sf --max-time 5 --unix-socket /run/gd2/rest.sock http://x/v1/cluster | jq -e .writable; }
 
@@ -166,6 +161,8 @@ node_stop() {
 brick_pids() { pgrep -f -- '-S /run/gluster/gd2-'; }
 
 cli() { "$BIN/glustercli" "$@"; }
+cluster_cli() { cli "$@"; }
+must_not() { refused "$1" cluster_cli "${@:2}"; }
 
 # The highest op-version of the installed GlusterFS.
 op_version() { glusterfsd --version | awk 'NR == 1 { print int($2) * 10000 }'; }

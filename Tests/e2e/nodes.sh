@@ -21,10 +21,9 @@
 # Prints the daemon logs if the script fails.
 nodes_logs() {
     local status=$? i
-    [ $status = 0 ] || for i in "${!NODES[@]}"; do on "$i" bash -c 'tail -n 6 /run/gd2-node/*.log'; done
-    exit $status
+    [ $status = 0 ] || [ $status = $SKIPPED ] || for i in "${!NODES[@]}"; do on "$i" bash -c 'tail -n 6 /run/gd2-node/*.log'; done
 }
-[ -n "${SHARED:-}" ] || trap nodes_logs EXIT
+[ -n "${SHARED:-}" ] || at_exit nodes_logs
 
 nodes_start() {
     local i
@@ -52,7 +51,7 @@ on() { # NODE COMMAND...
 }
 cli_on() { local i=$1; shift; on "$i" cli "$@"; }
 must() { cli_on 1 "$@" || fail "$*"; }
-must_not() { local words=$1 out; shift; out=$(cli_on 1 "$@" 2>&1) && fail "accepted: $*"; grep -- "$words" <<<"$out" || fail "$*: $out"; }
+cluster_cli() { cli_on 1 "$@"; }
 after_task() { cli_on 1 task run "$1"; "${@:2}"; }
 cut() { ip link set "n$1" down; }
 mend() { ip link set "n$1" up; }

@@ -23,11 +23,10 @@ for _ in $(seq 20); do [ "$(cat /run/mnt/f)" = hello ] || fail "the client lost 
 
 say "the same with the store"
 node_release gd2-store
-online() { cli volume status gv0 -o json --timeout 2 | jq -e 'length == 3 and all(.[]; .online)'; }
-wait_for 20 "the node's word" online || fail "not online: $(cli volume status gv0)"
+wait_for 20 "the node's word" online gv0 3 || fail "not online: $(cli volume status gv0)"
 node_hold gd2-brickd; old_view brickd; node_release gd2-brickd
 wait_for 10 adoption adopted 8 || fail "not adopted again"
-wait_for 20 "the node's word" online || fail "not online again"
+wait_for 20 "the node's word" online gv0 3 || fail "not online again"
 [ "$(brick_pids | sort)" = "$before" ] || fail "bricks were ended by an old view"
 [ "$(cat /run/mnt/f)" = hello ] || fail "the client lost its bricks"
 

@@ -6,7 +6,7 @@ mkdir /run/mnt && mount -t glusterfs localhost:/gv0 /run/mnt || fail mount
 wait_for 30 bricks connected_to_all /run/mnt || fail "the client does not connect"
 finding() { cli doctor -o json | jq -r '.findings[] | select(.code == "OPTIONS_NOT_APPLIED").why' | grep -- "$1"; }
 # On a busy machine, a process may not respond within the time limit of one command.
-confirmed() { [ -z "$(cli volume set gv0 "$@" 2>&1 >/dev/null)" ]; }
+confirmed() { no_warning cli volume set gv0 "$@"; }
 apply() { wait_for 30 "$1" confirmed "$@" || fail "$(cli volume set gv0 "$@" 2>&1)"; }
 warns() { cli volume set gv0 "${@:2}" 2>&1 | grep -- "$1"; }
 

@@ -126,7 +126,7 @@ cli volume group create filed --file /run/mine || fail "group of a file"
 cli volume set rep filed on && [ "$(value rep performance.read-ahead)" = on ] || fail "NAME on"
 node_kill gd2-rest
 # gd2-rest accepts changes once its view of the store is current again. Until then, glustercli warns about the view's age.
-fresh() { [ -z "$(cli volume list 2>&1 >/dev/null)" ]; }
+fresh() { no_warning cli volume list; }
 wait_for 20 rest fresh || fail "gd2-rest did not come back"
 cli volume group delete mine || fail "group delete"
 bad 5 "group mine does not exist" cli volume group delete mine
@@ -136,8 +136,9 @@ bad 5 "group mine does not exist" cli volume group delete mine
 say "what needs a restart of the bricks"
 cli volume set rep features.acl off 2>&1 >/dev/null | grep -q "features.acl takes effect when the bricks restart" || fail "no note"
 cli volume reset rep features.acl 2>&1 >/dev/null | grep -q "features.acl takes effect" || fail "no note of a reset"
-cli volume set rep performance.cache-size 9MB 2>&1 | grep -q "takes effect" && fail "a note without need"
-cli volume stop rep --yes && cli volume set rep storage.linux-io_uring on 2>&1 | grep -q "takes effect" && fail "a note for a stopped volume"
+omits "takes effect" cli volume set rep performance.cache-size 9MB
+cli volume stop rep --yes || fail stop
+omits "takes effect" cli volume set rep storage.linux-io_uring on
 [ "$(value rep storage.linux-io_uring)" = on ] || fail "linux-io_uring on a stopped volume"
 cli volume start rep || fail "start with linux-io_uring"
 node_stop

@@ -4,17 +4,11 @@
 cluster_start 2
 B=/run/bricks
 cli_on 1 volume create gv0 replica 2 h1:$B/a h2:$B/a force --create-brick-dir || fail create
-refused() { # STATUS PATTERN ARGS...
-    local status=$1 words=$2 said; shift 2
-    said=$(cli_on 1 volume "$@" 2>&1); local got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "$*: $got: $said"
-    say "refused: $said"
-}
-refused 2 "is not started" profile gv0 info
+exits 2 "is not started" cli_on 1 volume profile gv0 info
 cli_on 1 volume start gv0 || fail start
-refused 2 "profiling is not enabled" profile gv0 info
-refused 2 "run glustercli volume profile gv0 start" advise gv0
-refused 2 "unknown top operation" top gv0 close
+exits 2 "profiling is not enabled" cli_on 1 volume profile gv0 info
+exits 2 "run glustercli volume profile gv0 start" cli_on 1 volume advise gv0
+exits 2 "unknown top operation" cli_on 1 volume top gv0 close
 cli_on 1 volume profile gv0 start || fail "profile start"
 on 1 bash -c 'mkdir -p /run/mnt && mount -t glusterfs h1:/gv0 /run/mnt' || fail mount
 on 1 bash -c 'for i in $(seq 10); do head -c 8192 /dev/zero >/run/mnt/f$i; done; for i in $(seq 5); do cat /run/mnt/f1 >/dev/null; done' || fail write
@@ -68,14 +62,14 @@ advised '.verdict == "apply-group"'
 must volume set gv0 network.inode-lru-limit 16384
 
 cli_on 1 volume profile gv0 stop || fail "profile stop"
-refused 2 "profiling is not enabled" profile gv0 info
+exits 2 "profiling is not enabled" cli_on 1 volume profile gv0 info
 
 # Each process writes its state dump on its own node.
 cli_on 1 volume statedump gv0 inode fd -o json >/run/dumps || fail statedump
 jq -re '.[] | select(.process == "'$B/a'") | "\(.node) \(.path)"' /run/dumps >/run/files
 [ "$(wc -l </run/files)" = 2 ] || { cat /run/dumps; fail "not both bricks wrote their state"; }
 while read -r node file; do on ${node#h} grep -q "^DUMP-END-TIME" "$file" </dev/null || fail "$node:$file is no whole dump"; done </run/files
-refused 2 "unknown statedump section" statedump gv0 everything
+exits 2 "unknown statedump section" cli_on 1 volume statedump gv0 everything
 
 # Status details that the bricks report.
 lines() { cli_on 1 volume status gv0 "$1" >/run/part || { cat /run/part; fail "status $1"; }; grep -c -- "$2" /run/part; }
@@ -88,7 +82,7 @@ lines() { cli_on 1 volume status gv0 "$1" >/run/part || { cat /run/part; fail "s
 [ "$(lines callpool "^h")" -ge 2 ] || { cat /run/part; fail "status callpool"; }
 [ "$(lines tasks "^no tasks")" = 1 ] || { cat /run/part; fail "status tasks"; }
 cli_on 1 volume stop gv0 -y >/dev/null || fail stop
-refused 2 "is not started" status gv0 mem
+exits 2 "is not started" cli_on 1 volume status gv0 mem
 cli_on 1 volume status all mem >/dev/null || fail "a stopped volume is in the way of the others"
 on 1 umount /run/mnt
 

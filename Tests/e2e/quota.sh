@@ -5,36 +5,30 @@ cluster_start 3
 B=/run/bricks
 cli_on 1 volume create gv0 replica 3 h{1,2,3}:$B/a h{1,2,3}:$B/b force --create-brick-dir || fail create
 quota() { cli_on 1 volume quota gv0 "$@"; }
-refused() { # STATUS PATTERN ARGS...
-    local status=$1 words=$2 said; shift 2
-    said=$(quota "$@" 2>&1); local got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "quota $*: $got: $said"
-    say "refused: $said"
-}
-refused 2 "is not started" enable
+exits 2 "is not started" quota enable
 cli_on 1 volume start gv0 || fail start
 on 1 mkdir -p /run/mnt
 on 1 mount -t glusterfs h1:/gv0 /run/mnt || fail mount
 on 1 bash -c 'mkdir -p "/run/mnt/home/ann b" /run/mnt/home/bob && for f in $(seq 20); do head -c 100K /dev/urandom >"/run/mnt/home/ann b/$f"; done; ln -s / /run/mnt/home/out' || fail write
 
 say "enabled"
-refused 6 "is not enabled" list
+exits 6 "is not enabled" quota list
 cli_on 1 volume set gv0 features.quota on 2>"$E2E_DISK/out" && fail "volume set enables it"
 grep -q "glustercli volume quota gv0 enable" "$E2E_DISK/out" || fail "no way out: $(cat "$E2E_DISK/out")"
 quota enable --dry-run; [ $? = 3 ] || fail "enable --dry-run"
 quota enable || fail enable
 on 2 bash -c "kill -9 \$(cat /run/gd2-node/gd2-brickd.pid)" || fail "no gd2-brickd on h2"
-refused 6 "already enabled" enable
+exits 6 "already enabled" quota enable
 counted() { quota status -o json | jq -e ".complete and .enabled == $1 and (.bricks | length) == 6"; }
 wait_for 60 counted counted true || { quota status; on 1 tail -n 20 /var/log/glusterfs/quota-crawl-gv0.log; fail "not all bricks are counted"; }
 quota status
 on 1 ps -eo stat,comm | grep "^Z.*gd2-brickd" && fail "a crawl is left as a zombie"
 
 say "limits"
-refused 2 "must start with /" limit-usage home 1GB
-refused 5 "no directory /none" limit-usage /none 1GB
-refused 5 "no directory /home/out" limit-usage /home/out 1GB
-refused 2 "invalid size" limit-usage /home lots
+exits 2 "must start with /" quota limit-usage home 1GB
+exits 5 "no directory /none" quota limit-usage /none 1GB
+exits 5 "no directory /home/out" quota limit-usage /home/out 1GB
+exits 2 "invalid size" quota limit-usage /home lots
 quota limit-usage "/home/ann b/" "4 mb" 50 || fail limit-usage
 quota limit-objects /home/bob 3 || fail limit-objects
 quota limit-usage / 1GB || fail "limit of the root"
@@ -63,8 +57,8 @@ quota list -o name | grep -qx /home/ann || { quota list; fail "the new name is n
 
 say "removed, and disabled"
 quota remove /home/ann || fail remove
-refused 5 "no quota limit of the requested type" remove /home/ann
-quota list -o name | grep -qx /home/ann && fail "the limit is still listed"
+exits 5 "no quota limit of the requested type" quota remove /home/ann
+no_match '^/home/ann$' quota list -o name || fail "the limit is still listed"
 on 1 bash -c 'head -c 5M /dev/urandom >/run/mnt/home/ann/big' || fail "the limit still holds"
 quota disable || fail disable
 wait_for 60 removed counted false || { quota status; fail "what was counted is not removed"; }
@@ -74,6 +68,6 @@ done
 on 1 bash -c 'for f in $(seq 10); do echo >/run/mnt/home/bob/g$f || exit 1; done' || fail "a limit still holds"
 quota enable || fail "enable again"
 wait_for 60 counted counted true || { quota status; fail "not all bricks are counted again"; }
-[ -z "$(quota list -o name)" ] || { quota list; fail "old limits are back"; }
+no_output quota list -o name || { quota list; fail "old limits are back"; }
 on 1 umount /run/mnt
 say "done"

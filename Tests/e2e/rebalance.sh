@@ -13,13 +13,8 @@ sums() { (cd /run/mnt && find . -type f ! -name now -print0 | sort -z | xargs -0
 before=$(sums)
 same() { diff <(echo "$before") <(sums | "${@:2}") || fail "files differ $1"; }
 [ "$(wc -l <<<"$before")" = "$N" ] || fail "not all files are there"
-refused() { # STATUS PATTERN ARGS...
-    local status=$1 words=$2 said got; shift 2
-    said=$(cli volume rebalance "$@" 2>&1 </dev/null); got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "rebalance $*: status $got: $said"
-}
-refused 5 "has not been rebalanced" gv0 status
-refused 2 "unknown rebalance action" gv0 begin
+exits 5 "has not been rebalanced" cli volume rebalance gv0 status
+exits 2 "unknown rebalance action" cli volume rebalance gv0 begin
 state() { [ "$(cli volume rebalance gv0 status -o json | jq -r .state)" = "$1" ]; }
 completes() { wait_for 90 "the rebalance" state completed || { cli volume rebalance gv0 status; tail -n 30 /var/log/glusterfs/rebalance-gv0.log; fail "the rebalance does not end: $1"; }; }
 # GlusterFS can skip directories and still report success (docs/operators/grow.md, "Rebalance").
@@ -68,7 +63,7 @@ some() { [ "$(files 4)" -gt 8 ]; }
 wait_for 30 "moved files" some && kill -STOP "$fourth" || fail "no file reaches the new brick"
 moving() { [ "$(cli volume rebalance gv0 status -o json | jq -r '."nodes-status"[0]."rebalanced-files"')" -gt 0 ]; }
 wait_for 30 "a moved file" moving || fail "no file moves"
-refused 6 "already being rebalanced" gv0 start
+exits 6 "already being rebalanced" cli volume rebalance gv0 start
 cli volume rebalance gv0 stop && kill -CONT "$fourth" && state stopped && wait_for 20 "its end" gone || { cli volume rebalance gv0 status; fail stop; }
 moving || fail "what it did before the stop is forgotten"
 cli volume rebalance gv0 start || fail "start after a stop"
@@ -89,7 +84,7 @@ gone || fail "it is done again"
 
 say "a layout alone"
 cli volume rebalance gv0 fix-layout start && completes "fix-layout" || fail fix-layout
-refused 6 "is not being rebalanced" gv0 stop
+exits 6 "is not being rebalanced" cli volume rebalance gv0 stop
 has_event() { cli events -o name | grep -x "$1"; }
 for name in volume.rebalance.started volume.rebalance.stopped volume_rebalance_complete; do
     wait_for 20 $name has_event $name || fail "no event $name"

@@ -9,11 +9,6 @@ bricks() { # NAME FROM TO
     for i in $(seq "$2" "$3"); do mkdir -p "$B/$1-$i"; printf 'localhost:%s/%s-%s ' "$B" "$1" "$i"; done
 }
 sums() { (cd /run/mnt && find . -type f ! -name 'now*' -print0 | sort -z | xargs -0 sha256sum); }
-refused() { # STATUS PATTERN ARGS...
-    local status=$1 words=$2 said got; shift 2
-    said=$(cli volume remove-brick "$@" --yes 2>&1 </dev/null); got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "remove-brick $*: status $got: $said"
-}
 state() { [ "$(cli volume remove-brick "$1" status -o json | jq -r .state)" = "$2" ]; }
 emptied() { wait_for 90 "the removal" state "$1" completed || { cli volume remove-brick "$1" status; fail "$1: the bricks are not emptied"; }; }
 shrinks() { # NAME BRICKS-PER-SET ARGS...: removes the middle one of three sets
@@ -30,13 +25,13 @@ shrinks() { # NAME BRICKS-PER-SET ARGS...: removes the middle one of three sets
         ! short || sleep 0.1
     done & writer=$!
     local middle; middle=$(bricks "$name" $((size + 1)) $((2 * size)))
-    refused 6 "have not been migrated; migrate them first" "$name" $middle commit
+    exits 6 "have not been migrated; migrate them first" cli volume remove-brick "$name" $middle commit --yes
     cli volume remove-brick "$name" $middle start || fail "$name: start"
     emptied "$name"
-    refused 6 "commit or stop it first" "$name" $(bricks "$name" 1 "$size") start
+    exits 6 "commit or stop it first" cli volume remove-brick "$name" $(bricks "$name" 1 "$size") start --yes
     cli volume remove-brick "$name" $middle commit || fail "$name: commit"
     [ "$(cli volume status "$name" -o json | jq 'map(select(.online)) | length')" = $((2 * size)) ] || fail "$name: not all bricks are online"
-    refused 5 "are being removed" "$name" status
+    exits 5 "are being removed" cli volume remove-brick "$name" status --yes
     touch /run/stop; wait "$writer"
     [ ! -s /run/failed ] || { sort /run/failed | uniq -c | sort -rn | head; fail "$name: the client had an error"; }
     [ "$(sums)" = "$before" ] && [ "$(readlink /run/mnt/d1/soft)" = f1 ] || { diff <(sums) <(echo "$before"); fail "$name: files differ"; }
@@ -57,15 +52,15 @@ mount -t glusterfs 127.0.0.1:/dist /run/mnt || fail mount
 late=$B/dist-3/d1/late id=$(cat /proc/sys/kernel/random/uuid)
 handles=$B/dist-3/.glusterfs/${id:0:2}/${id:2:2}
 echo late >"$late" && setfattr -n trusted.gfid -v "0x${id//-/}" "$late" && mkdir -p "$handles" && ln "$late" "$handles/$id" || fail late
-refused 6 "still contain files, such as .*:/d1/late" dist $(bricks dist 3 3) commit
+exits 6 "still contain files, such as .*:/d1/late" cli volume remove-brick dist $(bricks dist 3 3) commit --yes
 cli volume remove-brick dist $(bricks dist 3 3) start --dry-run | grep "would be migrated to other bricks" || fail "dry run"
 cli volume remove-brick dist $(bricks dist 3 3) start && emptied dist || fail "third start"
 [ "$(cat /run/mnt/d1/late)" = late ] && [ ! -e "$late" ] || fail "the late file did not move"
 cli volume add-brick dist $(bricks dist 4 4) force 2>&1 | grep "commit or stop the removal first" || fail "add-brick meanwhile"
-refused 6 "dist-3 is being removed; commit or stop" dist $(bricks dist 1 1) force
+exits 6 "dist-3 is being removed; commit or stop" cli volume remove-brick dist $(bricks dist 1 1) force --yes
 cli volume remove-brick dist stop || fail stop
-refused 5 "are being removed" dist stop
-refused 6 "have not been migrated" dist $(bricks dist 3 3) commit
+exits 5 "are being removed" cli volume remove-brick dist stop --yes
+exits 6 "have not been migrated" cli volume remove-brick dist $(bricks dist 3 3) commit --yes
 cli volume add-brick dist $(bricks dist 4 4) force || fail "add-brick after a stop"
 said=$(cli volume remove-brick dist $(bricks dist 3 4) force 2>&1 <<<n)
 grep -q "nothing was changed" <<<"$said" || fail "force without confirmation: $said"
@@ -75,17 +70,17 @@ umount /run/mnt
 say "fewer copies"
 mount -t glusterfs 127.0.0.1:/rep /run/mnt || fail mount
 before=$(sums)
-refused 2 'use "commit" instead of "start"' rep replica 2 $(bricks rep 1 1) $(bricks rep 7 7) start
+exits 2 'use "commit" instead of "start"' cli volume remove-brick rep replica 2 $(bricks rep 1 1) $(bricks rep 7 7) start --yes
 cli volume remove-brick rep replica 2 $(bricks rep 1 1) $(bricks rep 7 7) force --dry-run | grep "would be removed from volume" || fail "dry run"
 cli volume remove-brick rep replica 2 $(bricks rep 1 1) $(bricks rep 7 7) commit || fail "replica 2"
 echo two >/run/mnt/two && [ "$(sums | grep -v /two)" = "$before" ] || fail "files differ with two copies"
 cli volume reset-brick rep $(bricks rep 8 8) start || fail "the other copy does not stop"
-cli volume remove-brick rep replica 1 $(bricks rep 2 2) $(bricks rep 9 9) commit && fail "the last good copy was removed"
+exits 6 "cannot remove" cli volume remove-brick rep replica 1 $(bricks rep 2 2) $(bricks rep 9 9) commit
 cli volume reset-brick rep $(bricks rep 8 8) stop || fail "the other copy does not come back"
 healed() { cli volume remove-brick rep replica 1 $(bricks rep 2 2) $(bricks rep 9 9) commit; }
 wait_for 60 "one copy" healed || fail "$(healed 2>&1)"
 cli volume info rep | grep -q "^Type: Distribute$" || fail "$(cli volume info rep)"
-cli volume info rep | grep "client-io-threads\|granular" && fail "options of copies stay"
+no_match "client-io-threads\|granular" cli volume info rep || fail "options of copies stay"
 [ "$(cat /run/mnt/two)" = two ] && [ "$(sums | grep -v /two)" = "$before" ] || fail "files differ with one copy"
 umount /run/mnt
 say "done"

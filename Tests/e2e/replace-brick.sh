@@ -6,12 +6,6 @@
 export REST_FLAGS="--set convergence-seconds=40"
 cluster_start 4
 
-refused() { # STATUS PATTERN ARGS...: expects this exit status and matching output from replace-brick
-    local status=$1 words=$2 said; shift 2
-    said=$(cli_on 1 volume replace-brick "$@" --yes 2>&1); local got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "replace-brick $*: $got: $said"
-    say "refused: $said"
-}
 sums() { on "$1" bash -c "cd '$2' && find . -path ./.glusterfs -prune -o -type f ! -name now -print0 | sort -z | xargs -0 -r sha256sum"; }
 same() { # NODE BRICK NODE BRICK: true if both bricks have the same files and are not empty
     local one two
@@ -19,7 +13,7 @@ same() { # NODE BRICK NODE BRICK: true if both bricks have the same files and ar
     [ -n "$one" ] && [ "$one" = "$two" ]
 }
 names() { on "$1" bash -c "cd '$2' && find . -path ./.glusterfs -prune -o -print | sort"; }
-same_names() { [ "$(names "$1" "$2")" = "$(names "$3" "$4")" ]; }
+same_names() { alike "$(names "$1" "$2")" "$(names "$3" "$4")"; }
 unblamed() { # NODE BRICK: true if the brick records no pending heals for other bricks
     ! on "$1" bash -c "getfattr -d -m 'trusted.afr.*-client' -e hex -R '$2' 2>/dev/null | grep -v '=0x0*\$' | grep -q trusted.afr"
 }
@@ -38,7 +32,6 @@ healed() { # NODE BRICK SOURCE-NODE SOURCE-BRICK
 unmarked() { # NODE BRICK
     ! on "$1" bash -c "getfattr -n trusted.glusterfs.volume-id '$2' 2>/dev/null || pgrep -f -- '[-]-brick-name $2 '"
 }
-online() { cli_on 1 volume status "$1" -o json | jq -e 'all(.[]; .online)'; }
 write_on() { # mounts gv0, writes to it continuously and records failures
     on 1 bash -c 'mkdir -p /run/mnt; mount -t glusterfs h1:/gv0 /run/mnt' || fail mount
     on 1 bash -c 'for d in $(seq 5); do mkdir -p /run/mnt/d$d; for f in $(seq 20); do head -c $((RANDOM * 4)) /dev/urandom >/run/mnt/d$d/f$f; done; done' || fail write
@@ -50,7 +43,7 @@ write_on() { # mounts gv0, writes to it continuously and records failures
 say "a volume on h1, h2, h3"
 B=/run/bricks
 cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir || fail create
-refused 6 "unless the volume is started" gv0 h3:$B/a h4:$B/a force
+exits 6 "unless the volume is started" cli_on 1 volume replace-brick gv0 h3:$B/a h4:$B/a force --yes
 # A file that is written continuously may be locked when the heal reaches it, so retry soon.
 cli_on 1 volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
 # A client detects a powered-off node only by ping timeout, which takes 42 to 84 s by default.
@@ -59,11 +52,11 @@ cli_on 1 volume start gv0 || fail start
 write_on
 
 say "what is refused"
-refused 2 "does not exist" gv0 h3:$B/a h4:$B/none --allow-root-dir
+exits 2 "does not exist" cli_on 1 volume replace-brick gv0 h3:$B/a h4:$B/none --allow-root-dir --yes
 on 4 bash -c "mkdir $B/full && touch $B/full/file"
-refused 6 "is not empty (found file)" gv0 h3:$B/a h4:$B/full force
+exits 6 "is not empty (found file)" cli_on 1 volume replace-brick gv0 h3:$B/a h4:$B/full force --yes
 on 4 bash -c "! getfattr -d -m trusted.gd2 $B/full 2>/dev/null | grep -q gd2" || fail "a refused directory is marked"
-[ "$(cli_on 1 volume info gv0 -o json | jq -r '.[0].subvols[0].bricks[2]."peer-id"')" = "$(cli_on 1 peer show h3 -o json | jq -r .id)" ] || fail "a refusal changed the volume"
+alike "$(cli_on 1 volume info gv0 -o json | jq -r '.[0].subvols[0].bricks[2]."peer-id"')" "$(cli_on 1 peer show h3 -o json | jq -r .id)" || fail "a refusal changed the volume"
 
 say "h3 dies"
 off 3
@@ -71,7 +64,7 @@ silent() { [ "$(cli_on 1 peer show h3 -o json | jq .reachable)" = false ]; }
 wait_for 20 silence silent || fail "h1 does not see that h3 is gone"
 # h3 may have been the leader.
 settle 1 2 4
-refused 6 "h3 has been unreachable for .* could serve an outdated brick list.* retry with --fence h3" gv0 h3:$B/a h4:$B/a force
+exits 6 "h3 has been unreachable for .* could serve an outdated brick list.* retry with --fence h3" cli_on 1 volume replace-brick gv0 h3:$B/a h4:$B/a force --yes
 cli_on 1 volume replace-brick gv0 h3:$B/a h4:$B/a force --fence h3 --dry-run; [ $? = 3 ] || fail "dry run"
 on 4 test ! -e $B/a || fail "the dry run made something"
 began=$SECONDS
@@ -89,12 +82,12 @@ boots 3
 settle
 clean_3() { unmarked 3 $B/a; }
 wait_for 60 clean clean_3 || { on 3 getfattr -d -m . $B/a; on 3 tail -n 20 /run/gd2-node/gd2-brickd.log; fail "h3 has not ended its old brick"; }
-lifted() { ! cli_on 1 peer status | grep -q "fenced because"; }
+lifted() { no_match "fenced because" cli_on 1 peer status; }
 wait_for 30 lift lifted || fail "the fence of h3 is not lifted"
 new_here() { on 3 python3 Tests/e2e/getspec.py gv0 | grep -q "remote-host \(h4\|10.9.0.4\)\$"; }
 wait_for 20 volfile new_here || fail "h3 gives clients the old topology"
 [ -n "$(on 3 ls $B/a/d1)" ] || fail "the files of the old brick are gone"
-cli_on 1 doctor | grep -q PEER_FENCED && fail "doctor still names the fence"
+no_finding PEER_FENCED || fail "doctor still names the fence"
 
 say "one of a living node, without force"
 on 3 mkdir $B/b
@@ -113,7 +106,7 @@ touch "$E2E_DISK/done"; on 1 touch /run/stop-writing
 written() { on 1 test -e /run/written; }
 wait_for 20 writer written || fail "the writer hangs"
 on 1 test ! -e /run/mount-failed || { on 1 head -n 3 /run/mount-failed; fail "the mount failed meanwhile"; }
-[ "$(on 1 cat /run/written)" = "$(on 1 cat /run/mnt/now)" ] || fail "the last write is lost"
+alike "$(on 1 cat /run/written)" "$(on 1 cat /run/mnt/now)" || fail "the last write is lost"
 for i in 1 3 4; do say "h$i: $(on $i bash -c "getfattr -d -m trusted.afr -e hex $B/* 2>/dev/null | grep -v '=0x0*\$' | grep -c afr")"; done
 on 1 umount /run/mnt
 
@@ -138,7 +131,7 @@ cli_on 1 volume set gv2 cluster.heal-timeout 60 || fail "heal-timeout of a dispe
 cli_on 1 volume start gv2 || fail start
 on 1 bash -c 'mount -t glusterfs h1:/gv2 /run/mnt && mkdir /run/mnt/d && for f in $(seq 30); do head -c 30000 /dev/urandom >/run/mnt/d/f$f; done; cd /run/mnt && sha256sum d/* >/run/before' || fail write
 cli_on 1 volume replace-brick gv2 h3:$B/e h4:$B/e force --yes || fail "replace"
-sizes() { [ "$(on 4 bash -c "cd $B/e && stat -c '%n %s' d/*")" = "$(on 2 bash -c "cd $B/e && stat -c '%n %s' d/*")" ]; }
+sizes() { alike "$(on 4 bash -c "cd $B/e && stat -c '%n %s' d/*")" "$(on 2 bash -c "cd $B/e && stat -c '%n %s' d/*")"; }
 wait_for 90 heal sizes || fail "the disperse set is not healed"
 clean_ec() { ! on 1 bash -c "getfattr -d -m trusted.ec.dirty -e hex -R $B/e 2>/dev/null | grep -v '=0x0*\$' | grep -q ec.dirty"; }
 wait_for 60 "no dirt" clean_ec || fail "fragments are still dirty"
@@ -148,11 +141,11 @@ ended() { ! on 2 bash -c "pgrep -f -- '[-]-brick-name $B/e '"; }
 wait_for 10 end ended || fail "the brick of h2 runs"
 on 1 bash -c 'umount /run/mnt; mount -t glusterfs h1:/gv2 /run/mnt && cd /run/mnt && sha256sum -c --quiet /run/before' || fail "the new fragments are not those of the files"
 on 1 umount /run/mnt
-refused 6 "requires 2 other bricks in its disperse set, but only 1 is online" gv2 h4:$B/e h3:$B/e2 force
+exits 6 "requires 2 other bricks in its disperse set, but only 1 is online" cli_on 1 volume replace-brick gv2 h4:$B/e h3:$B/e2 force --yes
 on 2 rm /run/gd2-node/gd2-brickd.hold
 
 say "bricks that are the only ones"
 cli_on 1 volume create gv3 h1:$B/s h2:$B/s force --create-brick-dir || fail create
 cli_on 1 volume start gv3 || fail start
-refused 6 "a distribute volume has no replicas to rebuild the brick from" gv3 h2:$B/s h3:$B/s force
+exits 6 "a distribute volume has no replicas to rebuild the brick from" cli_on 1 volume replace-brick gv3 h2:$B/s h3:$B/s force --yes
 say "done"

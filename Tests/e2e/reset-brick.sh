@@ -5,14 +5,7 @@ export REST_FLAGS="--set convergence-seconds=40"
 cluster_start 3
 
 B=/run/bricks
-refused() { # STATUS PATTERN ARGS...
-    local status=$1 words=$2 said; shift 2
-    said=$(cli_on 1 volume reset-brick "$@" 2>&1); local got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "reset-brick $*: $got: $said"
-    say "refused: $said"
-}
 reset() { cli_on 1 volume reset-brick "$@" || fail "reset-brick $*"; }
-online() { cli_on 1 volume status "$1" -o json | jq -e 'all(.[]; .online)'; }
 sums() { on "$1" bash -c "cd '$2' && find . -path ./.glusterfs -prune -o -type f ! -name now -print0 | sort -z | xargs -0 -r sha256sum"; }
 same() { local one; one=$(sums "$1" "$2"); [ -n "$one" ] && [ "$one" = "$(sums "$3" "$4")" ]; }
 runs() { on "$1" bash -c "pgrep -f -- '[-]-brick-name $2 '"; }
@@ -20,7 +13,7 @@ healed() { wait_for 90 heal same "$1" $B/a 1 $B/a || fail "h$1:$B/a is not heale
 filled() { wait_for 90 "the first heal" after_task new-bricks on "$1" test ! -e $B/a/.glusterfs/gd2-unfilled || fail "h$1:$B/a still counts as new"; }
 
 cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir || fail create
-refused 6 "is not started" gv0 h3:$B/a start
+exits 6 "is not started" cli_on 1 volume reset-brick gv0 h3:$B/a start
 cli_on 1 volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
 cli_on 1 volume start gv0 || fail start
 on 1 bash -c 'mkdir -p /run/mnt; mount -t glusterfs h1:/gv0 /run/mnt' || fail mount
@@ -30,25 +23,25 @@ on 1 bash -c 'n=0; while [ ! -e /run/stop-writing ]; do
     sleep $WRITE_PAUSE; done; echo $n >/run/written' &
 
 say "what is refused"
-refused 5 "its bricks are h1:$B/a, h2:$B/a, h3:$B/a" gv0 h3:$B/x start
-refused 6 "it is online; stop it first" gv0 h3:$B/a commit
-refused 6 "is not being reset" gv0 h3:$B/a stop
-refused 2 "start, stop or commit" gv0 h3:$B/a
+exits 5 "its bricks are h1:$B/a, h2:$B/a, h3:$B/a" cli_on 1 volume reset-brick gv0 h3:$B/x start
+exits 6 "it is online; stop it first" cli_on 1 volume reset-brick gv0 h3:$B/a commit
+exits 6 "is not being reset" cli_on 1 volume reset-brick gv0 h3:$B/a stop
+exits 2 "start, stop or commit" cli_on 1 volume reset-brick gv0 h3:$B/a
 
 say "a wiped disk"
 reset gv0 h3:$B/a start
 runs 3 $B/a && fail "the brick runs on"
 cli_on 1 volume status gv0 | grep -q "the brick is being reset" || { cli_on 1 volume status gv0; fail "status does not say it"; }
-refused 6 "is already being reset" gv0 h3:$B/a start
-refused 6 "its replica or disperse set would lose write quorum, with 1 brick online and 2 required" gv0 h2:$B/a start
+exits 6 "is already being reset" cli_on 1 volume reset-brick gv0 h3:$B/a start
+exits 6 "its replica or disperse set would lose write quorum, with 1 brick online and 2 required" cli_on 1 volume reset-brick gv0 h2:$B/a start
 on 3 rm -rf $B/a
 on 3 bash -c "kill \$(cat /run/gd2-node/gd2-brickd.pid)"
 settle
 cli_on 1 volume start gv0 force || fail "start force"
 runs 3 $B/a && fail "a restart and start force started it"
-refused 2 "check that the brick's disk is mounted" gv0 h3:$B/a commit force
+exits 2 "check that the brick's disk is mounted" cli_on 1 volume reset-brick gv0 h3:$B/a commit force
 on 3 mkdir $B/a
-refused 2 "is on the root file system; check that its disk is mounted" gv0 h3:$B/a commit force
+exits 2 "is on the root file system; check that its disk is mounted" cli_on 1 volume reset-brick gv0 h3:$B/a commit force
 reset gv0 h3:$B/a h3:$B/a commit force --allow-root-dir
 healed 3
 filled 3
@@ -73,7 +66,7 @@ if ! short; then
     inode=$(on 3 stat -c %i $B/a/d1/f1)
     on 3 mv $B/a $B/kept
     on 3 bash -c "mkdir $B/a && setfattr -n trusted.glusterfs.volume-id -v \$(getfattr -n trusted.glusterfs.volume-id -e hex --only-values $B/kept | xxd -p | sed s/^/0x/) $B/a && mkdir -p $B/a/.glusterfs/ab/cd && touch $B/a/.glusterfs/ab/cd/abcd"
-    refused 6 "is empty except for a leftover .glusterfs directory" gv0 h3:$B/a commit force
+    exits 6 "is empty except for a leftover .glusterfs directory" cli_on 1 volume reset-brick gv0 h3:$B/a commit force
     on 3 bash -c "rm -r $B/a; mv $B/kept $B/a"
     reset gv0 h3:$B/a commit
     wait_for 30 online online gv0 || fail "not all bricks are online"
@@ -88,16 +81,16 @@ on 1 touch /run/stop-writing
 written() { on 1 test -e /run/written; }
 wait_for 20 writer written || fail "the writer hangs"
 on 1 test ! -e /run/mount-failed || { on 1 head -n 3 /run/mount-failed; fail "the mount failed meanwhile"; }
-[ "$(on 1 cat /run/written)" = "$(on 1 cat /run/mnt/now)" ] || fail "the last write is lost"
+alike "$(on 1 cat /run/written)" "$(on 1 cat /run/mnt/now)" || fail "the last write is lost"
 on 1 umount /run/mnt
 
 say "a volume without copies"
 cli_on 1 volume create gv1 h1:$B/s h2:$B/s force --create-brick-dir || fail create
 cli_on 1 volume start gv1 || fail start
-refused 6 "it has no replicas, so its files would be unavailable" gv1 h2:$B/s start
+exits 6 "it has no replicas, so its files would be unavailable" cli_on 1 volume reset-brick gv1 h2:$B/s start
 reset gv1 h2:$B/s start force
 on 2 bash -c "rm -rf $B/s"
-refused 6 "no other brick has a copy of this brick's files" gv1 h2:$B/s commit force --create-brick-dir --allow-root-dir
+exits 6 "no other brick has a copy of this brick's files" cli_on 1 volume reset-brick gv1 h2:$B/s commit force --create-brick-dir --allow-root-dir
 reset gv1 h2:$B/s commit --discard-data --yes --create-brick-dir --allow-root-dir
 wait_for 30 online online gv1 || fail "not all bricks are online"
 on 1 bash -c 'mount -t glusterfs h1:/gv1 /run/mnt && for f in $(seq 30); do echo $f >/run/mnt/f$f || exit 1; done' || fail write

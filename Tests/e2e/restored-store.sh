@@ -13,7 +13,7 @@ restore() {
     must volume set all cluster.daemon-log-level INFO
 }
 attach() {
-    eventually 20 prints "STORE_BEHIND volume $V" cli doctor
+    eventually 20 exits 1 "STORE_BEHIND volume $V" cli doctor
     must volume attach "$V"
     must volume start "$V" force
     remount

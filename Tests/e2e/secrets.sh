@@ -36,7 +36,7 @@ test_url_of_failed_addition() {
 }
 
 test_url_of_failed_deletion() {
-    refused webhook cli events webhook-del $URL/DeletedSecret
+    exits 5 webhook cli events webhook-del $URL/DeletedSecret
     is_hidden DeletedSecret WebhookDelete
 }
 
@@ -47,7 +47,7 @@ test_revoked_by_token() {
     ann || fail "the new token is refused"
     cli user token revoke ann "$(cat /run/token)"
     is_hidden "$(cat /run/token)" /tokens/
-    refused token ann
+    exits 4 token ann
 }
 
 test_key_without_padding() {
@@ -62,7 +62,7 @@ test_receiver_refuses_everything() {
     must events webhook-add "$URL/$V" --secret wrong
     for ratio in {51..60}; do must volume set all cluster.server-quorum-ratio "$ratio%"; done
     eventually 20 prints 400 cli events webhooks
-    eventually 10 prints WEBHOOK cli doctor
+    eventually 10 exits 1 WEBHOOK cli doctor
 }
 
 test_noncharacter_in_xml() {

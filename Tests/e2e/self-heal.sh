@@ -42,22 +42,21 @@ umount /run/mnt
 mkdir /run/bricks/b4
 cli volume replace-brick gv0 localhost:/run/bricks/b3 localhost:/run/bricks/b4 force --yes || fail replace-brick
 sums() { (cd "$1" && find . -path ./.glusterfs -prune -o -type f -print0 | sort -z | xargs -0 -r sha256sum); }
-filled() { [ "$(sums /run/bricks/b1)" = "$(sums /run/bricks/b4)" ]; }
+filled() { alike "$(sums /run/bricks/b1)" "$(sums /run/bricks/b4)"; }
 wait_for 150 "the new brick" after_task heal filled || { cli volume heal gv0 info summary; tail -n 20 /var/log/glusterfs/glustershd-gv0.log; fail "the new brick is not filled"; }
 wait_for 60 "nothing pending" all_healed || { cli volume heal gv0 info summary; fail "entries stay"; }
 cli volume replace-brick gv0 localhost:/run/bricks/b4 localhost:/run/bricks/b3 force --yes 2>/dev/null && fail "a used directory was taken"
 mount -t glusterfs 127.0.0.1:/gv0 /run/mnt || fail mount
 
 kill -9 "$(pid_of /run/bricks/b2)"
-online() { cli volume status gv0 -o json | jq -e 'all(.[]; .online)'; }
-wait_for 20 "restart" online || { cli volume status gv0; tail -n 30 "$RUN/gd2-brickd.log"; tail -n 15 /var/log/glusterfs/bricks/run-bricks-b2.log; fail "a crashed brick was not started again"; }
+wait_for 20 "restart" online gv0 || { cli volume status gv0; tail -n 30 "$RUN/gd2-brickd.log"; tail -n 15 /var/log/glusterfs/bricks/run-bricks-b2.log; fail "a crashed brick was not started again"; }
 mv /run/bricks/b4 /run/bricks/gone
 kill -9 "$(pid_of /run/bricks/b4)"
 reported() { cli volume status gv0 | grep -q '/run/bricks/b4 .*no .*check that its disk is mounted'; }
 wait_for 20 "report" reported || { cli volume status gv0; fail "a missing directory is not reported"; }
 mv /run/bricks/gone /run/bricks/b4
 cli volume start gv0 force || fail "start force"
-wait_for 20 "all bricks" online || fail "start force did not bring the brick back"
+wait_for 20 "all bricks" online gv0 || fail "start force did not bring the brick back"
 umount /run/mnt
 node_stop
 say "done"

@@ -17,7 +17,7 @@ must_not "already deactivated" snapshot deactivate s2
 [ "$(cli_on 1 volume list -o name)" = gv0 ] || fail "a snapshot is listed as a volume"
 [ "$(cli_on 1 snapshot status s1 -o json | jq -c '[.snapbrickstatus[].brick.online]')" = "[true,true]" ] || fail "$(cli_on 1 snapshot status s1)"
 on 1 sh -c 'mount -t glusterfs h1:/snaps/s1/gv0 /run/snap && grep -x s1 /run/snap/d/file' || fail "s1 is not served"
-on 1 touch /run/snap/new && fail "a snapshot takes files"
+refused Read-only on 1 touch /run/snap/new
 on 1 umount /run/snap
 wait_for 30 .snaps shown s1 || fail "s1 is not in .snaps: $(on 1 tail -n 20 /var/log/glusterfs/snapd-gv0.log)"
 

@@ -12,12 +12,6 @@ for option in "network.ping-timeout 2" "cluster.quorum-type none" "cluster.self-
 done
 cli_on 1 volume start gv0 || fail start
 clone() { cli_on 1 snapshot clone "$@"; }
-refused() { # STATUS PATTERN ARGS...
-    local status=$1 words=$2 said; shift 2
-    said=$(clone "$@" 2>&1); local got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "clone $*: $got: $said"
-    say "refused: $said"
-}
 
 on 1 bash -c 'mkdir -p /run/mnt && mount -t glusterfs h1:/gv0 /run/mnt && cd /run/mnt && mkdir d && ln -s d link &&
     for n in {1..20}; do echo "old $n" >d/$n && mv d/$n d/of-$n; done' || fail write
@@ -27,19 +21,19 @@ wait_for 60 "count of gv0" counted gv0 || fail "$(cli_on 1 volume quota gv0 stat
 cut 2
 on 1 bash -c 'cd /run/mnt && echo more >>d/of-1 && echo new >d/new && chmod 700 d' || fail "write without h2"
 mend 2
-online() { cli_on 1 volume status gv0 -o json | jq -e '[.[] | select(.online)] | length >= 4'; }
-wait_for 30 "h2" online || fail "h2 is not back"
+four_online() { cli_on 1 volume status gv0 -o json | jq -e '[.[] | select(.online)] | length >= 4'; }
+wait_for 30 "h2" four_online || fail "h2 is not back"
 taken() { cli_on 1 snapshot create s1 gv0; }
 wait_for 30 snapshot taken || fail "no snapshot"
 tree() { on "$1" bash -c "cd $2 && find . -type f -print0 | sort -z | xargs -0 sha256sum && ls -lR --time-style=full-iso | grep -v ^total"; }
 tree 1 /run/mnt >"$E2E_DISK/old" || fail "list"
 on 1 rm -r /run/mnt/d || fail rm
 
-refused 5 "does not exist" copy s9
-refused 2 "letters, digits" "a b" s1
-refused 6 "already exists" gv0 s1
+exits 5 "does not exist" clone copy s9
+exits 2 "letters, digits" clone "a b" s1
+exits 6 "already exists" clone gv0 s1
 on 2 mkdir $B/copy-3
-refused 6 "copy-3: the path already exists" copy s1
+exits 6 "copy-3: the path already exists" clone copy s1
 on 1 bash -c "ls -d $B/copy*" && fail "h1 keeps bricks of a clone that failed"
 on 2 rmdir $B/copy-3
 clone copy s1 --dry-run; [ $? = 3 ] || fail "dry run"
@@ -65,7 +59,7 @@ wait_for 20 usage used || fail "$(cli_on 1 volume quota copy list /d -o json)"
 
 say "each can be deleted without the other, and a schedule goes on"
 schedule() { cli_on 1 snapshot schedule "$@"; }
-schedule set often gv0 --every 7m --keep 1 && fail "a schedule that fits no day"
+exits 2 "invalid interval" schedule set often gv0 --every 7m --keep 1
 schedule set often gv0 --every 1m --keep 1 && schedule list || fail schedule
 cli_on 1 snapshot delete s1 --yes || fail "delete the snapshot"
 on 1 bash -c 'echo own >/run/copy/own && ! [ -e /run/mnt/own ]' || fail "write to the clone"
@@ -74,7 +68,7 @@ cli_on 1 volume stop copy --yes && cli_on 1 volume delete copy --yes || fail "de
 on 1 ls /run/mnt/link || fail "the first volume"
 scheduled() { cli_on 1 snapshot list gv0 -o name | grep -x "often_GMT_[0-9_]*"; }
 wait_for 90 "a scheduled snapshot" after_task scheduled-snapshots scheduled || fail "$(schedule list)"
-schedule delete often gv0 && [ -z "$(schedule list -o name)" ] || fail "delete the schedule: $(schedule list)"
+schedule delete often gv0 && no_output schedule list -o name || fail "delete the schedule: $(schedule list)"
 on 1 umount /run/mnt /run/copy
 cli_on 1 volume stop gv0 --yes || fail stop
 for i in 1 2; do on $i umount $B; done

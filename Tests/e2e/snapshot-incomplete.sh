@@ -24,7 +24,6 @@ begin() { # LAYOUT AND BRICKS...
 }
 is_old() { mounted "$1" "$LIST" | diff "$E2E_DISK/old" - || fail "$1 does not have the snapshot's files"; }
 brick_is_old() { on 1 bash -c "cd $1 && $LIST" | diff "$E2E_DISK/old" - || fail "$1 does not have the snapshot's files"; }
-prints() { local words=$1 out; shift; out=$(cli_on 1 "$@" 2>&1); grep -- "$words" <<<"$out" || fail "$*: $out"; }
 lose_copy() { # INDEX
     on 1 btrfs subvolume delete "$(cli_on 1 snapshot info "$v" | grep -o "$B/.*-$1\$")" || fail "no copy $1"
 }
@@ -39,7 +38,7 @@ activate_and_clone() {
     must snapshot activate "$v"
     is_old "snaps/$v/$v"
     must snapshot deactivate "$v"
-    prints "would be offline in the clone" snapshot clone "of-$v" "$v" --dry-run
+    exits 3 "would be offline in the clone" cli_on 1 snapshot clone "of-$v" "$v" --dry-run
     must snapshot clone "of-$v" "$v"
     must volume start "of-$v"
     is_old "of-$v"
@@ -56,12 +55,12 @@ case_disk() {
     must volume replace-brick of-disk h1:$B/of-disk-0 h1:$B/refilled force --yes
     healed of-disk
     brick_is_old $B/refilled
-    prints "SNAPSHOT_INCOMPLETE.*disk-0 is missing" doctor
-    prints "warning.*disk-0 is missing" snapshot list
+    exits 1 "SNAPSHOT_INCOMPLETE.*disk-0 is missing" cli_on 1 doctor
+    prints "warning.*disk-0 is missing" cli_on 1 snapshot list
 
     say "a restore that fails gives the emptied brick its files back"
     must volume stop disk --yes
-    prints "disk-0, .* would be emptied and healed" snapshot restore disk --dry-run
+    exits 3 "disk-0, .* would be emptied and healed" cli_on 1 snapshot restore disk --dry-run
     on 1 chattr +i $B/disk-2
     must_not "not permitted" snapshot restore disk --yes
     on 1 chattr -i $B/disk-2
@@ -82,7 +81,7 @@ case_dispersed() {
     is_old dispersed
     lose_copy 1
     must_not "is missing" snapshot clone none dispersed
-    prints "too few bricks" snapshot list
+    prints "too few bricks" cli_on 1 snapshot list
 }
 
 case_replicas() {
@@ -135,13 +134,13 @@ case_node() {
     restore
     healed node
     brick_is_old $B/node-new
-    prints "snapshots that include" volume replace-brick node h1:$B/node-0 h1:$B/other force --yes --dry-run
+    exits 3 "snapshots that include" cli_on 1 volume replace-brick node h1:$B/node-0 h1:$B/other force --yes --dry-run
     must snapshot delete node --yes
 }
 
 failed=
 for v in ${CASES:-disk dispersed replicas sets quota stale node}; do
     say "case $v"
-    ("case_$v") || failed+=" $v"
+    isolated "case_$v" || failed+=" $v"
 done
 [ -z "$failed" ] || fail "cases:$failed"

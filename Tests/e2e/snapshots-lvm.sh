@@ -17,7 +17,7 @@ change volume create gv0 replica 3 h1:/data/b{1,2,3}/brick --create-brick-dir fo
 change volume start gv0 || fail "volume start"
 mkdir /run/mnt && mount -t glusterfs localhost:/gv0 /run/mnt || fail mount
 copies() { lvs --noheadings -o lv_name vg | grep -c gd2-; }
-refused() { # STATUS PATTERN ARGS...
+snapshot_exits() { # STATUS PATTERN ARGS...
     local status=$1 words=$2 said; shift 2
     local got attempt
     for attempt in 1 2 3; do
@@ -39,7 +39,7 @@ cli snapshot info s1 | grep -F "/dev/vg/gd2-" || fail info
 change volume stop gv0 --yes || fail stop
 # A process in a brick's directory prevents the unmount, so the other bricks are rolled back.
 (cd /data/b2/brick && exec tail -f /dev/null) & visitor=$!
-refused 7 "b2.*busy" restore s1 --yes
+snapshot_exits 7 "b2.*busy" restore s1 --yes
 kill $visitor; wait $visitor 2>/dev/null
 for i in 1 2 3; do [ "$(cat /data/b$i/brick/file)" = 3 ] || fail "brick $i has other files"; done
 for n in 1 2; do
@@ -68,7 +68,7 @@ for folder in $clones; do umount "$folder" && lvremove -q --yes "vg/${folder##*/
 
 say "a brick that shares its thin volume"
 change volume create other h1:/data/b1/other --create-brick-dir force || fail other
-refused 2 "shares the thin volume vg/b1" create s3 gv0
+snapshot_exits 2 "shares the thin volume vg/b1" create s3 gv0
 change volume delete other --yes || fail "delete other"
 
 say "a pool that fills"
@@ -78,7 +78,7 @@ fill 81
 warned() { cli doctor -o json | jq -e '.findings | any(.code == "THIN_POOL_FILLS" and .name == "gv0")'; }
 wait_for 5 warning warned || fail "no warning at $(used) %"
 fill 95
-refused 6 "pool vg/pool on h1 is 9.% full" create s3 gv0
+snapshot_exits 6 "pool vg/pool on h1 is 9.% full" create s3 gv0
 
 say delete
 for n in 1 2; do change snapshot delete s$n --yes || fail "delete $n"; done

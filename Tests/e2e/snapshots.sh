@@ -12,33 +12,26 @@ planned gv0 h1:/run/bricks/plain force | grep "the volume would not support snap
 cli_on 1 volume create gv0 replica 3 h{1,2,3}:$B/a h{1,2,3}:$B/b --create-brick-dir || fail create
 cli_on 1 volume start gv0 || fail start
 snapshot() { cli_on 1 snapshot "$@"; }
-refused() { # STATUS PATTERN ARGS...
-    local status=$1 words=$2 said; shift 2
-    said=$(snapshot "$@" 2>&1); local got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "snapshot $*: $got: $said"
-    say "refused: $said"
-}
-refused 2 "letters, digits" create "a b" gv0
-refused 5 "gv9" create s0 gv9
-refused 5 "does not exist" info s0
-refused 5 "does not exist" delete s0 --yes
-refused 2 "Add --yes" delete s0
+exits 2 "letters, digits" snapshot create "a b" gv0
+exits 5 "gv9" snapshot create s0 gv9
+exits 5 "does not exist" snapshot info s0
+exits 5 "does not exist" snapshot delete s0 --yes
+exits 2 "Add --yes" snapshot delete s0
 cli_on 1 volume create plain h1:/run/bricks/plain force --create-brick-dir || fail plain
-refused 2 "not on btrfs, ZFS or" create s0 plain
+exits 2 "not on btrfs, ZFS or" snapshot create s0 plain
 
 if ! short; then
     say "a directory that becomes a subvolume"
     for i in 1 2 3; do on $i mkdir $B/dir; done
     cli_on 1 volume create dir replica 3 h{1,2,3}:$B/dir && cli_on 1 volume start dir || fail "volume dir"
     on 1 sh -c 'mkdir /run/dir && mount -t glusterfs h1:/dir /run/dir && mkdir /run/dir/d && echo text >/run/dir/d/f' || fail "mount of dir"
-    refused 2 "not a btrfs subvolume" create d1 dir
+    exits 2 "not a btrfs subvolume" snapshot create d1 dir
     for i in 1 2 3; do
         cli_on 1 volume reset-brick dir h$i:$B/dir start || fail "reset start"
         on $i bash -c "mv $B/dir $B/old && btrfs -q subvolume create $B/dir && cp -a --reflink=always $B/old/. $B/dir/" || fail "copy on h$i"
         cli_on 1 volume reset-brick dir h$i:$B/dir commit || fail "reset commit"
-        healed() { [ "$(cli_on 1 volume status dir -o json | jq '[.[] | select(.online)] | length')" = 3 ] && cli_on 1 volume heal dir info -o json | jq -e 'all(.[]; (.entries // 0) == 0)'; }
         # Otherwise the client would lose the next brick before it reconnects to this one.
-        connected() { healed && on 1 grep -q "connected = 1" /run/dir/.meta/graphs/active/dir-client-$((i - 1))/private; }
+        connected() { online dir 3 && is_healed dir && on 1 grep -q "connected = 1" /run/dir/.meta/graphs/active/dir-client-$((i - 1))/private; }
         wait_for 40 "brick of h$i" connected || fail "$(cli_on 1 volume status dir; cli_on 1 volume heal dir info -o json)"
     done
     snapshot create d1 dir && [ "$(on 1 cat /run/dir/d/f)" = text ] || fail "no snapshot of dir"
@@ -86,7 +79,7 @@ goes_on
 numbered=5
 ! short || numbered=3
 for n in $(seq $numbered); do snapshot create s$n gv0 --description "number $n" || fail "snapshot $n"; goes_on; done
-refused 6 "already exists" create s1 gv0
+exits 6 "already exists" snapshot create s1 gv0
 snapshot create nightly gv0 --timestamp || fail timestamp
 # The timestamp in the name changes only once a second.
 again() { snapshot create nightly gv0 --timestamp --keep 1; }
@@ -130,9 +123,9 @@ say restore
 touch "$E2E_DISK/end"
 wait $writer || fail "the writer got an error: $(cat "$E2E_DISK/writer")"
 last=$(on 2 python3 "$E2E_DISK/check" /run/mnt) || fail "the writer's files do not agree"
-refused 2 "Add --yes" restore s3
-refused 6 "stop it first" restore s3 --yes
-cli_on 1 volume delete gv0 --yes && fail "a volume with snapshots was deleted"
+exits 2 "Add --yes" snapshot restore s3
+exits 6 "stop it first" snapshot restore s3 --yes
+exits 6 "has snapshot" cli_on 1 volume delete gv0 --yes
 for n in 3 1; do
     cli_on 1 volume stop gv0 --yes || fail stop
     snapshot restore s$n --dry-run; [ $? = 3 ] || fail "restore --dry-run"
@@ -157,7 +150,7 @@ gluster() { on 1 "$E2E_DISK/gluster" --mode=script "$@"; }
 gluster snapshot create g1 gv0 no-timestamp description one more | grep -x "snapshot create: success: Snap g1 created successfully" || fail "gluster create"
 gluster snapshot info g1
 gluster snapshot list gv0 --xml | grep -F "<snapshot>g1</snapshot>" || fail "gluster list"
-gluster snapshot create g1 gv0 no-timestamp && fail "gluster create again"
+exits 1 "already exists" gluster snapshot create g1 gv0 no-timestamp
 gluster snapshot delete g1 | grep -x "snapshot delete: g1: snap removed successfully" || fail "gluster delete"
 
 say delete

@@ -6,15 +6,9 @@ cluster_start 3
 
 B=/run/bricks
 heal() { cli_on 3 volume heal gv0 "$@"; }
-refused() { # STATUS PATTERN ARGS...
-    local status=$1 words=$2 said; shift 2
-    said=$(heal "$@" 2>&1); local got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "heal $*: $got: $said"
-    say "refused: $said"
-}
 
 cli_on 3 volume create gv0 replica 2 h1:$B/a h2:$B/a force --create-brick-dir || fail create
-refused 6 "is not started" info split-brain
+exits 6 "is not started" heal info split-brain
 for option in "network.ping-timeout 2" "cluster.quorum-type none" "performance.write-behind off" "cluster.self-heal-daemon off"; do
     cli_on 3 volume set gv0 $option || fail "set $option"
 done
@@ -41,11 +35,11 @@ grep -q "conflicting files at /d/same" /run/notes || fail "no reason for the fol
 heal info summary | grep -qx "Number of entries in split-brain: 7" || fail "the summary does not count them"
 
 say "each copy is chosen"
-refused 2 "starts with /" split-brain latest-mtime time
-refused 2 "followed by latest-mtime" split-brain newest /time
-refused 5 "its bricks are" split-brain source-brick h3:$B/a /time
-refused 6 "source-brick" split-brain latest-mtime /mode
-refused 6 "No such file" split-brain bigger-file /none
+exits 2 "starts with /" heal split-brain latest-mtime time
+exits 2 "followed by latest-mtime" heal split-brain newest /time
+exits 5 "its bricks are" heal split-brain source-brick h3:$B/a /time
+exits 6 "source-brick" heal split-brain latest-mtime /mode
+exits 6 "No such file" heal split-brain bigger-file /none
 heal split-brain latest-mtime /time --dry-run | grep -q "/time would be healed from the most recently modified copy, overwriting" || fail "dry run"
 chosen() { # FILE TEXT ARGS...
     local file=$1 text=$2; shift 2
@@ -62,8 +56,7 @@ heal split-brain source-brick H2:$B/a /d/same || fail "/d/same"
 say "the rest from one brick"
 cli_on 3 volume set gv0 cluster.self-heal-daemon on || fail "self-heal daemon"
 heal split-brain source-brick h1:$B/a || fail "all files"
-healed() { [ "$(heal info -o json 2>/dev/null | jq '[.[]."entries-in-heal-pending"] | add')" = 0 ]; }
-wait_for 60 healed healed || { heal info; fail "something is left"; }
+wait_for 60 healed is_healed gv0 || { heal info; fail "something is left"; }
 for i in 1 2; do
     [ "$(on $i cat /run/mnt/d/e)" = "old
 of h1" ] || fail "d/e on h$i"
@@ -78,4 +71,4 @@ on 1 bash -c 'echo more >>/run/mnt/time' || fail "no write"
 awaited() { heal info 2>&1 | grep -q "note: /time: a brick that stores this file or directory is offline (.*:$B/a"; }
 wait_for 60 reason awaited || { heal info; fail "no reason"; }
 boots 2
-wait_for 60 healed healed || { heal info; fail "something is left"; }
+wait_for 60 healed is_healed gv0 || { heal info; fail "something is left"; }

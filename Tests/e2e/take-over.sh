@@ -93,7 +93,7 @@ converted() { [ "$(cli_on 1 import status -o json | jq 'all(.converted)')" = tru
     for i in 1 2 3; do on $i bash -c '. Tests/e2e/node.sh; rm -f /run/glusterd.socket; node_release gd2-pmap'; done
 } &
 [ "$(cli_on 1 import check -o json | jq -r '.findings[].code')" = SERVER_QUORUM ] || fail "$(cli_on 1 import check)"
-cli_on 1 import start --all --dry-run && fail "a dry run has nothing to do"
+exits 3 would cli_on 1 import start --all --dry-run
 on 1 bash -c '"$BIN/glustercli" import start --all &
     while kill -0 $! && pgrep -x glusterd; do sleep 0.05; done >/dev/null; kill -9 $!'
 cli_on 1 import start --all || fail "the second import start: $(cli_on 1 import check)"
@@ -122,8 +122,7 @@ has_new() { on 2 grep -qw "cache-size.*65MB" /var/log/glusterfs/run-gv0.log; }
 wait_for 30 "the new volfile" has_new || fail "the client is not told of a change"
 brick() { on 1 pgrep -xa glusterfsd | grep -- "--brick-name $b/a "; }
 on 1 bash -c '. Tests/e2e/node.sh; node_kill gd2-brickd; kill -9 '"$(brick | sed 's/ .*//')" || fail "no brick to kill"
-online() { cli_on 1 volume status gv0 -o json | jq -e 'all(.[]; .online)'; }
-again() { brick | grep -- "-S /run/gluster/gd2-" && online; }
+again() { brick | grep -- "-S /run/gluster/gd2-" && online gv0; }
 wait_for 60 "the brick that was killed" again || fail "not started again: $(cli_on 1 volume status gv0)"
 goes_on
 
@@ -131,7 +130,7 @@ touch "$E2E_DISK/end"
 for work in "${works[@]}"; do wait "$work" || fail "a client got an error: $(cat "$E2E_DISK"/work.?)"; done
 
 say "bricks that glusterd started apply options"
-is_confirmed() { [ -z "$(cli_on 1 volume set "$1" features.read-only on 2>&1 >/dev/null)" ]; }
+is_confirmed() { no_warning cli_on 1 volume set "$1" features.read-only on; }
 for v in gv1 gv3; do
     # gv3 has quota, which changes the graph of its bricks.
     [ $v = gv1 ] || ! short || break

@@ -3,11 +3,6 @@
 . Tests/e2e/nodes.sh
 cluster_start 2
 tasks() { cli_on 1 task list "$@" -o json | jq -c '.tasks[]'; }
-exits() { # STATUS PATTERN ARGS...
-    local want=$1 words=$2 said; shift 2
-    said=$(cli_on 1 "$@" 2>&1)
-    [ $? = "$want" ] && grep -- "$words" <<<"$said" || fail "$*: $said"
-}
 
 say "both daemons of both nodes"
 must task list -o wide
@@ -17,20 +12,20 @@ for name in $(cli_on 1 task list -o name); do
     tasks "$name" --node h2 | jq -e '.state == "ok" and ."last-run" and ."duration-ms" >= 0' >/dev/null || fail "$(tasks "$name")"
 done
 [ "$(cli_on 1 task run Trash -o json | jq -c '[.tasks[].node]')" = '["h1","h2"]' ] || fail "a task does not run on all nodes"
-exits 3 "task heal would run on h2" task run heal --dry-run
-exits 5 "task haul does not exist" task run haul
-exits 5 "h9" task list --node h9
+exits 3 "task heal would run on h2" cli_on 1 task run heal --dry-run
+exits 5 "task haul does not exist" cli_on 1 task run haul
+exits 5 "h9" cli_on 1 task list --node h9
 
 say "a daemon is down"
 on 2 node_hold gd2-rest
-exits 7 "on h2: gd2-rest" task list
-exits 7 "on h2: gd2-rest" task run trash
+exits 7 "on h2: gd2-rest" cli_on 1 task list
+exits 7 "on h2: gd2-rest" cli_on 1 task run trash
 must task run heal
 on 2 node_release gd2-rest
 settle
 end_if_short
 on 2 node_hold gd2-brickd
-exits 7 "on h2: gd2-brickd" task list
+exits 7 "on h2: gd2-brickd" cli_on 1 task list
 on 2 node_release gd2-brickd
 settle
 
@@ -48,7 +43,7 @@ must volume create hung h1:/srv/gd2-clones/vg/lv/brick force
 stuck() { cli_on 2 doctor -o json | jq -e '.findings[] | select(.code == "TASK_STUCK" and .name == "h1") | .why | test("clone-mounts.*volume hung")'; }
 wait_for 120 "the finding" stuck || fail "$(cli_on 2 doctor; cli_on 2 task list)"
 cli_on 2 doctor
-exits 7 "task clone-mounts is stuck on h1" task run clone-mounts
+exits 7 "task clone-mounts is stuck on h1" cli_on 1 task run clone-mounts
 
 say "other tasks continue on their timers"
 began=$(date -u +%FT%TZ)

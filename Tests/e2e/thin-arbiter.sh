@@ -4,20 +4,15 @@
 node_start
 mkdir -p /run/bricks/{b1,b2,ta,c1,c2,c3,c4} /run/mnt
 pid_of() { cli volume status "$1" -o json | jq -r ".[] | select(.info.path == \"$2\") | .pid"; }
-online() { cli volume status "$1" -o json | jq -e 'all(.[]; .online)'; }
 mounted() { mount -t glusterfs "127.0.0.1:/$1" /run/mnt || fail "mount of $1"; }
 
 say "refusals name what is possible"
-refused() { # ARGUMENTS EXPECTED: the create command must fail with that message
-    local out; out=$(cli volume create bad $1 2>&1) && fail "accepted: $1"
-    grep -q -- "$2" <<<"$out" || fail "refusal of \"$1\" is: $out"
-}
 H=localhost:/run/bricks
-refused "replica 3 thin-arbiter 1 $H/b1 $H/b2 $H/ta force" 'replica 2 thin-arbiter 1'
-refused "thin-arbiter 1 $H/b1 $H/b2 $H/ta force" 'replica 2 thin-arbiter 1'
-refused "replica 2 thin-arbiter 1 $H/b1 $H/b2 force" 'cannot divide 1 brick (excluding the thin arbiter) into sets of 2; specify 2'
-refused "replica 2 thin-arbiter 1 $H/b1 $H/b2 $H/b1/ta force" 'overlap'
-refused "replica 2 thin-arbiter 1 $H/b1 $H/b2 $H/ta" 'on the same node'
+refused 'replica 2 thin-arbiter 1' cli volume create bad replica 3 thin-arbiter 1 $H/b1 $H/b2 $H/ta force
+refused 'replica 2 thin-arbiter 1' cli volume create bad thin-arbiter 1 $H/b1 $H/b2 $H/ta force
+refused 'cannot divide 1 brick (excluding the thin arbiter) into sets of 2; specify 2' cli volume create bad replica 2 thin-arbiter 1 $H/b1 $H/b2 force
+refused 'overlap' cli volume create bad replica 2 thin-arbiter 1 $H/b1 $H/b2 $H/b1/ta force
+refused 'on the same node' cli volume create bad replica 2 thin-arbiter 1 $H/b1 $H/b2 $H/ta
 
 say "one that this node runs"
 cli volume create gv0 replica 2 thin-arbiter 1 $H/b1 $H/b2 $H/ta force || fail create

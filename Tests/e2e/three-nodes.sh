@@ -28,7 +28,7 @@ cli_on 3 cluster members
 [ "$(cli_on 3 peer list --key owner --value ann -o name)" = h2 ] || fail "metadata of h2"
 [ "$(cli_on 1 peer show h2 -o json | jq -r .zone)" = z2 ] || fail "zone of h2"
 cli_on 1 peer edit h2 --remove-metadata owner --zone z9 >/dev/null || fail "peer edit"
-[ "$(cli_on 1 peer list --key owner -o name)" = "" ] || fail "metadata of h2 stays"
+no_output cli_on 1 peer list --key owner -o name || fail "metadata of h2 stays"
 
 say "another name and other addresses of a peer that runs"
 cli_on 1 peer edit h3 --address 10.9.0.99 2>"$E2E_DISK/error"; status=$?
@@ -67,7 +67,7 @@ cli_on 1 peer remove h3 --yes 2>"$E2E_DISK/error"; status=$?
 say "h3 is cut off"
 cut 3
 said_on() { cli_on "$@" >"$E2E_DISK/out" 2>"$E2E_DISK/err"; }
-exits() { # MS STATUS NODE ARGS...: the command exits with a status that matches STATUS
+exits_in_time() { # MS STATUS NODE ARGS...: the command exits with a status that matches STATUS
     local ms=$1 want=$2 i=$3 end=$((SECONDS + 10 * PATIENCE)); shift 3
     while :; do
         timed "$ms" said_on "$i" "$@"
@@ -79,12 +79,12 @@ exits() { # MS STATUS NODE ARGS...: the command exits with a status that matches
     done
 }
 lost() { cli_on 1 peer list -o json | jq -e 'any(.name == "h3" and (.online | not))'; }
-exits 1500 "?" 1 volume status gv0
+exits_in_time 1500 "?" 1 volume status gv0
 wait_for 30 lost lost || fail "h1 does not see that h3 is away: $(cli_on 1 peer status)"
 for i in 1 3; do
     for what in "peer status" "cluster status" "volume list" "volume info gv0" "volume status gv0" "volume get gv0 all" "cluster members"; do
         [ "$what" = "cluster members" ] && want="?" || want=0
-        exits 1500 "$want" $i $what
+        exits_in_time 1500 "$want" $i $what
     done
 done
 lacks() { cli_on "$1" cluster members -o json | jq -e "$2"; }
@@ -99,23 +99,23 @@ unknown() {
 wait_for 10 status unknown || { cli_on 1 volume status gv0; fail "the brick of h3 is taken for known"; }
 marked() { cli_on 1 volume status gv0 -o json 2>/dev/null | jq -e 'map(.stale) == [null, null, true]'; }
 wait_for 10 status marked || fail "the stale brick is not marked"
-exits 1500 7 1 volume create gv1 h3:/run/bricks/b force --dry-run
+exits_in_time 1500 7 1 volume create gv1 h3:/run/bricks/b force --dry-run
 grep -q "h3 .*is unreachable" "$E2E_DISK/err" || fail "a dry run takes h3 for there"
-exits 3000 0 1 volume set gv0 user.x 1
+exits_in_time 3000 0 1 volume set gv0 user.x 1
 # Commands must not wait for h3. Otherwise each would take 20 s (convergence-seconds).
 for what in "stop gv0 --yes" "start gv0"; do
     # An earlier attempt that took too long may already have stopped or started the volume.
-    exits 15000 "[06]" 1 volume $what
+    exits_in_time 15000 "[06]" 1 volume $what
     grep -q "^warning: h3 is unreachable and will apply the change later" "$E2E_DISK/err" || fail "$what with h3 away"
 done
-exits 3000 7 3 volume set gv0 user.x 2
+exits_in_time 3000 7 3 volume set gv0 user.x 2
 grep -qE "of 3 (etcd )?voters (is reachable \(quorum is 2|reachable, 2 required)" "$E2E_DISK/err" || fail "h3 alone makes a change, or does not say why not"
 cli_on 3 cluster status
 cli_on 3 cluster status -o json 2>/dev/null | jq -e '.degraded and (.writable | not)' >/dev/null || fail "h3 thinks that it may be changed"
 cli_on 3 volume list 2>&1 >/dev/null | grep -q "^warning: the store (etcd) has been unreachable" || fail "h3 does not say that its view is old"
 mend 3
 wait_for 60 peers three || { cli_on 1 peer status; fail "h3 does not come back"; }
-same() { [ "$(cli_on 3 volume get gv0 user.x 2>&1)" = "$(cli_on 1 volume get gv0 user.x)" ]; }
+same() { alike "$(cli_on 3 volume get gv0 user.x 2>&1)" "$(cli_on 1 volume get gv0 user.x)"; }
 wait_for 30 same same || fail "h3 does not follow"
 healthy() { [ "$(cli_on 1 cluster status -o json | jq .degraded)" = false ]; }
 wait_for 60 healthy healthy || { cli_on 1 cluster status; fail "the cluster stays degraded"; }

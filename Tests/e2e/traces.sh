@@ -16,7 +16,7 @@ http.server.HTTPServer(("10.9.0.100", 4318), Collector).serve_forever()
 E
 collector=$!
 wait_for 20 collector curl -s http://10.9.0.100:4318 || fail "no collector"
-cli_on 1 trace enable collector && fail "a name is taken as a URL"
+exits 2 "invalid collector URL" cli_on 1 trace enable collector
 cli_on 1 trace enable http://10.9.0.100:4318 || fail enable
 cli_on 1 volume create gv0 replica 3 h{1,2,3}:/run/bricks/gv0 force || fail create
 

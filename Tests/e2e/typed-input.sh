@@ -11,7 +11,7 @@ GD2_PORT=24oo7 "$BIN/gd2-pmap" --check-config 2>/run/err
 node_start
 grep -q 'configuration file ignored.*gd2.toml' "$RUN/gd2-rest.log" || fail "no warning in the log"
 grep -q 'environment variable ignored.*GD2_NAME' "$RUN/gd2-store.log" || fail "GD2_NAME is not in the log"
-[ "$(cli peer list -o name)" != /web/gd2 ] || fail "the node is named after a Docker link"
+differ "$(cli peer list -o name)" /web/gd2 || fail "the node is named after a Docker link"
 
 printf '\xef\xbb\xbf# vm\r\nuser.a=x  \r\nuser.b=y\n' >/run/group
 cli volume group create mine --file /run/group || fail "group create"

@@ -27,7 +27,7 @@ install() { # NODE BUILD PROGRAM...: switches the build and restarts the program
         echo "$build" >"$E2E_DISK/h$i/bin/$name.build"
         pid=$(on "$i" cat "/run/gd2-node/$name.pid")
         on "$i" kill "$pid"
-        restarted() { [ "$(on "$i" cat "/run/gd2-node/$name.pid")" != "$pid" ]; }
+        restarted() { differ "$(on "$i" cat "/run/gd2-node/$name.pid")" "$pid"; }
         wait_for 20 restarted restarted || fail "$name of h$i does not stop"
         wait_for 30 ready on "$i" node_ready || fail "h$i is not ready with $name of $build"
     done
@@ -114,12 +114,12 @@ thin() { # NODE: creates a volume with a thin arbiter, which requires schema 2
     cli_on "$1" volume create tv replica 2 thin-arbiter 1 h1:/run/bricks/t h2:/run/bricks/t h3:/run/bricks/ta force \
         --create-brick-dir >"$E2E_DISK/out" 2>&1
 }
-refused() { # NODE TEXT
+thin_refused() { # NODE TEXT
     thin "$1" && fail "a thin arbiter is made while older programs are there"
     grep -q "thin-arbiter requires store schema 2" "$E2E_DISK/out" && grep -q "$2" "$E2E_DISK/out" || fail "refusal of h$1: $(cat "$E2E_DISK/out")"
     say "h$1: $(cat "$E2E_DISK/out")"
 }
-refused 1 "upgrade this node"
+thin_refused 1 "upgrade this node"
 exchange_refused() { # NODE TEXT
     cli_on "$1" cluster authority exchange >"$E2E_DISK/out" 2>&1 && fail "the authorities are exchanged while older programs are there"
     # gd2-store and gd2-rest may see the other programs' versions at different times.
@@ -136,7 +136,7 @@ install 1 next $PROGRAMS
 # The node publishes its versions to the store within a second or two.
 waits() { thin 1; grep -q 'until gd2 is upgraded on h2 (gd2-brickd .*gd2-store .*h3 (' "$E2E_DISK/out"; }
 wait_for 20 waits waits || fail "refusal of h1: $(cat "$E2E_DISK/out")"
-refused 1 "h2 (gd2-brickd .*-previous.*); h3\|h2 (gd2-brickd .*-previous.*), h3"
+thin_refused 1 "h2 (gd2-brickd .*-previous.*); h3\|h2 (gd2-brickd .*-previous.*), h3"
 exchange_refused 1 "h3 (gd2-brickd"
 [ "$(schema)" = 1 ] || fail "schema $(schema)"
 noted() { [ "$(option 1 note)" = $version-next ]; }
@@ -198,8 +198,8 @@ wait_for 30 shown shown || { cli_on "$other" cluster version; fail "the others d
 wait_for 30 doctor doctor_finds "$other" BUILD_REFUSED ".name == \"$lead\"" || { cli_on "$other" doctor; fail "doctor does not find that $lead is refused"; }
 cli_on "$other" cluster status | grep '^Warning'
 [ "$(schema "$other")" = "$next" ] && [ "$(option "$other" gatedNote)" = "$kept" ] || fail "the schema was lowered"
-online() { cli_on "$other" volume status gv0 -o json | jq -e 'length == 3 and all(.[]; .online)'; }
-wait_for 40 online online || { cli_on "$other" volume status gv0; fail "a brick is down"; }
+other_sees_bricks() { cli_on "$other" volume status gv0 -o json | jq -e 'length == 3 and all(.[]; .online)'; }
+wait_for 40 online other_sees_bricks || { cli_on "$other" volume status gv0; fail "a brick is down"; }
 
 say "h4 is of this version as well: nobody takes it in, and $lead takes in nobody"
 node_boot 4

@@ -35,24 +35,19 @@ short || one_type distrep 6 replica 3
 short || one_type distarb 6 replica 3 arbiter 1
 short || one_type distdisp 6 disperse 3 redundancy 1
 say "what cannot be, and what cannot be mounted, is refused"
-refused() { # STATUS PATTERN ARGS...
-    local status=$1 words=$2 said got; shift 2
-    said=$(cli volume create "$@" 2>&1 </dev/null); got=$?
-    [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "create $*: status $got: $said"
-}
-refused 2 "split brain" no replica 2 $(bricks no 2)
+exits 2 "split brain" cli volume create no replica 2 $(bricks no 2)
 mkdir -p /run/bricks/real
 ln -s /run/bricks/real /run/bricks/link
 ln -s /run/bricks /run/same
-refused 2 "is a symbolic link" no localhost:/run/bricks/link force
-refused 6 "of the same volume through a symbolic link" no localhost:/run/bricks/real localhost:/run/same/real force
+exits 2 "is a symbolic link" cli volume create no localhost:/run/bricks/link force
+exits 6 "of the same volume through a symbolic link" cli volume create no localhost:/run/bricks/real localhost:/run/same/real force
 cli volume create yes --force replica 2 $(bricks yes 2) || fail "--force"
-refused 6 "of another volume through a symbolic link" no localhost:/run/bricks/real localhost:/run/same/yes-1 --force
+exits 6 "of another volume through a symbolic link" cli volume create no localhost:/run/bricks/real localhost:/run/same/yes-1 --force
 cli volume start yes && cli --mode=script volume stop yes && cli volume delete yes --yes || fail "--mode=script before the command"
 [ -z "$(getfattr -d -m trusted.glusterfs.volume-id /run/bricks/real 2>/dev/null)" ] || fail "a refused brick is marked"
 say "the same bricks again"
 one_type rep3 3 replica 3
-[ "$(cli volume list -o name)" = "" ] || fail "a volume is left over"
+no_output cli volume list -o name || fail "a volume is left over"
 none() { [ -z "$(brick_pids)" ]; }
 wait_for 10 end none || fail "brick processes are left over"
 node_stop

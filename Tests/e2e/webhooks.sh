@@ -44,7 +44,7 @@ on 3 rm /run/received
 change() { cli_on "$1" volume set all cluster.server-quorum-ratio "$2%" >/dev/null || fail "set"; }
 change 1 51
 got() { on 3 awk '$1 == 200 && !seen[$2]++ { print $2 }' /run/received 2>/dev/null; }
-all() { [ "$(got)" = "$(cli_on 1 events --after "$last" -o json | jq -r '.[].id')" ] && [ -n "$(got)" ]; }
+all() { alike "$(got)" "$(cli_on 1 events --after "$last" -o json | jq -r '.[].id')"; }
 wait_for 30 "the first event" all || fail "$(cli_on 1 events webhooks)"
 
 say "a receiver that is away, and a sender that goes"
@@ -66,13 +66,13 @@ wait_for 90 "all events in order" all || fail "got $(got), not $(cli_on 1 events
 idle() { cli_on 2 events webhooks -o json | jq -e '.[0] | .waiting == 0 and .problem == null' >/dev/null; }
 wait_for 20 "nothing to wait for" idle || fail "$(cli_on 2 events webhooks)"
 cli_on 2 events webhooks
-resumed() { [ "$(on 2 curl -sN -m 2 -H "Last-Event-ID: $last" --unix-socket /run/gd2/rest.sock http://x/v1/events/stream | sed -n 's/^id: //p')" = "$(got)" ]; }
+resumed() { alike "$(on 2 curl -sN -m 2 -H "Last-Event-ID: $last" --unix-socket /run/gd2/rest.sock http://x/v1/events/stream | sed -n 's/^id: //p')" "$(got)"; }
 wait_for 20 "the stream" resumed || fail "a stream that resumes has other events"
 say "the receiver and a resumed stream have the same $(got | wc -l) events"
 
 say "no webhook"
 cli_on 3 events webhook-del "$url" || fail "webhook-del"
 [ "$(cli_on 1 events webhooks -o json | jq length)" = 0 ] || fail "$(cli_on 1 events webhooks)"
-cli_on 3 events webhook-del "$url" && fail "deleted twice"
+exits 5 "does not exist" cli_on 3 events webhook-del "$url"
 ends
 say "done"

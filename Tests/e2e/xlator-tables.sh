@@ -6,7 +6,7 @@ installed=$(dirname "$(ls -d /usr/lib/*/glusterfs/*/xlator | tail -n 1)")
 used() { [ "$(grep -c "using the option table of the installed xlators source=$1 " "$RUN/gd2-rest.log")" -ge "$2" ]; }
 again() { node_kill gd2-rest; sleep 0.3; node_ready || fail "gd2-rest does not come back"; }
 # gd2-rest accepts changes once its view of the store is current again.
-fresh() { [ -z "$(cli volume list 2>&1 >/dev/null)" ]; }
+fresh() { no_warning cli volume list; }
 
 node_start
 wait_for 20 "table" used xlators 1 || { cat "$RUN/gd2-rest.log"; fail "the xlators were not read"; }
@@ -37,7 +37,7 @@ wait_for 20 "table" grep -q "using the built-in option table" "$RUN/gd2-rest.log
 wait_for 20 "view" fresh || fail "gd2-rest does not follow the store"
 # An option's bounds come from the xlators that the volume uses.
 cli volume set gv0 performance.io-cache on performance.cache-size 64MB || fail "no set with the built-in table"
-! cli volume set gv0 performance.cache-size 1KB 2>/run/error || fail "the built-in table refuses nothing"
+exits 2 cache-size cli volume set gv0 performance.cache-size 1KB
 
 say "another GlusterFS, of which one xlator hangs: the rest is used, and nothing waits"
 mkdir -p "$installed/xlator/performance"
@@ -63,7 +63,7 @@ wait_for 20 "the log" grep -q 'failed to read xlator options.*performance/read-a
 cli volume get gv0 performance.cache-size -o json | jq -e '.[0].description == "of another GlusterFS"' >/dev/null ||
     fail "the other table is not in use"
 cli doctor | grep "XLATORS_UNREADABLE" || fail "the doctor omits the xlator that hangs"
-! cli volume set gv0 performance.cache-size 64MB 2>/run/error || fail "the other table's bound does not hold"
+exits 2 cache-size cli volume set gv0 performance.cache-size 64MB
 umount "$installed"
 node_stop
 say "done"

@@ -1,5 +1,5 @@
 # Snapshots, clones and devices on ZFS, with zfs-fuse. A restore keeps later snapshots, and a clone outlives its snapshot and volume.
-command -v zfs-fuse >/dev/null || { echo "skipped: zfs-fuse is not installed"; exit 0; }
+command -v zfs-fuse >/dev/null || { echo "zfs-fuse is not installed"; exit 77; }
 . Tests/e2e/node.sh
 . Tests/e2e/cases
 mount -t tmpfs zfs /var/lib/zfs && mount -t tmpfs zfs /srv && mkdir -p /run/zfs /run/lock/zfs || fail "cannot prepare zfs-fuse"
@@ -44,7 +44,7 @@ test_activation() {
     eventually 30 omits " $V/gd2-" datasets
     zfs destroy "$(zfs list -H -r -t snapshot -o name "$V" | head -n 1)"
     prints "is missing" cli snapshot status "$V-a"
-    prints SNAPSHOT_INCOMPLETE cli doctor
+    exits 1 SNAPSHOT_INCOMPLETE cli doctor
     refused "$V-a" cli snapshot clone never "$V-a"
 }
 

@@ -30,7 +30,7 @@ for v in gv0 gv1; do
         on h$i sh -c "echo 'localhost:/$v /mnt/$v glusterfs defaults,_netdev 0 0' >>/etc/fstab; systemctl daemon-reload; mount /mnt/$v" || fail "mount on h$i"
     done
 done
-online() { for v in gv0 gv1; do on h1 glustercli volume status $v -o json | jq -e 'map(select(.online)) | length >= 3' || return; done; }
+both_online() { for v in gv0 gv1; do on h1 glustercli volume status $v -o json | jq -e 'map(select(.online)) | length >= 3' || return; done; }
 mounted() { for v in gv0 gv1; do on "$1" sh -c "findmnt -t fuse.glusterfs /mnt/$v && grep -x 'round $2' /mnt/$v/file" || return; done; }
 for round in $(seq "${ROUNDS:-$(short && echo 1 || echo 3)}"); do
     on h1 sh -c "for v in gv0 gv1; do echo 'round $round' >/mnt/\$v/file && sync /mnt/\$v/file || exit; done" || fail "write in round $round"
@@ -39,7 +39,7 @@ for round in $(seq "${ROUNDS:-$(short && echo 1 || echo 3)}"); do
     for i in 1 2 3; do
         wait_for 60 mounted h$i $round || { on h$i journalctl --no-pager -b -u 'mnt-*' -u disk.mount -u gd2-pmap -u gd2-brickd | tail -n 30; on h$i tail -n 30 /var/log/glusterfs/mnt-gv1.log; fail "no mount on h$i in round $round"; }
     done
-    wait_for 60 online || fail "not all bricks are back in round $round"
+    wait_for 60 both_online || fail "not all bricks are back in round $round"
     say "round $round: all mounted"
 done
 say "an orderly shutdown"

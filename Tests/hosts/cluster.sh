@@ -22,7 +22,7 @@ folder() { echo "$(pki "$1")/$(on "$1" jq -r .cluster /var/lib/gd2/store/identit
 pair() { # KIND
     local end
     for end in pem key; do cp "$(folder h3)/$1.$end" "$shown/other-cluster-$1.$end" || return 1; done
-    [ "$(openssl x509 -in "$shown/other-cluster-$1.pem" -noout -pubkey)" = "$(openssl pkey -in "$shown/other-cluster-$1.key" -pubout)" ]
+    alike "$(openssl x509 -in "$shown/other-cluster-$1.pem" -noout -pubkey)" "$(openssl pkey -in "$shown/other-cluster-$1.key" -pubout)"
 }
 for kind in node peer; do
     wait_for 20 pair $kind || { ls -l --time-style=full-iso "$(folder h3)"; fail "h3's $kind.pem and $kind.key do not belong together"; }
@@ -117,13 +117,12 @@ reads "$other"
 say "$lead is back"
 boot start 3 >/dev/null || fail "boot of $lead"
 cluster_wait h1 3 90
-online() { on h1 glustercli volume status gv0 -o json 2>/dev/null | jq -e 'length == 3 and all(.[]; .online)'; }
-wait_for 60 online || fail "the bricks are not back"
+wait_for 60 online gv0 3 || fail "the bricks are not back"
 
 say "two of three die"
 boot kill h2 h3
-refused() { on h1 glustercli volume set gv0 performance.cache-size 34MB 2>&1 | grep -qE 'of 3 (etcd )?voters ((is|are) reachable \(quorum is 2|reachable, 2 required)'; }
-wait_for 30 refused || fail "a change without quorum is not refused with the arithmetic"
+reports_no_quorum() { on h1 glustercli volume set gv0 performance.cache-size 34MB 2>&1 | grep -qE 'of 3 (etcd )?voters ((is|are) reachable \(quorum is 2|reachable, 2 required)'; }
+wait_for 30 reports_no_quorum || fail "a change without quorum is not refused with the arithmetic"
 reads h1
 
 say "the survivor recovers the store"
@@ -137,7 +136,7 @@ cluster_wait h1 3 90
 # h1 counts h2 and h3 as voters before their own gd2-rest follows the new store.
 second() { [ "$(on "$1" glustercli cluster status -o json | jq .epoch)" = 2 ]; }
 for i in 2 3; do wait_for 40 second h$i || fail "h$i is not in epoch 2"; done
-wait_for 60 online || fail "the bricks are not back"
+wait_for 60 online gv0 3 || fail "the bricks are not back"
 # A node that cannot reach the store yet returns cached data and reports its age.
 shows() { said=$(on "$1" glustercli volume get gv0 performance.cache-size 2>&1) && grep -q "$2" <<<"$said" && ! grep -q warning: <<<"$said"; }
 wait_for 30 shows h3 35MB || fail "h3 missed a change: $said"
@@ -166,7 +165,7 @@ for i in 1 2 3; do
 done
 cluster_wait h1 3 90
 for i in 1 2 3; do wait_for 30 shows h$i 35MB || fail "h$i does not have what the snapshot has: $said"; done
-wait_for 60 online || fail "the bricks are not back"
+wait_for 60 online gv0 3 || fail "the bricks are not back"
 
 say "peers leave"
 settle
@@ -183,7 +182,7 @@ alone() { [ "$(on h3 glustercli peer list -o name)" = h3 ]; }
 wait_for 30 alone || fail "h3 is not alone"
 # h3 must no longer have keys on disk that can sign for the cluster.
 keys_of() { on "$1" sh -c 'cd /var/lib/gd2/store/pki && find . -mindepth 2 -name "*.key" | cut -d/ -f2 | sort -u'; }
-own_keys() { [ "$(keys_of "$1")" = "$(on "$1" jq -r .cluster /var/lib/gd2/store/identity.json)" ]; }
+own_keys() { alike "$(keys_of "$1")" "$(on "$1" jq -r .cluster /var/lib/gd2/store/identity.json)"; }
 wait_for 30 own_keys h3 || fail "h3 keeps keys of the cluster: $(keys_of h3)"
 # Flush pending log messages to the journal.
 on h3 journalctl --sync

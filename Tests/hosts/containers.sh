@@ -2,10 +2,8 @@
 # disturbs no container, and after a power failure containers with a restart policy find their files although gd2 starts late.
 . Tests/hosts/library
 export LIMIT_ON=60
-fail() {
-    echo "FAILED: $*"
+diagnose() {
     for host in $(hosts_up); do on "$host" journalctl --no-pager -u 'gd2-docker*' -u docker -u podman-restart -n 25 | cut -c1-300; done
-    exit 1
 }
 make -s install-docker DESTDIR="$LABDIR/extra" BIN="$BIN" >/dev/null || fail "make install-docker"
 # h1 runs gd2. h2 runs only containers, and has a provisioner's token.
@@ -38,10 +36,6 @@ podman import -q /data/box.tar box >/dev/null
 SETUP
 done
 run() { on "$1" "$2" run --rm --network host -v "$3:/d" box sh -ec "$4"; } # HOST RUNTIME VOLUME SCRIPT
-rejected() { # PATTERN COMMAND...
-    local output
-    ! output=$("${@:2}" 2>&1) && grep -q "$1" <<<"$output" || fail "${*:2} does not fail with \"$1\": $output"
-}
 
 say "write on one host, restart the plugins, read on the other"
 on h2 docker volume create -d gd2 -o size=400M data && on h2 podman volume create --driver gd2 -o size=20M -o pool=docker-pool small || fail create
@@ -52,7 +46,7 @@ on h2 systemctl kill -s KILL gd2-docker
 for host in h1 h2; do on $host systemctl restart gd2-docker || fail restart; done
 on h1 podman volume create --driver gd2 data || fail "Podman does not find the volume"
 run h1 podman data 'grep from-h2 /d/file' && run h1 docker small 'grep from-h2 /d/file' || fail read
-rejected "in use on h2" on h1 docker volume rm data
+exits '@(1|12[567])' "in use on h2" on h1 docker volume rm data
 run h1 docker data 'touch /d/stop' && [ "$(on h2 docker wait writer)" = 0 ] || fail "the writer failed: $(on h2 docker logs writer)"
 on h2 docker rm writer
 
@@ -95,7 +89,7 @@ boot start 2 || fail boot
 has_failed() { on "$1" docker inspect -f '{{.State.Error}}' "$2" | grep 'cannot mount gd2 volume'; }
 wait_for 60 has_failed h1 one && wait_for 60 has_failed h2 two && wait_for 60 on h2 systemctl is-failed podman-restart ||
     fail "the containers did not fail to start"
-for host in h1 h2; do [ -z "$(on $host docker ps -q)$(on $host podman ps -q)" ] || fail "a container runs on $host without its volume"; done
+for host in h1 h2; do no_output on $host docker ps -q && no_output on $host podman ps -q || fail "a container runs on $host without its volume"; done
 on h1 systemctl start gd2.target || fail "gd2 does not start"
 wait_for 90 all_started 2 || fail "the containers do not return"
 [ "$(on h2 docker inspect -f '{{.State.Running}}' never)" = false ] || fail "a container without a restart policy was started"
@@ -104,6 +98,6 @@ say "a host that is gone keeps its volumes until they are released"
 settle h1
 on h1 docker rm -f one
 boot kill h2
-rejected "in use on h2" on h1 docker volume rm small
+exits '@(1|12[567])' "in use on h2" on h1 docker volume rm small
 on h1 gd2-docker release small h2 && on h1 docker volume rm small || fail "cannot remove a released volume"
 say "done"

@@ -4,7 +4,6 @@
 . Tests/hosts/gateways
 wanted() { [[ $1 =~ ${CASES:-.} ]] && say "$1"; }
 long() { { ! short || [ -n "${CASES:-}" ]; } && wanted "$1"; }
-refused() { local said; ! said=$(on "$HOST" glustercli --yes "${@:2}" 2>&1) && grep -q -- "$1" <<<"$said" || fail "not refused with \"$1\": ${*:2}: $said"; }
 url() { echo "nfs://$VIP/$1?version=4"; }
 nfs_put() { on h4 nfs-cp /etc/hostname "$(url "$1")"; }
 smb() { on h4 smbclient -A /data/ann "//$VIP/$1" -c "$2"; }
@@ -31,7 +30,7 @@ watch_start() {
 }
 watch_stop() { kill "$watcher"; watcher=; [ ! -s "$LABDIR/doubled" ] || fail "two hosts had the address: $(head -n 1 "$LABDIR/doubled")"; }
 watcher=''
-trap '[ -z "$watcher" ] || kill "$watcher"' EXIT
+at_exit '[ -z "$watcher" ] || kill "$watcher"'
 
 if wanted lease; then python3 Tests/hosts/gateway-lease.py || fail "the lease is unsafe"; fi
 
@@ -42,11 +41,11 @@ gateway_cluster
 create=(gateway create office --address "$VIP/24" --nodes "h1,h2,h3")
 if long refusals; then
     HOST=h3 check hide 'mv /usr/sbin/keepalived{,.away}'
-    refused "on h3, install keepalived" "${create[@]}"
+    refused "on h3, install keepalived" cluster_cli --yes "${create[@]}"
     HOST=h3 check restore 'mv /usr/sbin/keepalived{.away,}'
-    refused "already in use" gateway create office --address "$NET.4/24" --nodes h1,h2
-    refused "no address in 10.9.0.0/24" gateway create office --address 10.9.0.1/24 --nodes h1,h2
-    refused "gluster_shared_storage would be created" "${create[@]}" --dry-run
+    refused "already in use" cluster_cli --yes gateway create office --address "$NET.4/24" --nodes h1,h2
+    refused "no address in 10.9.0.0/24" cluster_cli --yes gateway create office --address 10.9.0.1/24 --nodes h1,h2
+    exits 3 "gluster_shared_storage would be created" cluster_cli --yes "${create[@]}" --dry-run
     check "a refusal created something" '[ "$(glustercli volume list -o name)" = gv0 ] && [ ! -e /var/lib/gd2/brickd/gateways ]'
     check "no advice for nfs-ganesha" '/usr/lib/gd2/gluster nfs-ganesha enable 2>&1 | grep "glustercli gateway create"'
     check "no advice for ganesha.enable" '/usr/lib/gd2/gluster volume set gv0 ganesha.enable on 2>&1 | grep "export create gv0"'
@@ -56,18 +55,18 @@ gd2 export create gv0 --gateway office --nfs --clients "$NET.0/24"
 gd2 export create gv0/projects --gateway office --smb --name projects
 printf '%s\r\n' "$PASSWORD" | gd2 smb-user create Ann || exit 1
 nfs_put gv0/locked && smb projects 'put /etc/hostname first' || fail "the first commands give no working exports"
-refused "exports gv0, projects" volume stop gv0
+refused "exports gv0, projects" cluster_cli --yes volume stop gv0
 
 if wanted clients; then
     gd2 export create gv0/private --gateway office --nfs --smb --clients "$NET.4"
     nfs_put private/file && smb private ls >/dev/null || fail "a listed client is rejected"
     client throughput "$VIP" private file 2 >/dev/null || fail "large transfers fail"
     on h2 nfs-ls "$(url gv0)" >/dev/null || fail "h2 is no client at all"
-    ! on h2 nfs-ls "$(url private)" || fail "NFS admits a client outside the list"
+    not on h2 nfs-ls "$(url private)" || fail "NFS admits a client outside the list"
     cp "$DATA/ann" "$LABDIR/h2/data"
-    ! on h2 smbclient -A /data/ann "//$VIP/private" -c ls || fail "SMB admits a client outside the list"
+    not on h2 smbclient -A /data/ann "//$VIP/private" -c ls || fail "SMB admits a client outside the list"
     gd2 export delete private
-    ! on h4 nfs-ls "$(url private)" && ! smb private ls || fail "a deleted export is reachable"
+    not on h4 nfs-ls "$(url private)" && not smb private ls || fail "a deleted export is reachable"
 fi
 
 if long access; then
@@ -85,35 +84,35 @@ if long access; then
     odd='a "b\ ;}#%U é'
     gd2 export create "gv0/$odd" --gateway office --nfs --smb --name odd --clients "$NET.0/24"
     nfs_put odd/nfs && smb odd 'put /etc/hostname smb' && on h2 test -f "/data/disk/gv0/$odd/nfs" -a -f "/data/disk/gv0/$odd/smb" || fail "a path is not text"
-    ! guest odd ls || fail "a guest is admitted"
+    not guest odd ls || fail "a guest is admitted"
     gd2 export set odd --guest --root-squash
     guest odd 'put /etc/hostname guest' || fail "a guest is rejected"
-    ! nfs_put odd/root || fail "root is not squashed"
+    not nfs_put odd/root || fail "root is not squashed"
     gd2 export set odd --read-only --no-root-squash --no-guest
-    ! nfs_put odd/more && ! smb odd 'put /etc/hostname more' && on h4 nfs-cat "$(url odd/smb)" || fail "the export is not read-only"
+    not nfs_put odd/more && not smb odd 'put /etc/hostname more' && on h4 nfs-cat "$(url odd/smb)" || fail "the export is not read-only"
     connect narrowed odd
     gd2 export set odd --clients "$NET.9"
-    is_cut narrowed && ! on h4 nfs-ls "$(url odd)" || fail "a client keeps its access"
+    is_cut narrowed && not on h4 nfs-ls "$(url odd)" || fail "a client keeps its access"
     gd2 export set odd --clients 0.0.0.0/0 --users ann
     on h4 nfs-ls "$(url odd)" >/dev/null && smb odd ls >/dev/null || fail "0.0.0.0/0 admits no client"
 
     echo other | gd2 smb-user create bob || exit 1
     printf 'username=bob\npassword=other\n' >"$DATA/bob"
-    ! on h4 smbclient -A /data/bob "//$VIP/odd" -c ls || fail "an unlisted user is admitted"
+    not on h4 smbclient -A /data/bob "//$VIP/odd" -c ls || fail "an unlisted user is admitted"
     connect changed projects /data/bob
     echo changed | gd2 smb-user password bob || exit 1
-    is_cut changed && ! on h4 smbclient -A /data/bob "//$VIP/projects" -c ls || fail "the old password works"
+    is_cut changed && not on h4 smbclient -A /data/bob "//$VIP/projects" -c ls || fail "the old password works"
     gd2 smb-user delete bob
 
     check "replace the directory with a link" "mount -t glusterfs h1:/gv0 /mnt && cd /mnt && mv '$odd' moved && ln -s /etc '$odd'; cd / && umount /mnt"
     await "doctor misses the export" 'glustercli doctor | grep EXPORT_FAILED'
-    ! smb odd 'get hostname -' || fail "a share follows a link out of the volume"
+    not smb odd 'get hostname -' || fail "a share follows a link out of the volume"
     gd2 export delete odd
 
     gd2 export create gv0/swapped --gateway office --nfs --smb --clients "$NET.4"
     check "replace the directory" "mount -t glusterfs h1:/gv0 /mnt && mv /mnt/swapped{,.old} && mkdir /mnt/swapped; umount /mnt"
     await "doctor misses the new directory" 'glustercli doctor | grep "directory was replaced"'
-    ! smb swapped ls || fail "SMB and NFS serve different directories"
+    not smb swapped ls || fail "SMB and NFS serve different directories"
     gd2 export delete swapped
 
     each sh -c 'mkdir -p /etc/gd2/gateways && echo "server string = Kept by gd2" >/etc/gd2/gateways/office.smb.conf'
@@ -126,15 +125,15 @@ if long access; then
 fi
 
 if long product; then
-    refused "exports gv0, projects" volume stop gv0 --dry-run
-    refused "gateway office stores its state" volume set all cluster.enable-shared-storage disable --dry-run
-    refused "gateway office stores its state" volume stop gluster_shared_storage
-    refused "it serves exports" gateway delete office
+    refused "exports gv0, projects" cluster_cli --yes volume stop gv0 --dry-run
+    refused "gateway office stores its state" cluster_cli --yes volume set all cluster.enable-shared-storage disable --dry-run
+    refused "gateway office stores its state" cluster_cli --yes volume stop gluster_shared_storage
+    refused "it serves exports" cluster_cli --yes gateway delete office
     gd2 gateway move office h1
     on h3 systemctl mask -q --now --runtime gluster-gateway-smb@office
     HOST=h3 check listen 'systemd-run -q --unit other python3 -m http.server -d /var/empty 445'
     HOST=h3 await "the port is not open" 'ss -Hltn | grep -F 0.0.0.0:445'
-    refused "on h3, another service is listening on port 445" export create gv0/busy --gateway office --smb
+    refused "on h3, another service is listening on port 445" cluster_cli --yes export create gv0/busy --gateway office --smb
     HOST=h3 check restore 'systemctl stop other && systemctl unmask -q --runtime gluster-gateway-smb@office'
     all_ready
     hash=$(on h1 sh -c 'grep ^ann: /run/gluster-gateway/office/private/smbpasswd | cut -d: -f4')
@@ -143,8 +142,8 @@ if long product; then
         cat /proc/[0-9]*/cmdline | tr '\0' ' ' | sed 's/[!] {.*//'; } 2>&1 | grep -aiE 's3c[r]et|${hash:0:8}[${hash:8:1}]${hash:9}'"
     await "no events" 'glustercli events --since 1h -o name | sort -u | grep -cE "^(gateway.(created|active)|export.created|smb-user.created)$" | grep -x 4'
     HOST=$(active) await "no metrics" 'curl -s --unix-socket /run/gd2/rest.sock http://x/metrics | grep "^gd2_gateway_active{.*office.*} 1"'
-    check "the address is published as a node's own" "! glustercli peer list -o json | grep -F $VIP"
-    await "doctor reports a problem" '! glustercli doctor | grep -E "GATEWAY_|EXPORT_|FAILOVER_"'
+    no_match "$VIP" cluster_cli peer list -o json || fail "the address is published as a node's own"
+    wait_for 40 no_finding 'GATEWAY_\|EXPORT_\|FAILOVER_' || fail "doctor reports a problem: $(finding_codes)"
     pids=$(on "$(active)" systemctl show -P MainPID gluster-gateway{,-nfs,-smb}@office)
     each systemctl restart gd2.target
     settle $NODES
@@ -161,7 +160,7 @@ if long versions; then
     has_version() { version=$(smb projects 'allinfo first' | grep -m 1 ^@GMT); }
     wait_for 30 has_version || fail "no previous version is listed"
     [ "$(smb projects "get $version/first -" 2>/dev/null)" = h4 ] || fail "the previous version has other contents"
-    refused "stop it first" snapshot restore "$snapshot"
+    refused "stop it first" cluster_cli --yes snapshot restore "$snapshot"
     gd2 snapshot deactivate "$snapshot"
     gd2 snapshot delete "$snapshot"
 fi
@@ -207,7 +206,7 @@ if long partition; then
     drop() { on "$old" sh -c "iptables -A INPUT -s $NET.${1#h} -j DROP && iptables -A OUTPUT -d $NET.${1#h} -j DROP" || fail iptables; }
     first=$(other "$old")
     drop "$first"
-    is_cut_off() { ! on "$old" ss -Htnp state established dst "$NET.${first#h}" | grep -q ganesha; }
+    is_cut_off() { no_match ganesha on "$old" ss -Htnp state established dst "$NET.${first#h}"; }
     wait_for 60 is_cut_off || fail "the connections do not time out"
     progress partition.{nfs,smb}
     # Then it loses the other, and only the client reaches it.
@@ -281,7 +280,7 @@ if long outdated; then
     all_ready; old=$(active); HOST=$(other "$old")
     on "$old" systemctl stop gd2-brickd.socket gd2-brickd
     gd2 export delete old
-    ! on h4 nfs-ls "$(url old)" && [ "$(holders)" != "$old" ] || fail "a node that missed the deletion still serves the export"
+    not on h4 nfs-ls "$(url old)" && [ "$(holders)" != "$old" ] || fail "a node that missed the deletion still serves the export"
     is_outdated() { [ "$(state "$old")" = outdated ]; }
     wait_for 30 is_outdated || fail "$old does not report that it is outdated"
     on "$old" systemctl start gd2-brickd
@@ -293,17 +292,17 @@ if long second; then
     for host in $NODES h4; do on "$host" ip address add "fd00:7::${host#h}/64" dev eth0 nodad; done
     gd2 gateway create lab --address fd00:7::50/64 --nodes h1,h2,h3
     gd2 export create gv0/lab --gateway lab --nfs --smb --clients fd00:7::/64
-    refused "do not share SMB locks" export create gv0/projects/x --gateway lab --smb
+    refused "do not share SMB locks" cluster_cli --yes export create gv0/projects/x --gateway lab --smb
     for host in "$(active)" "$(other "$(active)")"; do
         gd2 gateway move lab "$host"
         [ "$(holders fd00:7::50)" = "$host" ] || fail "the IPv6 address has not moved"
         on h4 smbclient -A /data/ann //fd00:7::50/lab -c ls >/dev/null && client lookup fd00:7::50 lab && smb projects ls >/dev/null || fail "two gateways do not work"
-        ! smb lab ls || fail "a share is served at another gateway's address"
+        not smb lab ls || fail "a share is served at another gateway's address"
     done
     only=$(other "$host")
     gd2 gateway set lab --nodes "$only"
     [ "$(holders fd00:7::50)" = "$only" ] && ! on "$host" systemctl -q is-active gluster-gateway@lab || fail "a removed node keeps the gateway"
-    refused "no other node can take over" peer maintenance enter "$only"
+    refused "no other node can take over" cluster_cli --yes peer maintenance enter "$only"
     gd2 export delete lab
     gd2 gateway delete lab
 fi

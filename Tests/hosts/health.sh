@@ -339,7 +339,7 @@ each() { # STEP SECONDS AT-ONCE FAULT...
     for f in $(selected "$@"); do
         [ $running -lt "$limit" ] || { wait -n; running=$((running - 1)); }
         v=${SUBJECT[$f]}
-        ( fail() { flag "$*"; exit 1; }; "$step" ) 3>&1 >>"$RESULTS/$f.log" 2>&1 &
+        ( begin_scope; fail() { flag "$*"; exit 1; }; "$step" ) 3>&1 >>"$RESULTS/$f.log" 2>&1 &
         running=$((running + 1))
     done
     wait
@@ -380,7 +380,7 @@ report() {
             "$(cell event)" "$(cell alert)" "$(cell command)"
     done
 }
-trap report EXIT
+at_exit report
 trap 'exit 1' TERM
 
 cluster_start 3

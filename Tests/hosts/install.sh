@@ -4,10 +4,8 @@
 . Tests/hosts/library
 on() { timeout -k 1 $((30 * PATIENCE)) Tests/hosts/boot exec h1 "$@" </dev/null; }
 here() { on sh -c "cd '$PWD' && $1"; }
-fail() {
-    echo "FAILED: $*"
+diagnose() {
     on journalctl --no-pager -u 'gd2-*' -n 60 | cut -c1-300
-    exit 1
 }
 installed() { # lists gd2's installed files
     on sh -c 'find /usr /etc/logrotate.d /etc/systemd -xdev ! -type d \( -path "*/gd2/*" -o -name "gd2*" -o -name "*-gd2.conf" -o -name "glustercli*" \)

@@ -8,7 +8,7 @@ spec() { on "$1" python3 /data/getspec.py "${2:-gv0}"; }
 served() { spec "$1" | grep -q '^volume gv0$'; }
 # Only the first response counts. No response yet does not count as a refusal.
 answered() { text=$(spec "$1" 2>&1); grep -q -e '^volume gv0$' -e '^refused: ' <<<"$text"; }
-refused() { local text; wait_for 20 answered "$1"; grep -q '^refused: -1' <<<"$text"; }
+withholds_volfile() { local text; wait_for 20 answered "$1"; grep -q '^refused: -1' <<<"$text"; }
 mounts() { on "$1" sh -c 'mkdir -p /mnt/t; timeout 20 mount -t glusterfs h1:/gv0 /mnt/t && cat /mnt/t/f; umount /mnt/t' | grep -q one; }
 # --sync flushes pending log messages to the journal.
 said() { on "$1" sh -c 'journalctl --sync; journalctl --no-pager -b -u gd2-pmap' | grep "$NAME" | grep -c -- "$2"; }
@@ -47,11 +47,11 @@ on h2 systemctl mask -q --now gd2-brickd
 [ -n "$(on h2 pgrep -x glusterfsd)" ] || fail "the brick of h2 ended with gd2-brickd"
 forget h1
 mounts h1 && fail "a mount though nobody confirms"
-refused h1 || fail "a volfile though nobody confirms"
+withholds_volfile h1 || fail "a volfile though nobody confirms"
 [ "$(said h1 'volume=gv0')" = 1 ] || fail "not logged once: $(said h1 gv0)"
 [ "$(said h1 'h2 is unreachable')" = 1 ] || fail "the log does not name h2"
-online() { on h1 glustercli volume status gv0 -o json | jq -e 'any(.[]; .online)'; }
-wait_for 20 online || fail "the brick of h1 is gone"
+any_online() { on h1 glustercli volume status gv0 -o json | jq -e 'any(.[]; .online)'; }
+wait_for 20 any_online || fail "the brick of h1 is gone"
 [ "$(on h1 cat /mnt/gv0/f)" = one ] || fail "the mounted client was disturbed"
 spec h1 "gv0.h1.data-b1" | grep -q posix || fail "the brick gets no volfile"
 spec h1 "shd/gv0" | grep -q replicate || fail "the self-heal daemon gets no volfile"
@@ -110,15 +110,15 @@ boot stop h2 h3
 boot start 1 >/dev/null || fail boot
 brick_runs() { [ -n "$(on h1 pgrep -x glusterfsd)" ]; }
 wait_for 60 brick_runs || fail "the brick of h1 does not start"
-refused h1 || fail "h1 alone serves an old topology"
+withholds_volfile h1 || fail "h1 alone serves an old topology"
 mounts h1 && fail "h1 alone lets mount an old topology"
 [ "$(said h1 'is unreachable')" = 1 ] || fail "not logged once: $(said h1 gv0)"
 
 say "h2 knows better, without quorum"
 boot start 2 >/dev/null || fail boot
-newer() { forget h1; refused h1 && [ "$(said h1 'h2 has a newer topology')" -gt 0 ]; }
+newer() { forget h1; withholds_volfile h1 && [ "$(said h1 'h2 has a newer topology')" -gt 0 ]; }
 wait_for 60 newer || fail "h2 does not contradict h1"
-refused h2 || { spec h2 | head -n 3; fail "h2 serves what nobody confirms"; }
+withholds_volfile h2 || { spec h2 | head -n 3; fail "h2 serves what nobody confirms"; }
 
 say "all are back"
 etcd_on h2
@@ -132,7 +132,7 @@ wait_for 20 answered h1
 grep -q 'remote-subvolume /data/n1' <<<"$text" || fail "h1 gives clients the old topology"
 ended() { [ -z "$(on h1 pgrep -x glusterfsd)" ] && ! on h1 getfattr -n trusted.glusterfs.volume-id /data/b1 2>/dev/null; }
 wait_for 60 ended || fail "h1 has not ended its old brick"
-lifted() { ! on h2 glustercli peer status | grep -q 'fenced because'; }
+lifted() { no_match 'fenced because' on h2 glustercli peer status; }
 wait_for 60 lifted || fail "the fence of h1 is not lifted"
 [ "$(on h1 cat /data/b1/f)" = one ] || fail "the files of the old brick are gone"
 say "done"

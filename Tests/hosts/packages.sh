@@ -3,7 +3,7 @@
 # and its volume is imported. A purge leaves the bricks running, and glusterd then serves the volume again.
 . Tests/hosts/library
 on() { timeout -k 1 $((60 * PATIENCE)) Tests/hosts/boot exec h1 "$@" </dev/null; }
-fail() { echo "FAILED: $*"; on journalctl --no-pager -n 60 | cut -c1-300; exit 1; }
+diagnose() { on journalctl --no-pager -n 60 | cut -c1-300; }
 nothing_failed() { local all; all=$(on systemctl --failed --no-legend) && [ -z "$all" ] || fail "$1: failed units: $all"; }
 # Tests/hosts/run installs gd2 on each host, but not on this one.
 touch "$LABDIR/bare"

@@ -6,11 +6,9 @@ on() { timeout -k 1 $((30 * PATIENCE)) Tests/hosts/boot exec h1 "$@"; }
 failed=0
 say() { echo "$*"; }
 wrong() { echo "WRONG: $*"; failed=1; }
-fail() {
-    echo "FAILED: $*"
+diagnose() {
     on systemctl --no-pager -l status 'gd2-*' 2>&1 | tail -n 40
     on journalctl --no-pager -n 60 2>&1 | tail -n 60
-    exit 1
 }
 units="gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest"
 address=198.51.100.1
@@ -67,7 +65,7 @@ for unit in $units; do
     [ "$(of $p NoNewPrivs)" = 1 ] || wrong "$unit may gain privileges"
     [ "$(of $p Seccomp)" = 2 ] || wrong "$unit filters no system calls"
     user=${unit/gd2-etcd/gd2-store}; [ $unit = gd2-brickd ] && user=root
-    [ "$(of $p Uid | awk '{print $1, $2, $3, $4}')" = "$(on id -u $user | awk '{print $1, $1, $1, $1}')" ] ||
+    alike "$(of $p Uid | awk '{print $1, $2, $3, $4}')" "$(on id -u $user | awk '{print $1, $1, $1, $1}')" ||
         wrong "$unit is not $user"
     own=${unit#gd2-}; own=${own/etcd/store}
     [ "$(on ls /proc/$p/root/var/lib/gd2)" = "$own" ] || wrong "$unit sees $(on ls /proc/$p/root/var/lib/gd2)"
@@ -225,7 +223,7 @@ said=$(on glustercli events webhook-test http://127.0.0.1:9/ 2>&1)
 grep -q "Connection refused" <<<"$said" || wrong "gd2-sender does not connect: $said"
 on systemd-analyze security --no-pager --threshold=20 gd2-sender.service | tail -n 1
 [ "${PIPESTATUS[0]}" = 0 ] || wrong "gd2-sender is exposed more than 20 tenths"
-[ "$(first "$(pid gd2-sender)" Uid)" = "$(on id -u gd2-sender)" ] || wrong "gd2-sender runs as another user"
+alike "$(first "$(pid gd2-sender)" Uid)" "$(on id -u gd2-sender)" || wrong "gd2-sender runs as another user"
 as gd2-sender true || wrong "cannot enter the sandbox of gd2-sender"
 as gd2-sender ls /var/lib/gd2 2>/dev/null && wrong "gd2-sender can list the state directories"
 opens gd2-sender rest.sock
@@ -256,8 +254,7 @@ on tar -C "$SSL_DIRECTORY" -c glusterfs.{pem,key,ca} | there tar -C "$SSL_DIRECT
 there sh -c "touch /var/lib/glusterd/secure-access && mount -t glusterfs $address:/gv0 /mnt/there && cat /mnt/there/file && umount /mnt/there" ||
     wrong "another host cannot mount the volume with management encryption"
 on glustercli volume set gv0 performance.cache-size 64MB || fail "volume set"
-online() { on glustercli volume status gv0 -o json | jq -e 'length == 3 and all(.[]; .online)'; }
-wait_for 20 online || fail "bricks are not online"
+wait_for 20 online gv0 3 || fail "bricks are not online"
 bricks=$(on pgrep -x glusterfsd | sort | xargs)
 for unit in $units; do
     on systemctl restart $unit || fail "restart of $unit"
@@ -272,7 +269,7 @@ on sh -c 'kill -9 $(pgrep -x glusterfsd | head -n 1)'
 # The killed brick is shown as online until its exit is detected.
 started_again() {
     local now; now=$(on pgrep -x glusterfsd | sort | xargs)
-    [ "$(wc -w <<<"$now")" = 3 ] && [ "$now" != "$bricks" ] && online
+    [ "$(wc -w <<<"$now")" = 3 ] && [ "$now" != "$bricks" ] && online gv0 3
 }
 wait_for 60 started_again || fail "a killed brick is not started again"
 on sh -c "[ \$(wc -l </mnt/gv0/file) = 6 ]" || fail "the file is not whole"

@@ -2,13 +2,11 @@
 # HTTP requests, GETSPEC and PORTBYBRICK calls, and file writes.
 . Tests/hosts/library
 on() { timeout -k 1 $((30 * PATIENCE)) Tests/hosts/boot exec h1 "$@"; }
-fail() {
-    echo "FAILED: $*"
+diagnose() {
     on systemctl --no-pager -l status 'gd2-*' 2>&1 | tail -n 60
     on journalctl --no-pager -n 60 2>&1 | tail -n 80
     on journalctl --no-pager -u gd2-pmap -u gd2-brickd | tail -n 50
     on tail -n 100 /var/log/glusterfs/mnt-gv0.log
-    exit 1
 }
 boot start 1 || fail boot
 on systemd-sysusers && on systemd-tmpfiles --create || fail users
@@ -83,8 +81,7 @@ on umount /mnt/gv0
 boot stop h1; boot start 1 || fail "second boot"
 echo "booted"
 on mkdir -p /mnt/gv0
-online() { on glustercli volume status gv0 -o json | jq -e 'length == 3 and all(.[]; .online)'; }
-wait_for 60 online || fail "bricks are not back after a reboot"
+wait_for 60 online gv0 3 || fail "bricks are not back after a reboot"
 on mount -t glusterfs 198.51.100.1:/gv0 /mnt/gv0 || fail "mount after the reboot"
 echo "files after the reboot: $(on sh -c 'ls /mnt/gv0 | wc -l')"
 on umount /mnt/gv0

@@ -58,7 +58,7 @@ on h2 sh -c 'mount -t glusterfs h1:/plain /mnt && ls /mnt/w/image && umount /mnt
 move h1 back
 stands_in h1 && fail "the stand-in runs after a rollback"
 [ "$(on h1 cat /var/lib/glusterd/glusterd.info)" = "$identity" ] || fail "glusterd.info has changed"
-[ -z "$(on h1 glustercli volume list -o name)" ] || fail "gd2 still has volumes"
+no_output on h1 glustercli volume list -o name || fail "gd2 still has volumes"
 
 g h2 volume set plain cluster.server-quorum-type server || fail "glusterd is still frozen"
 for i in 1 2 3; do move h$i start; done
@@ -76,6 +76,6 @@ for writer in "${writers[@]}"; do wait "$writer" || fail "a client saw an error"
 on h1 glustercli volume rebalance rep start force && on h1 glustercli volume rebalance rep wait || fail rebalance
 [ -n "$(find "$LABDIR/h1/data/more/w" -type f -size +0)" ] || fail "no file has left glusterd's bricks"
 boot stop h2 >/dev/null; boot start 3 >/dev/null || fail reboot
-online() { [ "$(on h2 glustercli volume status plain -o json | jq 'all(.online)')" = true ]; }
-wait_for 60 online || fail "the bricks are not back after a reboot"
+h2_sees_bricks() { [ "$(on h2 glustercli volume status plain -o json | jq 'all(.online)')" = true ]; }
+wait_for 60 h2_sees_bricks || fail "the bricks are not back after a reboot"
 say "done"

@@ -2,11 +2,9 @@
 # gd2.target stops and restarts the daemons but not the bricks. All units can be restarted with one glob pattern, and
 # uninstall is refused while gd2 is running.
 . Tests/hosts/library
-fail() {
-    echo "FAILED: $*"
+diagnose() {
     on systemctl --no-pager -l status 'gd2-*' 2>&1 | grep -v '^ *[├└]' | tail -n 80
     on journalctl --no-pager -n 150 -o short-monotonic 2>&1 | cut -c1-220 | tail -n 150
-    exit 1
 }
 # A host has its own /tmp and none of this machine's mounts, so it may not see the checkout otherwise.
 LABBIND=$PWD cluster_start 1
@@ -66,7 +64,7 @@ stop_target
 on systemctl start gd2.target && wait_for 30 answers && serves || fail "start of gd2.target"
 
 say "glusterd.service"
-stands_in() { on systemctl is-active glusterd && [ "$(on pidof glusterd)" = "$(on pgrep -fx '/usr/lib/gd2/glusterd infinity')" ]; }
+stands_in() { on systemctl is-active glusterd && alike "$(on pidof glusterd)" "$(on pgrep -fx '/usr/lib/gd2/glusterd infinity')"; }
 is_down() { ! on systemctl is-active glusterd && ! on pidof glusterd; }
 wait_for 20 stands_in || fail "glusterd.service is not active while gd2 serves"
 before=$(daemons)

@@ -24,5 +24,5 @@ if [[ nodes =~ ${CASES:-.} ]]; then boot start 4 >/dev/null || fail boot; fi
 mkdir -p "$LABDIR/browser"
 HOME=$LABDIR/browser TMPDIR=$LABDIR/browser nsenter --net="/run/netns/$LAB-h1" \
     /usr/bin/python3 -B Tests/hosts/web/cases.py || fail "the web page"
-! on h1 journalctl -u gd2-brickd | grep "task=samples" || fail "the task samples failed in its sandbox"
+no_match task=samples on h1 journalctl -u gd2-brickd || fail "the task samples failed in its sandbox"
 say "done"

@@ -5,7 +5,7 @@
 . Tests/e2e/cases
 . Tests/kubernetes/cluster
 . Tests/kubernetes/claims
-trap '[ $? = 0 ] || { kubernetes_logs; kubectl -n gd2 logs daemonset/gd2 --tail 20; }' EXIT
+at_exit '[ $? = 0 ] || { kubernetes_logs; kubectl -n gd2 logs daemonset/gd2 --tail 20; }'
 cli() { kubectl -n gd2 exec daemonset/gd2 -- glustercli "$@"; }
 gd2_ready() {
     await -n gd2 daemonset gd2 --for 'jsonpath={.status.numberReady}=1'

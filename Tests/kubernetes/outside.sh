@@ -6,7 +6,7 @@
 . Tests/kubernetes/cluster
 . Tests/kubernetes/claims
 . Tests/kubernetes/nodes
-trap '[ $? = 0 ] || kubernetes_logs' EXIT
+at_exit '[ $? = 0 ] || kubernetes_logs'
 storage_start 3
 kubernetes_start
 connect_kubernetes

@@ -43,5 +43,5 @@ test_volumes() { sanity '{}'; }
 test_directories() { sanity 'pool: k8s-pool'; }
 
 clean_up() { :; }
-trap 'status=$?; cat /run/summary; [ $status = 0 ] || tail -n 10 /run/csi.log' EXIT
+at_exit 'status=$?; cat /run/summary; [ $status = 0 ] || tail -n 10 /run/csi.log'
 run_cases

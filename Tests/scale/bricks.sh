@@ -13,7 +13,7 @@ for i in $(seq "$count"); do
     post "" "$(jq -n --arg v "v$i" '{name: $v, force: true, subvols: [range(4) | {type: "distribute", bricks: [{peerid: "localhost", path: "/run/bricks/\($v)-\(.)"}]}]}')"
     post "/v$i/start" {}
 done
-online() { [ "$(cli volume status all -o json | grep -c '"online" *: *true')" = $((count * 4)) ] || { sleep 3; return 1; }; }
+all_online() { [ "$(cli volume status all -o json | grep -c '"online" *: *true')" = $((count * 4)) ] || { sleep 3; return 1; }; }
 running() { pgrep -x -r D,R,S glusterfsd; } # Zombies are not reaped in this namespace.
 none_runs() { ! running; }
 reboot() { # TITLE
@@ -29,7 +29,7 @@ reboot() { # TITLE
     mkdir -p /run/mnt
     mount -t glusterfs "localhost:/v$((count / 2))" /run/mnt && touch /run/mnt/f && umount /run/mnt || fail "no mount while bricks start"
     local mounted=$(($(milliseconds) - began))
-    wait_for 300 "the bricks" online || fail "not all bricks are back"
+    wait_for 300 "the bricks" all_online || fail "not all bricks are back"
     local back=$(($(milliseconds) - began)); began=$(milliseconds)
     cli volume status all >/dev/null
     echo "$1: a client writes after $mounted ms, all $((count * 4)) are online after $back ms in $(running | wc -l) processes; volume status takes $(($(milliseconds) - began)) ms"

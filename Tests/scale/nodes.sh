@@ -38,7 +38,7 @@ group_start() { # GROUP [VERSION]
 }
 group_kill() { kill -9 "${pids[$1]}"; wait "${pids[$1]}" 2>/dev/null; }
 
-online() { [ "$(on $own curl -sf --unix-socket /run/gd2/rest.sock http://x/v1/peers | jq 'map(select(.online)) | length')" = "$1" ]; }
+peers_online() { [ "$(on $own curl -sf --unix-socket /run/gd2/rest.sock http://x/v1/peers | jq 'map(select(.online)) | length')" = "$1" ]; }
 slowly() { "$@" || { sleep 2; return 1; }; }
 has_change() { # GROUP MS: true if the group has received a change made after that time
     tail -n 50 "$folder/$1.out" | awk -v since="$2" '$1 == "arrived" && $2 >= since { found = 1 } END { exit !found }'
@@ -58,7 +58,7 @@ recovered() { # TITLE MS: uses the nodes' own timestamps, because this script po
 settled() { # TITLE
     local from; from=$(milliseconds)
     all_follow "${groups[@]}"
-    wait_for 60 "all nodes" slowly online "$total" || fail "$1: not all nodes are online"
+    wait_for 60 "all nodes" slowly peers_online "$total" || fail "$1: not all nodes are online"
     report "$1; all are back after $((($(milliseconds) - from) / 1000)) s" 6
     began=$(milliseconds)
 }
@@ -78,7 +78,7 @@ for g in "${groups[@]}"; do
     group_start "$g"
     wait_for 120 "joins" slowly joined_or_exited "$g" && joined "$g" || fail "group $g does not join: $(tail -n 5 "$folder/$g.out")"
 done
-wait_for 60 "all nodes" slowly online "$total" || fail "not all nodes are online"
+wait_for 60 "all nodes" slowly peers_online "$total" || fail "not all nodes are online"
 echo "$total nodes have joined after $((($(milliseconds) - began) / 1000)) s"
 ! runs steady || measure "idle"
 
@@ -92,7 +92,7 @@ done
 began=$(milliseconds)
 if runs restart; then
     group_kill 1; group_kill 2
-    wait_for 30 "the loss" slowly online $((total - $(size 1) - $(size 2))) || fail "nodes that are gone are online, or others offline"
+    wait_for 30 "the loss" slowly peers_online $((total - $(size 1) - $(size 2))) || fail "nodes that are gone are online, or others offline"
     group_start 1; group_start 2
     settled "a third restarts"
 fi
@@ -113,7 +113,7 @@ if runs partition; then
     ip link add br1 type bridge && ip link set br1 up
     for port in "${minority[@]}"; do ip link set "$port" master br1; done
     all_follow 1 2 3
-    wait_for 30 "the cut" slowly online $((total - $(size 4) - $(size 5) - $(size 6) - voters / 2)) || fail "the other half is online, or this one is not"
+    wait_for 30 "the cut" slowly peers_online $((total - $(size 4) - $(size 5) - $(size 6) - voters / 2)) || fail "the other half is online, or this one is not"
     for port in "${minority[@]}"; do ip link set "$port" master br0; done
     since=$(milliseconds)
     settled "the network is cut in half and mended"

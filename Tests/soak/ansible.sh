@@ -2,7 +2,7 @@
 # The modules call the gluster command.
 command -v ansible-playbook >/dev/null || { echo "FAILED: needs the package ansible, which make setup-all installs"; exit 1; }
 ansible-galaxy collection list gluster.gluster 2>/dev/null | grep -q "^gluster.gluster " ||
-    { echo "skipped: needs the Ansible collection gluster.gluster, which Debian 13 does not package"; exit 0; }
+    { echo "needs the Ansible collection gluster.gluster, which Debian 13 does not package"; exit 77; }
 . Tests/e2e/nodes.sh
 . Tests/e2e/beside-glusterd
 plays=$(cat <<'PLAYS'

@@ -4,7 +4,7 @@ cluster_start 3
 
 loops=()
 for _ in $(seq $((10 * $(nproc)))); do (while :; do :; done) & loops+=($!); done
-trap 'status=$?; kill "${loops[@]}"; (exit $status); nodes_logs' EXIT
+at_exit 'status=$?; kill "${loops[@]}"; (exit $status); nodes_logs'
 loaded() { awk -v cores="$(nproc)" '{ exit !($1 > 3 * cores) }' /proc/loadavg; }
 wait_for 120 load loaded || fail "the host is not busy"
 

@@ -1,6 +1,6 @@
 # A roll-out upgrades three hosts from Debian 12 to 13 while clients of GlusterFS 10 and 11 write and verify. etcd 3.4 and 3.5 are
 # mixed for a while, and the op-version is raised at the end. The hosts have no network, so copying Debian 13's /usr stands in for apt.
-grep -q '^12\.' /etc/debian_version || { echo "skipped: this test starts from Debian 12"; exit 0; }
+grep -q '^12\.' /etc/debian_version || { echo "this test starts from Debian 12"; exit 77; }
 trixie=$(Tests/debian13 --root) || exit 1
 export UPPER_SIZE=4g
 . Tests/hosts/library
@@ -9,9 +9,8 @@ cluster_start 3
 for i in 2 3; do cluster_join h$i; done
 settle
 cli() { on h1 glustercli --yes "$@"; }
-refused() { local out; out=$(cli "${@:2}" 2>&1) && fail "accepted: $*"; grep "$1" <<<"$out" || fail "$*: $out"; }
 phases() { [ "$(cli rollout status -o json | jq -r '[.state, .nodes[].phase] | join(" ")')" = "$*" ]; }
-confirmed() { [ -z "$(cli volume set "$@" 2>&1 >/dev/null)" ]; }
+confirmed() { no_warning cli volume set "$@"; }
 etcd_version() { on "$1" sh -c '/proc/$(pgrep -x etcd)/exe --version' | grep -o 'Version: 3\.[0-9]'; }
 writers=()
 write_from() {
@@ -46,14 +45,14 @@ settle
 [ "$(etcd_version h1) $(etcd_version h2)" = "Version: 3.5 Version: 3.4" ] || fail "etcd is not mixed"
 write_from h1
 wait_for 60 confirmed copies performance.io-thread-count 8 || fail "$(cli doctor)"
-refused "node h2" volume set all cluster.op-version 110000
-refused "110000\|GlusterFS 10" volume set copies feature.simple-quota-pass-through false
+refused "node h2" cli volume set all cluster.op-version 110000
+refused "110000\|GlusterFS 10" cli volume set copies feature.simple-quota-pass-through false
 
 say "all nodes have Debian 13"
 cli rollout resume && cli rollout status --wait || fail "$(cli rollout status)"
 settle
 [ "$(etcd_version h3)" = "Version: 3.5" ] || fail "h3 still runs the old etcd"
-refused "client .* 100000" volume set all cluster.op-version 110000
+refused "client .* 100000" cli volume set all cluster.op-version 110000
 for i in 1 3; do touch "$LABDIR/h$i/data/enough"; done
 for writer in "${writers[@]}"; do wait "$writer" || fail "a client saw an error"; done
 on h3 umount /mnt/copies /mnt/ec

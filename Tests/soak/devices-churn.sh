@@ -34,6 +34,6 @@ sed -E 's/v[0-9]+-[0-9]+|[0-9a-f-]{36}/X/g' "$E2E_DISK/said" | awk '{ print subs
 clean() {
     for volume in $(cli_on 1 volume list -o name); do cli_on 1 volume delete "$volume" --yes; done
     cli_on 1 trash empty --yes
-    [ -z "$(cli_on 1 volume list -o name; for i in 1 2 3; do leftovers $i; done)" ]
+    no_output cli_on 1 volume list -o name && [ -z "$(for i in 1 2 3; do leftovers $i; done)" ]
 }
 wait_for 120 "nothing left" clean || fail "left: $(cli_on 1 volume list; for i in 1 2 3; do leftovers $i; done)"

@@ -12,7 +12,6 @@ mkfs.xfs -q -K -i size=512 /dev/loop2 && mount -o prjquota /dev/loop2 /data/xfs 
 echo data | dd of=/dev/loop3 status=none
 node_start || fail start
 must() { cli "$@" || fail "$*"; }
-must_not() { local words=$1 out; shift; out=$(cli "$@" 2>&1) && fail "accepted: $*"; grep -- "$words" <<<"$out" || fail "$*: $out"; }
 megabytes() { df -m --output=size /run/mnt | tail -n 1; }
 finding() { cli doctor -o json | jq -e ".findings | any(.code == \"$1\")"; }
 gone() { umount /run/mnt; must volume stop "$1" --yes; must volume delete "$1" --yes; }

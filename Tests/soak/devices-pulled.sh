@@ -21,7 +21,7 @@ on 1 touch /run/enough
 wait $writer || fail "the client saw an error"
 must wait volume gv0 --for healed --timeout 300
 sums() { on "$1" bash -c "cd $2/brick-*/files && sha256sum *"; }
-[ "$(sums 1 /run/a)" = "$(sums 2 /run/b)" ] || fail "the new brick differs"
+alike "$(sums 1 /run/a)" "$(sums 2 /run/b)" || fail "the new brick differs"
 on 1 umount /run/mnt
 
 say "h1 is drained"

@@ -45,7 +45,7 @@ case_copy() {
 
 case_group() {
     vgcreate -q broken /dev/loop{2,3} && wipefs -qaf /dev/loop3 || fail "no second group"
-    trap 'wipefs -qaf /dev/loop2' EXIT
+    at_exit 'wipefs -qaf /dev/loop2'
     lvs 2>&1 | grep "missing PV" || fail "LVM does not warn"
     must snapshot create s2 gv0
 }
@@ -68,6 +68,6 @@ case_locale() {
 failed=
 for name in ${CASES:-xfs copy group metric locale}; do
     say "case $name"
-    ("case_$name") || failed+=" $name"
+    isolated "case_$name" || failed+=" $name"
 done
 [ -z "$failed" ] || fail "cases:$failed"

@@ -11,13 +11,13 @@ for i in $(seq "$count"); do
         "bricks": [{"peerid": "localhost", "path": "/run/bricks/a'$i'"}, {"peerid": "localhost", "path": "/run/bricks/b'$i'"}]}]}'
     post "/v$i/start" {}
 done
-online() { [ "$(cli volume heal all info summary | grep -c ' 2 of 2  *0$')" = "$count" ]; }
+all_online() { [ "$(cli volume heal all info summary | grep -c ' 2 of 2  *0$')" = "$count" ]; }
 began=$(milliseconds)
-online || fail "$(cli volume heal all info summary | grep -v ' 2 of 2 ' | head)"
+all_online || fail "$(cli volume heal all info summary | grep -v ' 2 of 2 ' | head)"
 say "the summary of $count volumes took $(($(milliseconds) - began)) ms; $(pgrep -cx glusterfsd) processes"
 began=$(milliseconds)
 kill -9 $(brick_pids)
-missed() { ! online; }
+missed() { ! all_online; }
 wait_for 30 "the loss" missed || fail "killed bricks are online"
-wait_for 300 "the bricks" online || fail "not all bricks are back"
+wait_for 300 "the bricks" all_online || fail "not all bricks are back"
 say "all are back after $(($(milliseconds) - began)) ms, in $(pgrep -cx glusterfsd) processes"

@@ -21,5 +21,5 @@ done
 served() { python3 Tests/e2e/getspec.py rep "$1" 2>&1 | grep -q "type cluster/replicate"; }
 for version in 31202 40100 60000 70200; do served $version || fail "no volfile for op-version $version"; done
 cli volume set rep cluster.use-anonymous-inode on || fail set
-refused() { ! served 70200; }
-wait_for 10 "the refusal" refused && served 90000 || fail "an option of GlusterFS 9 keeps out the wrong clients"
+is_too_old() { ! served 70200; }
+wait_for 10 "the refusal" is_too_old && served 90000 || fail "an option of GlusterFS 9 keeps out the wrong clients"

@@ -6,13 +6,12 @@ cluster_start 3
 for i in 2 3; do cluster_join h$i; done
 settle
 cli() { on h1 glustercli --yes "$@"; }
-refused() { local out; out=$(on h1 glustercli --yes "${@:2}" 2>&1) && fail "accepted: $*"; grep "$1" <<<"$out" || fail "$*: $out"; }
 phases() { [ "$(cli rollout status -o json | jq -r '[.state, .nodes[].phase] | join(" ")')" = "$*" ]; }
 bricks() { cli volume status gv0 -o json | jq -r '.. | .pid? // empty'; }
 
 cli volume create gv0 replica 3 h{1,2,3}:/data/gv0 force && cli volume start gv0 || fail gv0
 cli volume create lone h2:/data/lone force && cli volume start lone || fail lone
-refused "only copy" rollout start --check-only
+refused "only copy" cli rollout start --check-only
 cli volume stop lone || fail stop
 for i in 1 2 3; do
     cp Tests/e2e/writer.py "$LABDIR/h$i/data/"
@@ -28,7 +27,7 @@ before=$(bricks)
 cli rollout start || fail start
 for i in 1 2 3; do boot exec h$i python3 /data/writer.py /mnt/gv0/h$i /data/enough & writers+=($!); done
 
-refused "no mirror" rollout status --wait
+refused "no mirror" cli rollout status --wait
 phases 'failed done upgrading waiting' || fail "$(cli rollout status)"
 rm "$LABDIR/h2/data/broken"
 cli rollout resume && cli rollout pause || fail resume
