@@ -52,13 +52,13 @@ listed() { snapshot=$(cli_on 4 cluster snapshot list -o name | head -n 1) && [ -
 wait_for 20 snapshots listed || fail "no snapshot is listed"
 past=$(names 4)
 cli_on 4 cluster authority exchange || fail "exchange on h4"
-another() { phase_is 4 'done' && ! names 4 | grep -qF "$past"; }
+another() { phase_is 4 'done' && no_match "$past" names 4; }
 wait_for 60 "another exchange" another || { show 4; fail "the second exchange on h4 does not end"; }
 before=$(names 4)
 cli_on 4 cluster snapshot restore "$snapshot" --yes || fail "snapshot restore"
 epoch() { [ "$(cli_on 4 cluster status -o json | jq .epoch)" = 2 ]; }
 wait_for 60 "the restored store" epoch || { cli_on 4 cluster status; fail "h4 is not in a new epoch"; }
-third() { another && ! names 4 | grep -qF "$before"; }
+third() { another && no_match "$before" names 4; }
 wait_for 60 "a third exchange" third || { show 4; cli_on 4 cluster status; fail "h4 follows an exchange of the past"; }
 [ "$(names 4 | wc -l)" = 2 ] || fail "h4 trusts more than two authorities"
 settle 4

@@ -136,7 +136,7 @@ removes() { cli_on 1 peer remove "h$1" --yes >"$E2E_DISK/said" 2>&1; }
 for i in 4 2; do
     wait_for 60 "h$i" removes $i && grep "h$i held the cluster's CA keys" "$E2E_DISK/said" || { cat "$E2E_DISK/said"; cli_on 1 cluster status; fail "peer remove h$i"; }
 done
-ended() { none_removed 1 && phase_is 1 'done' && ! names 1 | grep -qF "$before"; }
+ended() { none_removed 1 && phase_is 1 'done' && no_match "$before" names 1; }
 wait_for 120 "the end" ended || { show 1; cli_on 1 cluster status; fail "one node does not exchange its authorities"; }
 changes() { cli_on 1 volume set all cluster.server-quorum-ratio 51; }
 wait_for 20 "a change" changes || fail "nothing can be changed afterwards"

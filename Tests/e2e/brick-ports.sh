@@ -27,7 +27,7 @@ done
 
 mkdir -p /run/bricks/gv1
 cli volume create gv1 localhost:/run/bricks/gv1 force >/dev/null || fail "create gv1"
-cli volume start gv1 >/dev/null 2>&1 && fail "a fourth brick started on three ports"
+refused port-range cli volume start gv1
 names_range() { cli volume status gv1 -o json | jq -e '.[0].message | contains("port-range \"49152-49154\"")'; }
 wait_for 20 "the reason" names_range || fail "$(cli volume status gv1 2>&1)"
 node_stop

@@ -49,7 +49,7 @@ port_in_use() {
 
 missing_etcd() {
     mark; node_hold gd2-etcd; again gd2-store
-    wait_for 20 role test -s /var/lib/gd2/store/role.json
+    wait_for 20 role test -s /var/lib/gd2/store/role.json || fail "gd2-store writes no role"
     mount --bind /dev/null /usr/bin/etcd
     node_release gd2-etcd
     says gd2-etcd "cannot run /usr/bin/etcd"

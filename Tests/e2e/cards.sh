@@ -17,7 +17,7 @@ networks() { # NUMBER...
 client_start() { # NUMBER
     mkdir -p "/run/client-$1"
     unshare -n -m --propagation private bash -c 'tail -f /dev/null & echo $! >"$0/pid"; wait' "/run/client-$1" &
-    wait_for 10 "client" test -s "/run/client-$1/pid"
+    wait_for 10 "client" test -s "/run/client-$1/pid" || fail "client $1 does not start"
     ip link add "k$1" type veth peer name eth0 netns "$(cat "/run/client-$1/pid")" && ip link set "k$1" master "br$1" up || fail "no cable for the client"
     client "$1" ip link set lo up
     client "$1" ip addr add "10.$1.0.100/24" dev eth0 && client "$1" ip link set eth0 up || fail "no address for the client"

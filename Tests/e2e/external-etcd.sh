@@ -82,7 +82,7 @@ say "refusals"
 eventually_refused() { # WHAT PATTERN COMMAND...
     local what=$1 pattern=$2 got; shift 2
     is_refused() { "$@" >"$E2E_DISK/out" 2>"$E2E_DISK/err"; got=$?; [ $got = 0 ] || grep -q "$pattern" "$E2E_DISK/err"; }
-    wait_for 20 refusal is_refused "$@"
+    wait_for 20 refusal is_refused "$@" || fail "$what: $(cat "$E2E_DISK/err")"
     [ $got != 0 ] || fail "$what was not refused"
     cat "$E2E_DISK/err"
     grep -q "$pattern" "$E2E_DISK/err" || fail "$what: no clear refusal"

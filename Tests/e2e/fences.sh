@@ -12,7 +12,7 @@ wait_for 30 voters first_three_vote || fail "$(cli_on 1 cluster members)"
 sees_all() { [ "$(cli_on 1 peer list -o json | jq 'map(select(.online)) | length')" = "${1:-5}" ]; }
 spec() { on "$1" python3 Tests/e2e/getspec.py gv0 2>&1; }
 gives() { spec "$1" | grep -q "remote-host \(h$2\|10.9.0.$2\)\$"; }
-gives_none() { ! spec "$1" | grep -q remote-host; }
+gives_none() { spec "$1" | grep -q "^refused: "; }
 brick_runs() { [ -n "$(on "$1" brick_pids)" ]; }
 B=/run/bricks
 # Without the store, a node's state comes from the views on its disk.
@@ -55,7 +55,7 @@ wait_for 30 confirmation old || { on 4 tail -n 5 /run/gd2-node/gd2-pmap.log; fai
 
 say "with one that saw the change, and without quorum, neither does"
 boots 1
-contradicted() { on 4 bash -c '. Tests/e2e/node.sh; node_kill gd2-pmap; sleep 1; wait_for 20 pmap test -S /run/glusterd.socket'; gives_none 4; }
+contradicted() { on 4 bash -c '. Tests/e2e/node.sh; node_hold gd2-pmap; node_release gd2-pmap; wait_for 20 pmap listens /run/glusterd.socket'; gives_none 4; }
 wait_for 60 contradiction contradicted || fail "h4 gives the old topology though h1 knows better"
 says_who() { gives_none 4 && on 4 grep -q "h1 has a newer topology" /run/gd2-node/gd2-pmap.log; }
 wait_for 20 reason says_who || { on 4 tail -n 5 /run/gd2-node/gd2-pmap.log; fail "h4 does not say who knows better"; }

@@ -28,7 +28,7 @@ t volume sync localhost
 t volume log gv0 rotate
 t volume start gv0
 is_online() { no_match '<status>0' gluster --xml volume status gv0; }
-wait_for 60 bricks is_online
+wait_for 60 bricks is_online || fail "the bricks are not online"
 t volume log gv0 rotate $H:$B/nope
 t volume log gv0 rotate $H:$B/1
 wait_for 60 "a new log" test -e /var/log/glusterfs/bricks/run-bricks-1.log || echo "no new log"

@@ -14,7 +14,7 @@ t volume quota r list
 t volume barrier r enable
 t volume statedump r --xml
 t volume start r
-wait_for 60 heal gluster volume heal r
+wait_for 60 heal gluster volume heal r || fail "cannot start a heal"
 t volume heal r info
 t volume heal r info summary
 t volume heal r info split-brain

@@ -18,7 +18,7 @@ prints '<name>127.0.0.1:/run/bricks/b2</name>' remote volume info gv0 --xml
 no_match auth.allow remote volume info gv0 || fail "the access list is disclosed"
 refused 'Volume nope does not exist' remote volume info nope
 refused remote-queries remote volume list
-remote volume info --xml && fail "a refused listing succeeds"
+refused remote-queries remote volume info --xml
 
 say "root on the node can read everything, but change nothing"
 prints 'auth.allow: 127' stock volume info

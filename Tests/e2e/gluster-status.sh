@@ -8,7 +8,7 @@ is_online() { g volume status gv0 && grep -q "^Self-heal.* Y " /run/out && ! gre
 g volume create gv0 replica 2 $H:$B/1 $H:$B/2 force
 g volume create gv1 $H:$B/3 force
 g volume start gv0
-wait_for 60 gv0 is_online
+wait_for 60 gv0 is_online || fail "gv0 is not online"
 t volume status
 t volume status gv0 nfs
 t volume status gv0 shd

@@ -22,7 +22,7 @@ before=$(pid plain)
 must volume set all cluster.brick-multiplex on </dev/null 2>&1 | grep "restart-bricks plain" || fail "the volume without copies is not named"
 must cluster restarts | grep "^plain  *h1:$B/plain " || fail "the brick is not shown by its node's name"
 exits 3 "h1:$B/plain would be restarted" cli_on 1 volume restart-bricks plain --dry-run
-cli_on 1 volume restart-bricks rep --yes && fail "all copies were restarted at once"
+exits 6 "does not need a manual restart" cli_on 1 volume restart-bricks rep --yes
 wait_for 60 "the first restarts" on 1 grep "restarting brick" "$RUN/gd2-rest.log" || fail "nothing restarts"
 on 1 node_kill gd2-rest; on 1 node_kill gd2-brickd
 wait_for 90 restarts waiting '["plain"]' "2 1 1" || fail "$(processes) $(cli_on 1 cluster restarts)"

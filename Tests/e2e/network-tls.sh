@@ -30,10 +30,10 @@ for i in 1 2 3; do
     wait_for 60 "TLS of h$i" served $i || fail "h$i does not serve TLS"
 done
 cli_on 2 certificate create client1 --folder "$E2E_DISK/client1" && cp -a "$E2E_DISK/client1" /run/client-20/ssl || fail "no certificate for the client"
-! cli_on 2 certificate create client2 --folder "$E2E_DISK/client1" 2>/run/out || fail "another client's certificate is overwritten"
+exits 6 "cannot write the certificate" cli_on 2 certificate create client2 --folder "$E2E_DISK/client1"
 client 20 bash -c '. Tests/e2e/pki.sh; use_certificate /run/client-20/ssl' && encrypt || fail "no folder of certificates"
 python3 Tests/e2e/capture.py k20 /run/capture & capture=$!
-wait_for 20 "capture" test -e /run/capture
+wait_for 20 "capture" test -e /run/capture || fail "the capture does not start"
 for n in 20 30; do
     client $n mount -t glusterfs 10.$n.0.1:/gv0 /run/mnt-$n || fail "no mount in 10.$n.0.0: $(client $n tail -n 20 /var/log/glusterfs/run-mnt-$n.log)"
 done
@@ -145,7 +145,7 @@ must_not "volume stop gv0" network edit back --tls required
 must volume stop gv0 --yes && must network edit back --tls required && must volume start gv0
 wait_for 60 "bricks in 10.30.0.0" connected 30 || fail "not all bricks are back in 10.30.0.0"
 python3 Tests/e2e/capture.py n3 /run/capture-back & capture=$!
-wait_for 20 "capture" test -e /run/capture-back
+wait_for 20 "capture" test -e /run/capture-back || fail "the capture does not start"
 on 1 bash -c 'mount -t glusterfs localhost:/gv0 /run/mnt && echo content-of-a-file >/run/mnt/copy-of-a-file && umount /run/mnt' || fail "no mount on a server"
 on 3 rm /run/bricks/b/name-of-a-file "$(on 3 find /run/bricks/b/.glusterfs -samefile /run/bricks/b/name-of-a-file)"
 healed() { cli_on 1 volume heal gv0 full && on 3 grep -q content-of-a-file /run/bricks/b/name-of-a-file; }

@@ -49,7 +49,7 @@ waits_for_store() {
     store=$(cat "$RUN/gd2-store.pid")
     node_hold gd2-pmap; kill -STOP "$store"; old_view pmap
     node_release gd2-pmap
-    wait_for 10 "gd2-pmap" listens /run/glusterd.socket
+    wait_for 10 "gd2-pmap" listens /run/glusterd.socket || fail "gd2-pmap does not start"
     (sleep 0.3; kill -CONT "$store") &
     python3 Tests/e2e/getspec.py gv1 >/run/volfile
     status=$?

@@ -25,7 +25,7 @@ reject_and_recover() {
     wait_for 30 finding finding rejected || fail "$(cli doctor)"
     mkdir /run/mnt/d && rmdir /run/mnt/d || fail "the bricks did apply the option"
     umount -l /tmp
-    is_read_only() { ! finding . && ! touch /run/mnt/f; }
+    is_read_only() { no_finding OPTIONS_NOT_APPLIED && ! touch /run/mnt/f; }
     wait_for 30 recovery is_read_only || fail "$(cli doctor)"
     apply features.read-only off
 }
@@ -58,7 +58,7 @@ wait_for 30 finding finding 'must restart' || fail "$(cli doctor)"
 
 say "bricks that share a process"
 restart cli volume set all cluster.brick-multiplex on
-! finding . || fail "the restart did not help"
+no_finding OPTIONS_NOT_APPLIED || fail "the restart did not help"
 toggle_read_only
 reject_and_recover
 

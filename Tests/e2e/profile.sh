@@ -25,7 +25,7 @@ cli_on 1 volume top gv0 write-perf bs 65536 count 100 brick h1:$B/a list-cnt 0 |
 on 1 bash -c "ls -A $B/a | grep -q stats-perf" && fail "the measurement left its file"
 cli_on 1 volume top gv0 clear | grep -c "^Cleared stats for brick" | grep -qx 2 || fail "top clear"
 cli_on 1 volume profile gv0 info clear | grep -c "^Cleared stats" | grep -qx 2 || fail "profile clear"
-[ -z "$(writes)" ] || fail "the bricks still count from before"
+no_match ' WRITE$' cli_on 1 volume profile gv0 info cumulative || fail "the bricks still count from before"
 
 advised() { # JQ-CONDITION
     cli_on 1 volume advise gv0 -o json >/run/advice && jq -e "$1" /run/advice >/dev/null || { cat /run/advice; fail "advice is not $1"; }

@@ -14,7 +14,7 @@ on 1 sh -c 'mount -t glusterfs h1:/gv0 /run/mnt && echo newer >/run/mnt/file && 
 
 on 3 node_hold gd2-etcd
 is_possible() { cli_on 1 cluster snapshot restore "$snapshot" --dry-run; [ $? = 3 ]; }
-wait_for 30 "the loss of the quorum" is_possible
+wait_for 30 "the loss of the quorum" is_possible || fail "the store keeps its quorum"
 must cluster snapshot restore "$snapshot" --yes
 wait_for 30 "the restored store" on 1 takes_changes || fail "the store accepts no changes"
 on 3 node_release gd2-etcd

@@ -15,7 +15,7 @@ on 2 ls $b/a/d | grep -q . || fail "h2 has no files"
 
 on 1 node_hold gd2-etcd; on 2 node_hold gd2-etcd
 is_possible() { cli_on 1 cluster snapshot restore "$snapshot" --dry-run; [ $? = 3 ]; }
-wait_for 30 "the loss of the quorum" is_possible
+wait_for 30 "the loss of the quorum" is_possible || fail "the store keeps its quorum"
 must cluster snapshot restore "$snapshot" --yes
 on 1 node_release gd2-etcd
 wait_for 30 "the restored store" on 1 takes_changes || fail "the store accepts no changes"

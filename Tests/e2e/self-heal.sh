@@ -45,7 +45,7 @@ sums() { (cd "$1" && find . -path ./.glusterfs -prune -o -type f -print0 | sort 
 filled() { alike "$(sums /run/bricks/b1)" "$(sums /run/bricks/b4)"; }
 wait_for 150 "the new brick" after_task heal filled || { cli volume heal gv0 info summary; tail -n 20 /var/log/glusterfs/glustershd-gv0.log; fail "the new brick is not filled"; }
 wait_for 60 "nothing pending" all_healed || { cli volume heal gv0 info summary; fail "entries stay"; }
-cli volume replace-brick gv0 localhost:/run/bricks/b4 localhost:/run/bricks/b3 force --yes 2>/dev/null && fail "a used directory was taken"
+exits 6 "b3 .*\(is not empty\|contains files\)" cli volume replace-brick gv0 localhost:/run/bricks/b4 localhost:/run/bricks/b3 force --yes
 mount -t glusterfs 127.0.0.1:/gv0 /run/mnt || fail mount
 
 kill -9 "$(pid_of /run/bricks/b2)"

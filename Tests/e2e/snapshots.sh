@@ -103,7 +103,7 @@ if ! short; then
     say "a brick that does not run"
     pid=$(on 3 pgrep -f -- "--brick-name $B/[a] ") || fail "no brick"
     on 3 kill -STOP "$pid"
-    snapshot create stuck gv0 && fail "a snapshot without a brick"
+    exits 7 h3 snapshot create stuck gv0
     on 3 kill -CONT "$pid"
     for i in 1 2 3; do [ "$(copies $i)" = 12 ] || fail "h$i keeps $(copies $i) copies"; done
     goes_on
@@ -111,7 +111,7 @@ if ! short; then
     say "gd2-rest dies on the way"
     cli_on 1 snapshot create lost gv0 & caller=$!
     copied() { [ "$(copies 1)" != 12 ]; }
-    wait_for 10 copies copied
+    wait_for 10 copies copied || fail "the snapshot does not begin"
     on 1 bash -c 'kill -9 $(cat /run/gd2-node/gd2-rest.pid)'
     wait $caller; say "the caller got $?"
     settled() { local left; left=$(snapshot list gv0 -o name | wc -l) && for i in 1 2 3; do [ "$(copies $i)" = $((left * 2)) ] || return 1; done; }

@@ -89,7 +89,7 @@ say "take-over"
 # Under systemd, the import itself would start gd2-pmap.
 converted() { [ "$(cli_on 1 import status -o json | jq 'all(.converted)')" = true ]; }
 {
-    wait_for 120 import converted
+    wait_for 120 import converted || fail "the nodes are not converted"
     for i in 1 2 3; do on $i bash -c '. Tests/e2e/node.sh; rm -f /run/glusterd.socket; node_release gd2-pmap'; done
 } &
 [ "$(cli_on 1 import check -o json | jq -r '.findings[].code')" = SERVER_QUORUM ] || fail "$(cli_on 1 import check)"
@@ -107,8 +107,8 @@ wait_for 60 "a healthy cluster" cli_on 1 doctor || fail "$(cli_on 1 doctor)"
 say "quota"
 ln -s "$BIN/glustercli" "$E2E_DISK/gluster"
 ours() { on 1 "$E2E_DISK/gluster" --mode=script "$@"; }
-alike() { limits ours | diff "$E2E_DISK/limits" -; }
-wait_for 30 "the same limits" alike || fail "$(alike)"
+same_limits() { limits ours | diff "$E2E_DISK/limits" -; }
+wait_for 30 "the same limits" same_limits || fail "$(same_limits)"
 cli_on 1 volume quota gv3 list
 full() { on 2 sh -c 'head -c 1M /dev/urandom >>"/run/gv3/home/ann b/more"' 2>&1 | grep -q "Disk quota exceeded"; }
 wait_for 60 "the limit" full || fail "the limit does not hold: $(cli_on 1 volume quota gv3 list)"

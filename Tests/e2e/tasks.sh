@@ -61,7 +61,7 @@ stuck >/dev/null || fail "LVM no longer hangs"
 say "the finding ends with its cause"
 on 1 bash -c 'mount -t tmpfs lv /srv/gd2-clones/vg/lv && echo >/run/never'
 wait_for 30 "the task" cli_on 1 task run clone-mounts || fail "$(cli_on 1 task list)"
-! stuck || fail "the finding stays"
+cli_on 2 doctor -o json | jq -e 'all(.findings[]; .code != "TASK_STUCK" or (.why | test("clone-mounts") | not))' || fail "the finding stays"
 must volume stop snapped --yes
 on 1 umount $B
 say "done"

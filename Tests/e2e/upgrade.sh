@@ -212,7 +212,7 @@ say "h$other: $(cat "$E2E_DISK/out")"
 line=$(cli_on 4 peer pair) || fail "peer pair"
 # On a busy machine, the node may first report that too few voters are reachable.
 has_quorum() { cli_on "$back" ${line#glustercli } 2>"$E2E_DISK/out"; added=$?; [ $added = 0 ] || ! grep -qE "voters (is |are )?reachable( \(quorum is|, [0-9]+ required)" "$E2E_DISK/out"; }
-wait_for 20 quorum has_quorum
+wait_for 20 quorum has_quorum || fail "no quorum: $(cat "$E2E_DISK/out")"
 [ $added != 0 ] || fail "$lead, which is refused, takes a node in"
 grep -q "is too old for this cluster" "$E2E_DISK/out" || fail "another reason: $(cat "$E2E_DISK/out")"
 say "$lead: $(cat "$E2E_DISK/out")"

@@ -30,11 +30,11 @@ receives() {
 ends() { on 3 pkill -f "receiver.p[y]"; }
 
 say "a test from each node"
-cli_on 1 events webhook-test "$url" && fail "nobody listens, and the test says nothing"
+exits 6 "h1: " cli_on 1 events webhook-test "$url"
 receives
 cli_on 1 events webhook-test "$url" --secret "our secret" || fail "test"
 [ "$(on 3 grep -c '^200 .* test$' /run/received)" = 3 ] || fail "$(on 3 cat /run/received)"
-cli_on 1 events webhook-test "$url" --secret other && fail "a refused test says nothing"
+exits 6 "returned HTTP status" cli_on 1 events webhook-test "$url" --secret other
 
 say "events"
 # Each attempt reads one line.

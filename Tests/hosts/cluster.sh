@@ -198,7 +198,7 @@ grep -q -e --force -e 'the only etcd voter, h2, is unreachable' <<<"$said" || fa
 if ! LIMIT_ON=70 retry on h1 glustercli peer remove h2 --force --yes; then
     # In that case, the survivor must recover the store first.
     LIMIT_ON=60 on h1 glustercli cluster recover --yes || fail "recover with one of two"
-    wait_for 30 rest_answers h1
+    wait_for 30 rest_answers h1 || fail "h1 does not respond"
     settle h1
     LIMIT_ON=70 retry on h1 glustercli peer remove h2 --force --yes || fail "h2 is not removed by force"
 fi

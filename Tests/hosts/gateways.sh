@@ -226,7 +226,7 @@ if long freeze; then
     wait_for 60 grep -q ready "$DATA/late" || fail "no session"
     freezer=$(findmnt -rn -t cgroup2 -o TARGET | head -n 1)/$LAB/$old/cgroup.freeze
     echo 1 >"$freezer"
-    wait_for 30 grep -qx 'frozen 1' "${freezer%freeze}events"
+    wait_for 30 grep -qx 'frozen 1' "${freezer%freeze}events" || fail "$old does not freeze"
     # The frozen node's kernel queues this write.
     touch "$DATA/go"
     wait_for 30 grep -q sent "$DATA/late" && wait_for 60 has_left "$old"; moved=$?

@@ -128,7 +128,7 @@ wait_for 30 served h1 || fail "h1 serves nothing"
 wait_for 20 is_generation h1 "$new" || fail "the new generation is lost"
 mounted() { mounts h1; }
 wait_for 60 mounted || fail "no mount with all hosts"
-wait_for 20 answered h1
+wait_for 20 answered h1 || fail "h1 does not respond"
 grep -q 'remote-subvolume /data/n1' <<<"$text" || fail "h1 gives clients the old topology"
 ended() { [ -z "$(on h1 pgrep -x glusterfsd)" ] && ! on h1 getfattr -n trusted.glusterfs.volume-id /data/b1 2>/dev/null; }
 wait_for 60 ended || fail "h1 has not ended its old brick"

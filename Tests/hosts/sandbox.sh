@@ -4,7 +4,6 @@
 . Tests/hosts/library
 on() { timeout -k 1 $((30 * PATIENCE)) Tests/hosts/boot exec h1 "$@"; }
 failed=0
-say() { echo "$*"; }
 wrong() { echo "WRONG: $*"; failed=1; }
 diagnose() {
     on systemctl --no-pager -l status 'gd2-*' 2>&1 | tail -n 40

@@ -23,7 +23,7 @@ reboot() { # TITLE
     node_hold gd2-pmap
     rm /run/glusterd.socket # gd2-pmap detects a boot from this socket's age, and then makes clients wait.
     node_release gd2-pmap
-    wait_for 60 pmap listens /run/glusterd.socket
+    wait_for 60 pmap listens /run/glusterd.socket || fail "gd2-pmap does not start"
     local began; began=$(milliseconds)
     node_release gd2-brickd
     mkdir -p /run/mnt

@@ -27,7 +27,7 @@ cli_on 1 import check | grep "^0 errors" || fail "$(cli_on 1 import check)"
 # Under systemd, the import itself would start gd2-pmap.
 converted() { [ "$(cli_on 1 import status -o json | jq 'all(.converted)')" = true ]; }
 {
-    wait_for 60 import converted
+    wait_for 60 import converted || fail "the nodes are not converted"
     for i in 1 2 3; do on $i bash -c '. Tests/e2e/node.sh; rm -f /run/glusterd.socket; node_release gd2-pmap'; done
 } &
 retry cli_on 1 import start --all || fail import
