@@ -7,13 +7,26 @@ node_start
 cli volume create gv0 replica 3 localhost:/run/bricks/{a,b,c} force && cli volume start gv0 || fail "no volume"
 cli volume quota gv0 enable && cli volume quota gv0 limit-usage / 1GB && cli volume quota gv0 limit-objects / 100 || fail "no quota"
 mkdir /run/mnt && mount -t glusterfs 127.0.0.1:/gv0 /run/mnt && echo 1 >/run/mnt/first || fail "no mount"
+cli backup target add disk /run/bricks/backups --credentials <(echo RESTIC_PASSWORD=secret) --allow-root-dir &&
+    cli backup create gv0 || fail "no backup"
 
 say "who may scrape"
 scrape() { curl -sf --compressed --interface "${1:-127.0.0.2}" http://127.0.0.1:24007/metrics; }
-scrape 127.0.0.3 && fail "a stranger gets metrics"
-# Only LVM and btrfs devices have the metrics that end in _used_percent. Two others exist only during a fault; hosts/health.sh checks them.
-# This node has no backups or gateways, so it has none of their metrics.
-explained() { diff <(scrape | grep -o '^gd2_[a-z_]*' | sort -u) <(grep -ohE '`gd2_[a-z_]+`' docs/operators/*.md | tr -d '`' | grep -vE '_used_percent|gd2_problem|gd2_volume_condition|gd2_backup_|gd2_gateway_' | sort -u); }
+equal "status for another address" 401 "$(curl -so /dev/null -w '%{http_code}' --interface 127.0.0.3 http://127.0.0.1:24007/metrics)"
+# These need a device, a fault or a gateway, so another script checks each.
+declare -A elsewhere=(
+    [gd2_brick_limit_used_percent]=e2e/devices-space [gd2_thin_pool_used_percent]=soak/devices-tools
+    [gd2_problem]=hosts/health [gd2_volume_condition]=hosts/health
+    [gd2_gateway_active]=hosts/gateways [gd2_gateway_standby]=hosts/gateways
+    [gd2_gateway_failed_exports]=hosts/gateways [gd2_gateway_takeovers]=hosts/gateways
+)
+for name in "${!elsewhere[@]}"; do
+    grep -qw "$name" "Tests/${elsewhere[$name]}.sh" || fail "${elsewhere[$name]} does not check $name"
+done
+explained() {
+    diff <({ scrape | grep -o '^gd2_[a-z_]*'; printf '%s\n' "${!elsewhere[@]}"; } | sort -u) \
+        <(grep -ohE '`gd2_[a-z_]+`' docs/operators/*.md | tr -d '`' | sort -u)
+}
 wait_for 60 metrics explained || fail "metrics: < real, > explained: $(explained)"
 
 say "Prometheus"

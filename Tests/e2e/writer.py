@@ -13,13 +13,17 @@ blocks, files, count = {}, {}, 0
 
 def read(name):
     with open(f"{folder}/{name}", "rb") as file:
+        os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
         return file.read()
 
 
 while not os.path.exists(stop):
     place, name, data = count % BLOCKS, f"f{count % 200}", os.urandom(BLOCK)
+    # The page cache would hide a lost write, and so would overwriting a file before reading it.
+    os.posix_fadvise(image, 0, 0, os.POSIX_FADV_DONTNEED)
+    assert name not in files or read(name) == files[name], name
     assert place not in blocks or os.pread(image, BLOCK, place * BLOCK) == blocks[place], place
-    os.pwrite(image, data, place * BLOCK)
+    assert os.pwrite(image, data, place * BLOCK) == BLOCK, place
     os.fsync(image)
     with open(f"{folder}/{name}", "wb") as file:
         file.write(data)

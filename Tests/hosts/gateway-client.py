@@ -2,6 +2,7 @@
 
 libnfs 4 speaks only NFS 4.0 and does not reclaim locks, so `Session` is a minimal client for 4.1 and 4.2 (RFC 8881).
 """
+import collections
 import ctypes
 import hashlib
 import itertools
@@ -34,13 +35,22 @@ def is_open(address, port):
 
 def smb(address, share, command):
     return subprocess.run(["smbclient", "-A", "/data/ann", "-t", "5", f"//{address}/{share}", "-c", command],
-                          capture_output=True).returncode == 0
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+
+
+def record_error(name, text):
+    """Saves a writer's error for `verify`."""
+    with open(f"/data/{name}.errors", "a") as file:
+        print(" ".join(text.split()), file=file)
 
 
 def write_nfs(address, export, name):
-    """Writes and commits blocks with libnfs, and prints the number of each acknowledged block."""
+    """Writes and commits blocks with libnfs, and prints the number of each acknowledged block.
+
+    libnfs cannot recover an open file, so this records each error and mounts again. `hold_lock` tests the recovery."""
     nfs = ctypes.CDLL("libnfs.so")
     nfs.nfs_init_context.restype = ctypes.c_void_p
+    nfs.nfs_get_error.restype = ctypes.c_char_p
     number = 0
     while True:
         while not is_open(address, 2049):
@@ -51,14 +61,16 @@ def write_nfs(address, export, name):
         nfs.nfs_set_autoreconnect(context, 0)
         nfs.nfs4_set_client_name(context, b"writer")
         path = b"/" + name.encode()
-        # With libnfs, O_CREAT fails if the file exists.
+        # With libnfs, O_CREAT fails if the file exists. A file with acknowledged blocks must still exist.
+        flags = (0,) if number else (0, os.O_CREAT)
         if nfs.nfs_mount(context, address.encode(), b"/" + export.encode()) == 0 and any(
-                nfs.nfs_open2(context, path, os.O_WRONLY | flag, 0o644, ctypes.byref(file)) == 0 for flag in (0, os.O_CREAT)):
+                nfs.nfs_open2(context, path, os.O_WRONLY | flag, 0o644, ctypes.byref(file)) == 0 for flag in flags):
             while nfs.nfs_pwrite(context, file, ctypes.c_uint64(number * BLOCK), ctypes.c_uint64(BLOCK), block(number)) == BLOCK \
                     and nfs.nfs_fsync(context, file) == 0:
                 print(number, flush=True)
                 number += 1
                 time.sleep(0.05)
+        record_error(name, "NFS remounted after: " + (nfs.nfs_get_error(context) or b"").decode(errors="replace"))
         time.sleep(1)
 
 
@@ -67,13 +79,20 @@ def write_smb(address, share, name):
     for number in itertools.count():
         with open("/tmp/block", "wb") as file:
             file.write(block(number))
-        if is_open(address, 445) and smb(address, share, f"put /tmp/block {name}-{number}"):
-            print(number, flush=True)
+        if is_open(address, 445):
+            put = smb(address, share, f"put /tmp/block {name}-{number}")
+            if put.returncode == 0:
+                print(number, flush=True)
+            else:
+                record_error(name, f"SMB failed: {put.stdout}")
         time.sleep(0.2)
 
 
 def verify(address, export, share, name):
-    """Reads all acknowledged writes through the gateway."""
+    """Reads all acknowledged writes through the gateway, and prints the errors that the writers saw."""
+    if os.path.exists(f"/data/{name}.errors"):
+        for error, count in collections.Counter(open(f"/data/{name}.errors")).items():
+            print(f"{count} x {error}", end="")
     blocks, files = ([int(line) for line in open(f"/data/{name}.{kind}")] for kind in ("nfs", "smb"))
     data = subprocess.check_output(["nfs-cat", f"nfs://{address}/{export}/{name}?version=4"])
     fetch = subprocess.run(["smbclient", "-A", "/data/ann", "-t", "100", f"//{address}/{share}", "-c", f"lcd /tmp; prompt; mget {name}-*"],
@@ -94,7 +113,7 @@ def answers(address, export, share, since):
 
     listing = ["nfs-ls", f"nfs://{address}/{export}?version=4"]
     threading.Thread(target=wait, args=("NFS", 2049, lambda: subprocess.run(listing, capture_output=True).returncode == 0)).start()
-    wait("SMB", 445, lambda: smb(address, share, "ls"))
+    wait("SMB", 445, lambda: smb(address, share, "ls").returncode == 0)
 
 
 def numbers(*values):

@@ -14,7 +14,7 @@ progress() { local file; for file; do wait_for 60 has_more "$file" "$(lines "$fi
 writers_start() { client_start "$1.nfs" write-nfs "$VIP" gv0 "$1"; client_start "$1.smb" write-smb "$VIP" projects "$1"; progress "$1".{nfs,smb}; }
 writers_verify() {
     progress "$1".{nfs,smb}
-    on h4 systemctl stop "client-$1".{nfs,smb}.service
+    on h4 systemctl stop "client-$1".{nfs,smb}.service || fail "a writer has exited"
     client verify "$VIP" gv0 projects "$1" || fail "an acknowledged write is lost"
 }
 has_left() { is_held "$VIP" && [ "$(holders)" != "$1" ]; }
@@ -141,7 +141,9 @@ if long product; then
     each sh -c "! { journalctl; cat /var/log/glusterfs/*.log; glustercli history -o json; glustercli events -o json; glustercli smb-user list -o json
         cat /proc/[0-9]*/cmdline | tr '\0' ' ' | sed 's/[!] {.*//'; } 2>&1 | grep -aiE 's3c[r]et|${hash:0:8}[${hash:8:1}]${hash:9}'"
     await "no events" 'glustercli events --since 1h -o name | sort -u | grep -cE "^(gateway.(created|active)|export.created|smb-user.created)$" | grep -x 4'
-    HOST=$(active) await "no metrics" 'curl -s --unix-socket /run/gd2/rest.sock http://x/metrics | grep "^gd2_gateway_active{.*office.*} 1"'
+    for metric in 'gd2_gateway_active 1' 'gd2_gateway_standby 0' 'gd2_gateway_failed_exports 0' 'gd2_gateway_takeovers [1-9]'; do
+        HOST=$(active) await "no metric" "curl -s --unix-socket /run/gd2/rest.sock http://x/metrics | grep '^${metric% *}{.*office.*} ${metric#* }'"
+    done
     no_match "$VIP" cluster_cli peer list -o json || fail "the address is published as a node's own"
     wait_for 40 no_finding 'GATEWAY_\|EXPORT_\|FAILOVER_' || fail "doctor reports a problem: $(finding_codes)"
     pids=$(on "$(active)" systemctl show -P MainPID gluster-gateway{,-nfs,-smb}@office)
@@ -179,7 +181,7 @@ power_failure() {
     progress "$1".{nfs,smb}
     since=$(date +%s.%N)
     power_off "$old"
-    LIMIT_ON=60 client answers "$VIP" gv0 projects "$since" | xargs printf '%s responds after %s s\n'
+    { LIMIT_ON=60 client answers "$VIP" gv0 projects "$since" || fail "the gateway does not respond"; } | xargs printf '%s responds after %s s\n'
     moves_from "$old"
     wait_for 30 grep -q reclaimed "$DATA/lock" || fail "the lock is not reclaimed"
     writers_verify "$1"

@@ -139,6 +139,8 @@ def graphs():
         info = api(path)
         return sum(sample.get("write-rate", 0) for sample in info["samples"]) * info["step-seconds"]
 
+    # An open graph keeps its samples for up to two minutes, so the arrow key would pass the write before it appears.
+    visit("nodes")
     before = written("volumes/photos/samples")
     run(f"dd if=/dev/zero of={mount('photos')}/big bs=1M count=64 conv=fsync")
     # The last step is still in progress, so its rate overstates the bytes until it ends.
@@ -148,7 +150,7 @@ def graphs():
     visit("volumes/photos")
     shows(card("Used space"), "MiB")
     reach("Throughput graph. Use the arrow keys to select a time.")
-    until("a step with writes", lambda: press(Keys.LEFT) or re.search(r"Write [\d.]+ [KM]iB/s", text(card("Throughput"))))
+    until("a step with writes", lambda: press(Keys.LEFT) or re.search(r"Write [\d.]+ [KM]iB/s\s+at ", text(card("Throughput"))))
     assert script("return document.querySelector('.plot canvas').width") > 0
     push("Clients")
     shows(card("Clients"), "FUSE mount")
