@@ -31,7 +31,7 @@ change() {
 }
 at() { # PROGRAM POINT create|delete
     local program=$1 point=$2 what=$3 began
-    if [ "$what" = delete ] && ! cli volume info gv0 >/dev/null 2>&1; then
+    if [ "$what" = delete ] && no_match '^gv0$' cli volume list -o name; then
         cli volume create gv0 replica 2 localhost:/run/bricks/b{1,2} force || fail "create before $point"
     fi
     if [ "$what" = create ] && cli volume info gv0 >/dev/null 2>&1; then
@@ -44,9 +44,11 @@ at() { # PROGRAM POINT create|delete
     node_release "$program"
     settle
     if [ "$what" = create ]; then
-        wait_for 30 change change "$point" "$program" "$ends" cli volume create gv0 replica 2 localhost:/run/bricks/b{1,2} force --timeout 5
+        wait_for 30 change change "$point" "$program" "$ends" cli volume create gv0 replica 2 localhost:/run/bricks/b{1,2} force --timeout 5 ||
+            fail "the store stays read-only"
     else
-        wait_for 30 change change "$point" "$program" "$ends" cli volume delete gv0 --yes --timeout 5
+        wait_for 30 change change "$point" "$program" "$ends" cli volume delete gv0 --yes --timeout 5 ||
+            fail "the store stays read-only"
     fi
     began=$SECONDS
     [ ! -e "$RUN/$program.point" ] || fail "$program was not started with $point"
@@ -118,7 +120,8 @@ at_replace() { # PROGRAM POINT
     settle
     wait_for 40 bricks online_all || fail "the bricks are not online before $point"
     wait_for 30 change change "$point" "$program" "$ends" \
-        cli volume replace-brick gv0 localhost:/run/bricks/$old localhost:/run/bricks/$new force --yes --timeout 15
+        cli volume replace-brick gv0 localhost:/run/bricks/$old localhost:/run/bricks/$new force --yes --timeout 15 ||
+        fail "the store stays read-only"
     wait_for 30 "the kill" reached "$point" "$program" "$ends" || { cat /run/change.out; fail "$program did not reach $point"; }
     wait_for 60 "an end" replaced || {
         etcd get --prefix "$prefix/txns/"; tail -n 15 "$RUN"/gd2-rest.log "$RUN"/gd2-brickd.log; cat /run/change.out

@@ -66,10 +66,10 @@ say "a port that nothing opens"
 # Add a rule that firewalld does not manage.
 on 2 nft -f - <<<'table inet other { chain input { type filter hook input priority -10; tcp dport 24007 ip daddr 10.20.0.2 drop; }; }' || fail "nft"
 # The check skips a node that responds too slowly.
-blocked() { ! cli_on 1 doctor >/run/doctor && grep "PORT_BLOCKED node h2: .*10.20.0.2:24007" /run/doctor; }
+blocked() { cli_on 1 doctor >/run/doctor; [ $? = 1 ] && grep "PORT_BLOCKED node h2: .*10.20.0.2:24007" /run/doctor; }
 wait_for 30 "the finding" blocked || fail "the blocked port is not named: $(cat /run/doctor)"
 on 2 nft delete table inet other
-doctor() { cli_on 1 doctor -o json >/run/doctor; ! grep PORT_BLOCKED /run/doctor; }
+doctor() { cli_on 1 doctor -o json >/run/doctor; jq -e 'all(.findings[]; .code != "PORT_BLOCKED")' /run/doctor; }
 wait_for 20 "open ports" doctor || fail "$(cat /run/doctor)"
 
 say "a reload"

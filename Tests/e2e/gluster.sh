@@ -115,10 +115,10 @@ fields() { x "$@" | grep -v "fop\|<name>\|hits>\|Latency>" | sed "s/<duration>[0
 tags() { x "$@" | grep -o "<[a-zA-Z]*" | grep -vx "<client\|<bytes.*\|<opVersion" | sort -u; }
 sorted() { t "$@" | sort; }
 state() { t get-state odir /run/ file state; sort /run/state | grep "${1:-.}" | grep -v "^Base port\|^auto-delete"; }
-is_online() { no_match "<status>0" run --xml volume status "$1"; }
+is_online() { no_match "<status>0" gluster --xml volume status "$1"; }
 await_bricks() { wait_for 60 "$1" is_online "$1" || fail "not online: $1"; }
 is_completed() { run --xml "$@" | grep "<statusStr>completed"; }
-completed() { wait_for 60 "$1" is_completed "$@" || echo "not completed: $*"; }
+completed() { wait_for 60 "$1" is_completed "$@" || fail "not completed: $*"; }
 '
 # Masks the values that differ between runs.
 same() {

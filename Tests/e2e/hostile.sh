@@ -45,7 +45,7 @@ held() { grep -q held /run/idle && grep -q held /run/rest && grep -q held /run/s
 wait_for 60 held held || fail "not all connections came in"
 well "idle connections"
 say "held: $(for name in $daemons; do echo "$name $(open_files $name) files,"; done)"
-wait $idle $rest $slow
+wait $idle && wait $rest && wait $slow || fail "a client has crashed"
 well "idle and slow"
 
 # An oversized name gets a readable error, whichever layer of gd2-rest detects it.
@@ -82,14 +82,14 @@ hostile hold half 50 4 >/run/half & half=$!
 wait_for 30 held grep -q held /run/half || fail "not held"
 from=$(ticks gd2-pmap); sleep 2; spent=$(($(ticks gd2-pmap) - from))
 [ $spent -lt 120 ] || fail "gd2-pmap takes $spent of 200 ticks for half-open connections"
-wait $half
+wait $half || fail "the client has crashed"
 well "half-open"
 
 # Incomplete records are buffered up to a total of 64 MiB.
 hostile hold partial 400 2 >/run/partial & partial=$!
 wait_for 60 held grep -q held /run/partial || fail "not held"
 [ $(($(pss gd2-pmap) - memory[gd2-pmap])) -lt 200 ] || fail "gd2-pmap keeps $(pss gd2-pmap) MB of half records"
-wait $partial
+wait $partial || fail "the client has crashed"
 well "half records"
 
 # A daemon that runs out of file descriptors logs the error and keeps running.
@@ -101,7 +101,7 @@ for pair in gd2-rest:rest gd2-pmap:idle; do
     said() { tail -n +"$from" "$RUN/$name.log" | grep -q "failed to accept \(a \)\?connection"; }
     wait_for 20 said said || { tail -n 5 "$RUN/$name.log"; fail "$name does not say that it has no descriptors"; }
     prlimit --pid "$pid" --nofile=16000:16000
-    wait $few
+    wait $few || fail "the client has crashed"
     well "$name without descriptors"
 done
 

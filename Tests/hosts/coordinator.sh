@@ -56,7 +56,7 @@ dies_at() { # POINT create|delete [a host on which a step fails, so that the ste
     # A gd2-rest that has just started rejects changes until its view is current.
     dead() { on h1 test -e /run/rest-died; }
     asked() { on h1 glustercli volume $words --timeout 10 >"$LABDIR/said" 2>&1; [ $? != 7 ] || dead; }
-    wait_for 30 asked
+    wait_for 30 asked || fail "h1 stays unavailable: $(cat "$LABDIR/said")"
     wait_for 20 dead || { cat "$LABDIR/said"; fail "gd2-rest of h1 did not reach $point"; }
     [ -z "$stopped" ] || on "$stopped" setfattr -x trusted.glusterfs.volume-id /data/b1 2>/dev/null
     began=$SECONDS

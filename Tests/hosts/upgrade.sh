@@ -51,7 +51,7 @@ bricks() { on "$1" pgrep -x glusterfsd | sort | tr '\n' ' '; }
 change() { # HOST ARGS...
     local host=$1 status; shift
     decided() { on "$host" glustercli "$@" >>"$LABDIR/change" 2>&1; status=$?; [ $status != 7 ]; }
-    wait_for 20 decided "$@"
+    wait_for 20 decided "$@" # unchecked: the last status is returned
     cat "$LABDIR/change"; rm "$LABDIR/change"
     return "$status"
 }
@@ -118,7 +118,7 @@ if [ -n "${RELEASED:-}" ]; then
         # Run a transaction across both versions, once with each version as the coordinator.
         for j in 1 3; do
             change h$j volume create mixed h{1,2,3}:/data/mixed force && change h$j volume delete mixed --yes || fail "a volume after $step"
-            for k in 1 3; do wait_for 30 on h$k sh -c '! glustercli volume info mixed' || fail "h$k keeps the volume"; done
+            for k in 1 3; do wait_for 30 on h$k sh -c 'glustercli volume info mixed; [ $? = 5 ]' || fail "h$k keeps the volume"; done
         done
     done
 fi
