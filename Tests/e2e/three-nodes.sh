@@ -109,7 +109,7 @@ for what in "stop gv0 --yes" "start gv0"; do
     grep -q "^warning: h3 is unreachable and will apply the change later" "$E2E_DISK/err" || fail "$what with h3 away"
 done
 exits_in_time 3000 7 3 volume set gv0 user.x 2
-grep -qE "of 3 (etcd )?voters (is reachable \(quorum is 2|reachable, 2 required)" "$E2E_DISK/err" || fail "h3 alone makes a change, or does not say why not"
+grep -qF "1 of 3 etcd voters is reachable (quorum is 2; unreachable: h1, h2)" "$E2E_DISK/err" || fail "h3 alone makes a change, or does not say why not"
 cli_on 3 cluster status
 cli_on 3 cluster status -o json 2>/dev/null | jq -e '.degraded and (.writable | not)' >/dev/null || fail "h3 thinks that it may be changed"
 cli_on 3 volume list 2>&1 >/dev/null | grep -q "^warning: the store (etcd) has been unreachable" || fail "h3 does not say that its view is old"

@@ -121,7 +121,7 @@ wait_for 60 online gv0 3 || fail "the bricks are not back"
 
 say "two of three die"
 boot kill h2 h3
-reports_no_quorum() { on h1 glustercli volume set gv0 performance.cache-size 34MB 2>&1 | grep -qE 'of 3 (etcd )?voters ((is|are) reachable \(quorum is 2|reachable, 2 required)'; }
+reports_no_quorum() { on h1 glustercli volume set gv0 performance.cache-size 34MB 2>&1 | grep -qF '1 of 3 etcd voters is reachable (quorum is 2;'; }
 wait_for 30 reports_no_quorum || fail "a change without quorum is not refused with the arithmetic"
 reads h1
 

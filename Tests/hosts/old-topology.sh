@@ -14,7 +14,7 @@ mounts() { on "$1" sh -c 'mkdir -p /mnt/t; timeout 20 mount -t glusterfs h1:/gv0
 said() { on "$1" sh -c 'journalctl --sync; journalctl --no-pager -b -u gd2-pmap' | grep "$NAME" | grep -c -- "$2"; }
 etcd_off() { on "$1" systemctl mask -q --now gd2-etcd; }
 etcd_on() { on "$1" systemctl unmask -q gd2-etcd && on "$1" systemctl start gd2-etcd; }
-no_quorum() { on "$1" glustercli volume set gv0 user.x 1 2>&1 | grep -qE 'voters ((is|are) reachable \(quorum is|reachable, [0-9]+ required)'; }
+no_quorum() { on "$1" glustercli volume set gv0 user.x 1 2>&1 | grep -qE 'etcd voters (is|are) reachable \(quorum is'; }
 # A recently current view still counts as current. Restart gd2-pmap to discard it.
 forget() { on "$1" systemctl restart gd2-pmap; }
 cluster_of() { on "$1" cat /var/lib/gd2/store/identity.json | jq -r .cluster; }

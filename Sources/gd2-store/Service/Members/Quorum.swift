@@ -24,9 +24,11 @@ struct Quorum: Sendable {
         let needed = voters.count / 2 + 1
         let names = unreachable.map(peers.name).sorted()
         let up = voters.count - names.count
-        let who = names.isEmpty ? "" : " (unreachable: \(names.joined(separator: ", ")))"
+        let who = names.isEmpty ? "" : "; unreachable: \(names.joined(separator: ", "))"
+        // gd2-rest reports a lost quorum in the same words, and either program may notice it first.
         let arithmetic =
-            "\(up) of \(voters.count.counted("voter")) reachable, \(needed) required" + who
+            "\(up) of \(voters.count.counted("etcd voter")) \(up == 1 ? "is" : "are") reachable "
+            + "(quorum is \(needed)\(who))"
         return up < needed
             ? "the store has no quorum: \(arithmetic)"
             : "the store (etcd) is electing a leader, which takes a few seconds: \(arithmetic)"
