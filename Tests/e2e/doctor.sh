@@ -5,7 +5,7 @@ mkdir -p "$E2E_DISK/h2" && echo 'open-join = true' >"$E2E_DISK/h2/settings"
 nodes_start 3
 
 # FINDING is "CODE" or "CODE NAME". Both `found` and `gone` fail if doctor itself fails.
-findings() { cli_on "$1" doctor -o json | jq -r '.findings[] | .code, "\(.code) \(.name)"'; [ "${PIPESTATUS[0]}" -le 1 ]; }
+findings() { cli_on "$1" doctor -o json | jq -r '.findings[] | .code, "\(.code) \(.name)"'; [[ ${PIPESTATUS[*]} = [01]" 0" ]]; }
 found() { local all; all=$(findings "$1") && grep -qxF "$2" <<<"$all"; } # NODE FINDING
 gone() { local all; all=$(findings "$1") && ! grep -qxF "$2" <<<"$all"; }
 expect() { wait_for 60 "$2" found "$1" "$2" || { cli_on "$1" doctor; fail "h$1 does not find $2"; }; cli_on "$1" doctor | grep -A 1 -F " ${2%% *} "; }

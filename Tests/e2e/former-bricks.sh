@@ -33,7 +33,7 @@ plan=$(cli cluster snapshot restore "$snapshot" --dry-run)
 [ "$(sed -nE 's/^note: .* stop volume ([a-z]*), because .* (changed|created) after .*/\1 \2/p' <<<"$plan" | xargs)" = \
     "given changed grown changed late created sized created" ] || fail "$plan"
 must cluster snapshot restore "$snapshot" --yes
-behind() { [ "$(cli doctor -o json | jq -r '.findings[] | select(.code == "STORE_BEHIND").name' | xargs)" = "$1" ]; }
+behind() { cli doctor -o json | jq -e --arg names "$1" '[.findings[] | select(.code == "STORE_BEHIND").name] | join(" ") == $names'; }
 wait_for 60 doctor behind "given grown late sized" || fail "$(cli doctor)"
 wait_for 60 changes takes_changes || fail "the store takes no changes"
 is_undone() { cli job list -o json | jq -e 'any(.[]; .object == "volume/late" and .state == "failed")'; }

@@ -18,7 +18,7 @@ cli volume reset gv0 || fail reset
 [ "$(family)" = inet6 ] || fail "a reset made the volume unreachable"
 umount /run/mnt
 unreachable() { cli doctor -o json | jq -e '.findings | any(.code == "VOLUME_UNREACHABLE")'; }
-unreachable && fail "a volume that can be mounted is reported"
+no_finding VOLUME_UNREACHABLE || fail "a volume that can be mounted is reported"
 
 say "a volume that was made for IPv4"
 mkdir -p /run/bricks/c1

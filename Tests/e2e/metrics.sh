@@ -11,7 +11,7 @@ cli backup target add disk /run/bricks/backups --credentials <(echo RESTIC_PASSW
     cli backup create gv0 || fail "no backup"
 
 say "who may scrape"
-scrape() { curl -sf --compressed --interface "${1:-127.0.0.2}" http://127.0.0.1:24007/metrics; }
+scrape() { curl -sf --compressed --interface 127.0.0.2 http://127.0.0.1:24007/metrics; }
 equal "status for another address" 401 "$(curl -so /dev/null -w '%{http_code}' --interface 127.0.0.3 http://127.0.0.1:24007/metrics)"
 # These need a device, a fault or a gateway, so another script checks each.
 declare -A elsewhere=(

@@ -27,6 +27,6 @@ node_kill gd2-rest
 missed() { cli doctor | grep -A 2 PLUGIN_UNHEALTHY; }
 wait_for 30 doctor missed || fail "$(cli doctor)"
 cli plugin remove tally || fail remove
-missed && fail "doctor still misses it"
+no_finding PLUGIN_UNHEALTHY || fail "doctor still misses it"
 node_stop
 say "done"

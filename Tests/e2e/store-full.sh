@@ -11,10 +11,10 @@ mkdir -p /run/bricks/b1
 cli volume create gv0 localhost:/run/bricks/b1 force || fail create
 full() { ! etcd put "$prefix/options/t" <"$1" >/dev/null 2>/run/error && grep -q "space exceeded" /run/error; }
 nearly_full() { cli doctor -o json | jq -e 'any(.findings[]; .code == "STORE_NEARLY_FULL")' >/dev/null; }
-nearly_full && fail "doctor finds an empty store nearly full"
+no_finding STORE_NEARLY_FULL || fail "doctor finds an empty store nearly full"
 found=
 for i in $(seq 150); do
-    [ -n "$found" ] || [ "$i" -lt 40 ] || ! nearly_full || found=$i
+    [ -n "$found" ] || [ "$i" -lt 40 ] || { nearly_full && found=$i; }
     full /run/big && break
 done
 [ -n "$found" ] || fail "doctor did not find that the store is nearly full"

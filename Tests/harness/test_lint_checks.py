@@ -14,6 +14,7 @@ PAIRS = [
     ('[ "$(cli a)" = "$(cli b)" ] || fail x', 'alike "$(cli a)" "$(cli b)" || fail x'),
     ('[ "$(cli a)" != b ] || fail x', 'differ "$(cli a)" b || fail x'),
     ("! get | jq -e .a || fail x", "get | jq -e '.a | not' || fail x"),
+    ("f() { cli a | grep b; }; f && fail x", "f() { cli a | grep b; }; f || fail x"),
     ("refused 6 busy cli a", "exits 6 busy cli a"),
     ("command -v zfs || exit 0", "command -v zfs || skip no zfs"),
     ("trap clean EXIT", "at_exit clean"),
