@@ -22,7 +22,7 @@ damaged() { # KEY TEXT
     wait_for 20 "the log" grep -q 'failed to decode store records' "$RUN/gd2-brickd.log" || fail "the log says nothing of $1"
     [ "$(brick_pids)" = "$before" ] || fail "the damaged $1 ended the brick"
     [ "$(cat /run/mnt/f)" = hello ] || fail "the client lost its brick by the damaged $1"
-    refused unreadable cli volume info gv0
+    refused "configuration of volume .* cannot be read" cli volume info gv0
 }
 mended() {
     etcd put "$prefix/volumes/$id/$1" <"/run/record" >/dev/null || fail "put $1 back"

@@ -18,7 +18,8 @@ prints '<name>127.0.0.1:/run/bricks/b2</name>' remote volume info gv0 --xml
 no_match auth.allow remote volume info gv0 || fail "the access list is disclosed"
 refused 'Volume nope does not exist' remote volume info nope
 refused remote-queries remote volume list
-refused remote-queries remote volume info --xml
+# With --xml, the stock CLI prints no reason.
+not remote volume info --xml || fail "a refused listing succeeds"
 
 say "root on the node can read everything, but change nothing"
 prints 'auth.allow: 127' stock volume info

@@ -61,7 +61,7 @@ wait_for 60 "the thin arbiter" forgiven || fail "a copy is still blamed"
 cli volume heal gv0 disable || fail "healing off"
 cli volume replace-brick gv0 $H/b2 $H/b3 force --yes || fail replace-brick
 getfattr -n trusted.afr.gv0-client-1 -e hex /run/bricks/ta/trusted.afr.gv0-ta-2* | grep '=0x0*[1-9a-f]' || fail "the empty brick is not blamed"
-exits 6 "b3 is new and has not finished healing" cli volume replace-brick gv0 $H/ta $H/ta2 force --yes
+exits 6 "waiting to heal" cli volume replace-brick gv0 $H/ta $H/ta2 force --yes
 cli volume heal gv0 enable || fail "healing on"
 wait_for 60 "the new brick" grep second /run/bricks/b3/f && wait_for 60 "the thin arbiter" forgiven || fail "the new brick is not healed"
 cli volume replace-brick gv0 $H/ta $H/ta2 force --yes || fail "replace-brick of the thin arbiter"
