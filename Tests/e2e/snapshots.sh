@@ -103,7 +103,7 @@ if ! short; then
     say "a brick that does not run"
     pid=$(on 3 pgrep -f -- "--brick-name $B/[a] ") || fail "no brick"
     on 3 kill -STOP "$pid"
-    exits 7 h3 snapshot create stuck gv0
+    exits 7 "cannot pause writes" snapshot create stuck gv0
     on 3 kill -CONT "$pid"
     for i in 1 2 3; do [ "$(copies $i)" = 12 ] || fail "h$i keeps $(copies $i) copies"; done
     goes_on
