@@ -13,6 +13,8 @@ sees_all() { [ "$(cli_on 1 peer list -o json | jq 'map(select(.online)) | length
 spec() { on "$1" python3 Tests/e2e/getspec.py gv0 2>&1; }
 gives() { spec "$1" | grep -q "remote-host \(h$2\|10.9.0.$2\)\$"; }
 gives_none() { spec "$1" | grep -q "^refused: "; }
+# If its socket is new, a starting gd2-pmap keeps local clients waiting for 80 s instead of refusing them (BootPhase.swift).
+age_socket() { on 4 touch -c -d '1 hour ago' /run/glusterd.socket; }
 brick_runs() { [ -n "$(on "$1" brick_pids)" ]; }
 B=/run/bricks
 # Without the store, a node's state comes from the views on its disk.
@@ -44,7 +46,7 @@ wait_for 20 views heads '.generation == 2' 1 2 3 || fail "h1, h2 and h3 do not k
 
 say "each of them alone gives clients nothing"
 for i in 1 2 3; do off $i; done
-boots 4
+age_socket; boots 4
 wait_for 40 brick brick_runs 4 || { on 4 tail -n 20 /run/gd2-node/gd2-brickd.log; fail "the brick of h4 does not start without the store"; }
 gives_none 4 || fail "h4 alone gives clients the old topology"
 
@@ -55,7 +57,7 @@ wait_for 30 confirmation old || { on 4 tail -n 5 /run/gd2-node/gd2-pmap.log; fai
 
 say "with one that saw the change, and without quorum, neither does"
 boots 1
-contradicted() { on 4 bash -c '. Tests/e2e/node.sh; node_hold gd2-pmap; node_release gd2-pmap; wait_for 20 pmap listens /run/glusterd.socket'; gives_none 4; }
+contradicted() { age_socket; on 4 bash -c '. Tests/e2e/node.sh; node_hold gd2-pmap; node_release gd2-pmap; wait_for 20 pmap listens /run/glusterd.socket'; gives_none 4; }
 wait_for 60 contradiction contradicted || fail "h4 gives the old topology though h1 knows better"
 says_who() { gives_none 4 && on 4 grep -q "h1 has a newer topology" /run/gd2-node/gd2-pmap.log; }
 wait_for 20 reason says_who || { on 4 tail -n 5 /run/gd2-node/gd2-pmap.log; fail "h4 does not say who knows better"; }
@@ -76,7 +78,7 @@ say "a peer that is removed stops serving when it learns of it, and remembers"
 off 4
 wait_for 20 silence sees_all 4 || fail "h1 does not see that h4 is gone"
 cli_on 1 peer remove h4 --force --yes || fail "peer remove"
-boots 4
+age_socket; boots 4
 wait_for 60 end gives_none 4 || fail "h4 serves though it was removed"
 forgets() { [ "$(cli_on 4 volume list -o json | jq length)" = 0 ]; }
 wait_for 60 forgetting forgets || fail "h4 still has volumes"
@@ -84,7 +86,7 @@ wait_for 20 views kept 'any(.values[]; .key | endswith("/head")) | not' 4 pmap b
 off 4
 on 4 true
 for i in 1 2 3 5; do cut $i; done
-boots 4
+age_socket; boots 4
 cut 4
 wait_for 30 node on 4 bash -c '. Tests/e2e/node.sh; node_ready' || fail "h4 does not get ready"
 gives_none 4 && forgets || fail "h4 has forgotten that it was removed"
