@@ -76,13 +76,14 @@ long_fault() {
     look
 }
 
-# Every file must be listed and have the model's contents, and the root must keep its mode.
+# Prints the names, owners and modes that an ordinary user finds below the directories that no write changes.
+listing() { inside 1 sh -c 'cd "$0" && setpriv --reuid 1234 --regid 1234 --clear-groups find . -name "[d.]?*" -prune -o -printf "%p %U:%G %m\n"' "$1" 2>&1 | sort; }
+# Every file must be listed and have the model's contents, and every directory must keep its owner and mode.
 # DHT does not list a directory that was created while the first set was down until a client looks it up by name.
 intact() {
-    remount "$1" && inside 1 bash -c '[ "$(stat -c %a "/run/v/$0")" = 777 ] || ls -ld "/run/v/$0"
-        stat "/run/v/$0"/d{0,1,2}/late{0..3} >/dev/null 2>&1
+    remount "$1" && inside 1 bash -c 'stat -c "%a %n" "/run/v/$0"/d{0,1,2}{,/late{0..3}} 2>/dev/null | grep -v "^755 "
         diff -rq "$1/$0" "/run/v/$0" 2>&1 | grep -v "^Only in /run/v/"; true' "$1" "$MODEL" >"$E2E_DISK/differences" 2>&1 &&
-        [ ! -s "$E2E_DISK/differences" ]
+        diff <(listing "$MODEL/$1") <(listing "/run/v/$1") >>"$E2E_DISK/differences" && [ ! -s "$E2E_DISK/differences" ]
 }
 recover() {
     local brick
@@ -144,7 +145,11 @@ for volume in "${VOLUMES[@]}"; do
     quietly volume start "$volume"
     must wait volume "$volume" --for online
     remount "$volume" && inside 1 chmod 777 "/run/v/$volume" || fail "cannot mount $volume"
-    inside 1 bash -c 'mkdir -p "/run/v/$0"/old{1..8} "$1/$0"/old{1..8}' "$volume" "$MODEL" || fail "cannot write to $volume"
+    inside 1 bash -c 'for top in "/run/v/$0" "$1/$0"; do
+        mkdir -p "$top"/old{1..8}/below && cd "$top" && chmod 777 . && chown -R 1234:77 old[1-4] && chown -R 88:1234 old[5-8] &&
+            chmod -R 700 old[1-4] && chmod -R 2750 old[5-8] || exit
+    done' "$volume" "$MODEL" || fail "cannot write to $volume"
+    equal "directories that an ordinary user finds" 16 "$(listing "/run/v/$volume" | grep -c '^\./old')"
     write 5000000; write
     [ -n "$(find "$MODEL/$volume" -type f)" ] || fail "cannot write to $volume"
 done

@@ -17,13 +17,9 @@ exits 5 "has not been rebalanced" cli volume rebalance gv0 status
 exits 2 "unknown rebalance action" cli volume rebalance gv0 begin
 state() { [ "$(cli volume rebalance gv0 status -o json | jq -r .state)" = "$1" ]; }
 completes() { wait_for 90 "the rebalance" state completed || { cli volume rebalance gv0 status; tail -n 30 /var/log/glusterfs/rebalance-gv0.log; fail "the rebalance does not end: $1"; }; }
-# GlusterFS can skip directories and still report success (docs/operators/grow.md, "Rebalance").
 ended() {
     completes "$1"
-    [ "$(cli volume rebalance gv0 status -o json | jq -r '."nodes-status"[0].lookedup')" -lt $((N / 2)) ] || return 0
-    say "the rebalance skipped directories $1"
-    cli volume rebalance gv0 start || fail "another pass"
-    completes "$1, another pass"
+    [ "$(cli volume rebalance gv0 status -o json | jq -r '."nodes-status"[0].lookedup')" -ge "$N" ] || fail "the rebalance skipped files: $1"
 }
 process() { pgrep -f -- '[-]-volfile-id rebalance/gv0 '; }
 gone() { ! process; }
@@ -68,7 +64,9 @@ cli volume rebalance gv0 stop && kill -CONT "$fourth" && state stopped && wait_f
 moving || fail "what it did before the stop is forgotten"
 cli volume rebalance gv0 start || fail "start after a stop"
 cli volume add-brick gv0 localhost:$B/5 force || fail "add-brick during a rebalance"
-kill -9 $(process); node_kill gd2-brickd
+kill_process() { local pid; pid=$(process) && kill -9 $pid; }
+wait_for 60 "the rebalance process" kill_process || fail "the rebalance process does not start"
+node_kill gd2-brickd
 ended "after kills"
 [ "$(files 4)" -gt $((N / 10)) ] || { cli volume rebalance gv0 status; fail "only $(files 4) files are on the fourth brick"; }
 [ "$(files 5)" -gt $((N * 3 / 40)) ] || fail "only $(files 5) files are on the brick that was added meanwhile"

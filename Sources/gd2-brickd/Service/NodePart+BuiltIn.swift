@@ -12,7 +12,10 @@ extension NodePart {
             mounted: [FileHealHandler.work], reconcilers: [HealReconciler().reconciler],
             measure: HealHandlers.measure),
         NodePart(
-            handlers: RebalanceHandlers.all + RootHandlers.all + RootMountHandlers.all,
-            mounted: RootMountHandlers.work),
+            handlers: RebalanceHandlers.all + RootHandlers.all + RootMountHandlers.all
+                + MDSHandlers.all + [DirectoryScan.handler],
+            mounted: RootMountHandlers.work
+                + [MDSHandlers.work, DirectoryWalk.work, PlainFiles.work],
+            reconcilers: [DirectoryScan.reconciler]),
     ]
 }

@@ -127,9 +127,29 @@ public struct APIClient: Sendable {
         warn(Self.staleness(age, laterEpoch: laterEpoch))
     }
 
-    /// With `key`, an idempotency key, the request is sent again if the connection breaks.
+    /// With `key`, an idempotency key, the request is sent again if the connection breaks. A
+    /// request is also repeated while gd2-rest reports that it is still preparing the change.
     public func send(
         _ method: String, _ path: String, _ body: (any Encodable & Sendable)?, key: String? = nil
+    ) async throws -> Answer {
+        for _ in 0..<Self.preparationsMax {
+            do { return try await sendOnce(method, path, body, key: key) } catch let error
+                as GD2Error
+            {
+                guard let percent = error.fields[preparationField].flatMap({ Int($0) }) else {
+                    throw error
+                }
+                warn("preparing the volume's directories: \(percent)%")
+            }
+        }
+        return try await sendOnce(method, path, body, key: key)
+    }
+
+    /// About a day, at 20 s for each request.
+    private static let preparationsMax = 4_000
+
+    private func sendOnce(
+        _ method: String, _ path: String, _ body: (any Encodable & Sendable)?, key: String?
     ) async throws -> Answer {
         var request = try await request(method, path)
         let isLocal = endpoint.hasPrefix("unix:")

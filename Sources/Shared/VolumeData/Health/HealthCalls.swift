@@ -14,8 +14,12 @@ package struct BrickVitals: Hashable, Sendable, Codable {
     package var onlineSeconds: Int64?
     /// Nil if the brick is offline, or its disk was not read in time.
     package var space: BrickUsage?
+    /// ``BrickUsage/fileSystem`` of a brick that reports no ``space``.
+    package var fileSystem: UInt64?
     /// The permission bits of the brick's root directory.
     package var rootMode: UInt32?
+    /// The path of a directory with owner root:root and mode 000, if the node has found one.
+    package var resetDirectory: String?
     /// Nil if the volume has no redundancy, or the heal index was not read.
     package var heal: HealBacklog?
 

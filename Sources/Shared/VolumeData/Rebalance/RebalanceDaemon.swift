@@ -22,12 +22,15 @@ package struct RebalanceDaemon: ManagedDaemon {
         let options = [
             "*dht.use-readdirp=no", "*dht.lookup-unhashed=yes", "*dht.assert-no-child-down=yes",
             "*replicate*.data-self-heal=off", "*replicate*.metadata-self-heal=off",
-            "*replicate*.entry-self-heal=off", "*dht.readdir-optimize=on",
+            "*replicate*.entry-self-heal=off",
             "*dht.rebalance-cmd=\(RebalanceCommand(task?.command).number)",
             "*dht.node-uuid=\(peer)", "*dht.commit-hash=\(Self.commitHash(task))",
             // Unlike glusterd, so that no node marks a directory as balanced while other nodes
             // migrate its files.
             "*dht.lookup-optimize=off",
+            // Unlike glusterd. With this option, DHT lists directories only from the set that
+            // connected first, which may not have them (dht-common.c, `dht_readdir_cbk`).
+            "*dht.readdir-optimize=off",
         ]
         return options.flatMap { ["--xlator-option", $0] }
     }

@@ -11,7 +11,10 @@ struct DiskReading: Sendable {
     private static let sampledEntries = 32
 
     var space: BrickUsage?
+    /// Set only if ``space`` is nil.
+    var fileSystem: UInt64?
     var rootMode: UInt32?
+    var resetDirectory: String?
     var count: HealCount?
     var sample: [String] = []
     var hasHealedSample = false
@@ -19,7 +22,14 @@ struct DiskReading: Sendable {
     /// `previous` is the ``sample`` of the last reading.
     init(_ brick: Brick, layout: SubvolumeLayout, isOnline: Bool, previous: [String]) {
         // The directory of an offline brick may be an empty mount point.
-        if isOnline { readSpace(of: brick) }
+        if isOnline {
+            readSpace(of: brick)
+            // Without its usage, the brick is reported as not checked.
+            do { resetDirectory = try DirectoryScan.resetDirectory(on: brick) } catch {
+                space = nil
+            }
+        }
+        if space == nil { fileSystem = Self.fileSystem(of: brick.path) }
         guard layout.isHealed else { return }
         let latest = HealHandlers.settledBefore(in: layout)
         count = HealHandlers.count(of: brick, settledBefore: latest, isOnline: isOnline)
@@ -37,6 +47,15 @@ struct DiskReading: Sendable {
     }
 
     init(spaceOf brick: Brick) { readSpace(of: brick) }
+
+    /// If the directory is missing, returns the file system of its closest ancestor.
+    private static func fileSystem(of brick: BrickPath) -> UInt64? {
+        var (parts, status) = ("\(brick)".split(separator: "/"), stat())
+        while stat("/" + parts.joined(separator: "/"), &status) != 0 {
+            guard errno == ENOENT, parts.popLast() != nil else { return nil }
+        }
+        return UInt64(status.st_dev)
+    }
 
     private mutating func readSpace(of brick: Brick) {
         let path = "\(brick.path)"

@@ -65,6 +65,8 @@ final class VitalsHandler: Sendable {
         }
         guard let reading else { return vitals }
         (vitals.space, vitals.rootMode) = (reading.space, reading.rootMode)
+        vitals.fileSystem = reading.fileSystem
+        vitals.resetDirectory = reading.resetDirectory
         vitals.heal = await backlog(of: subject, reading, on: node)
         return vitals
     }

@@ -4,11 +4,15 @@ import GlusterModel
 import LocalGRPC
 import Logging
 import RESTAPI
+import VolumeData
 
 /// Runs gd2-brickd's background tasks, and lists or starts them together with those of gd2-rest.
 struct BackgroundTasks: Sendable {
     private let driver: ReconcilerDriver<any NodeTools>
     private let sampler: Sampler
+    private let supervisor: Supervisor
+    private let newDirectories = NewDirectories()
+    private let walks: DirectoryWalks
     private let restSocket: String
 
     init(
@@ -24,6 +28,8 @@ struct BackgroundTasks: Sendable {
             ) { _ in [ReconcilerRun("", body)] }
         }
         sampler = Sampler(node.supervisor)
+        supervisor = node.supervisor
+        walks = DirectoryWalks(node)
         let own = [
             task("brick-certificate", "Renews the bricks' TLS certificate.") {
                 try await certificate.renew(node.supervisor.cluster)
@@ -31,7 +37,7 @@ struct BackgroundTasks: Sendable {
             task("firewall", "Opens the required ports in firewalld.") {
                 try await firewall.check()
             },
-            sampler.reconciler,
+            sampler.reconciler, newDirectories.reconciler, walks.reconciler,
         ]
         driver = ReconcilerDriver(
             own + NodePart.all.flatMap(\.reconcilers), program: "gd2-brickd", log: log
@@ -39,13 +45,27 @@ struct BackgroundTasks: Sendable {
         self.restSocket = restSocket
     }
 
-    func run() async { await driver.run() }
+    func run() async {
+        await withDiscardingTaskGroup { group in
+            group.addTask { await driver.run() }
+            for await _ in await supervisor.changes() where await walks.hasWork() {
+                driver.noteChange()
+            }
+        }
+    }
 
     var handlers: [NodeHandler] {
         [
             NodeHandler(TaskCalls.list) { filter, _ in await list(filter, starts: false) },
             NodeHandler(TaskCalls.run) { filter, _ in await list(filter, starts: true) },
             sampler.handler,
+            NodeHandler(MDSCalls.markNew) { id, node throws(GD2Error) in
+                defer { driver.noteChange() }
+                return try await newDirectories.watch(id, node)
+            },
+            NodeHandler(MDSCalls.copyACLs) { id, _ throws(GD2Error) in
+                try await walks.copyACLs(in: id, wake: driver.noteChange)
+            },
         ]
     }
 

@@ -1,5 +1,7 @@
+import Feature
 import GlusterModel
 import StoreMirror
+import VolumeData
 
 /// Handles daemons that exit after finishing a volume's task.
 extension Supervisor {
@@ -8,6 +10,26 @@ extension Supervisor {
             return false
         }
         return finishedTasks.answer(to: task, kind, of: volume) != nil
+    }
+
+    /// The kind under which a finished ``DirectoryWalk`` is recorded.
+    private static let walk = "directory-walk"
+
+    /// A rebalance process visits only the directories that DHT lists, so it starts after this
+    /// node's directories have been created on all sets.
+    func awaitsWalk(_ process: DesiredProcess) -> Bool {
+        guard case .daemon(RebalanceDaemon.kind, let volume?) = process.role,
+            let task = process.task
+        else { return false }
+        return finishedTasks.answer(to: task, Self.walk, of: volume)?["key"] != process.key
+    }
+
+    func finishWalk(of volume: Volume) throws {
+        guard let task = RebalanceDaemon().task(of: volume) else { return }
+        defer { update(cluster, changed: [volume.id]) }
+        try finishedTasks.add(
+            ["key": ProcessPlan.key(RebalanceDaemon(), volume)], to: task, Self.walk, of: volume.id,
+            among: cluster.volumes.keys)
     }
 
     /// Returns the result that the `kind` daemon reported for the volume's task, or nil if the task

@@ -40,6 +40,8 @@ actor Supervisor {
     /// The part of `outdated` that only has the name of a newer volume, and may be deleted.
     private(set) var namesakes: Set<VolumeID> = []
     var finishedTasks: FinishedTasks
+    /// The volumes whose rebalance process is waiting for ``DirectoryWalks``.
+    private(set) var heldMigrations: Set<VolumeID> = []
     /// The open file limit of the processes that are started here.
     let openFiles: Int
     /// Yields an item for each process to start, or to monitor until it exits.
@@ -163,6 +165,9 @@ actor Supervisor {
             volumes.flatMap(plan.processes).filter { !isDone($0) }
             + plan.nodeProcesses(servedByNode.compactMap { state.volumes[$0] })
         if isResting { for index in desired.indices { desired[index].isUp = false } }
+        heldMigrations.subtract(touched ?? heldMigrations)
+        heldMigrations.formUnion(desired.filter { $0.isUp && awaitsWalk($0) }.flatMap(\.volumes))
+        desired.removeAll { awaitsWalk($0) }
         for process in desired { want(process) }
         endUnwanted(but: Set(desired.map(\.role)), touched)
         stopOrphans(state)

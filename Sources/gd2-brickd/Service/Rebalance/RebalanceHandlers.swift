@@ -116,11 +116,17 @@ enum RebalanceHandlers {
 
     private static func report(of volume: Volume, _ node: any NodeTools) async -> RebalanceReport {
         if let answer = await node.finishedTask(RebalanceDaemon.kind, of: volume) {
-            return RebalanceReport(answer)
+            let last = RebalanceReport(answer)
+            guard last.state == .completed, RebalanceDaemon().task(of: volume) != nil,
+                var report = DirectoryWalks.report(of: volume, hasEnded: true, node)
+            else { return last }
+            report.numbers = last.numbers
+            return report
         }
         guard RebalanceDaemon().task(of: volume) != nil else {
             return RebalanceReport(state: .stopped)
         }
+        if let report = DirectoryWalks.report(of: volume, hasEnded: false, node) { return report }
         let current: RebalanceReport
         do { current = RebalanceReport(try await call(.status, volume, node)) } catch {
             current = RebalanceReport(state: .running, message: error.message)

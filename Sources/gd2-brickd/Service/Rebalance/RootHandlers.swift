@@ -64,10 +64,13 @@ enum RootHandlers {
         return volume
     }
 
-    /// Does not overwrite an existing layout.
+    /// Only the whole range replaces a layout, which has gaps after `remove-brick force`.
     private static func set(_ layout: [UInt8], on root: String) -> Bool {
         guard Xattrs(root).has("trusted.glusterfs.volume-id") else { return false }
-        return Xattrs(root).set(layoutAttribute, to: layout, mode: .create) || errno == EEXIST
+        let old = Xattrs(root).read(layoutAttribute, atMost: layout.count)
+        let replaces = layout == wholeRange && old?.suffix(8) != layout.suffix(8)
+        let mode: Xattrs.Mode = replaces ? .createOrReplace : .create
+        return Xattrs(root).set(layoutAttribute, to: layout, mode: mode) || errno == EEXIST
     }
 
     private static func visit<Value: Sendable>(

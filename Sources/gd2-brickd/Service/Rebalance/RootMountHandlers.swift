@@ -23,7 +23,7 @@ enum RootMountHandlers {
             mount.options += [
                 "--use-readdirp=no", "--xlator-option=*-md-cache.force-readdirp=no",
                 "--xlator-option=*-dht.use-readdirp=no",
-                "--xlator-option=*-md-cache.md-cache-timeout=0",
+                "--xlator-option=*-md-cache.md-cache-timeout=0", "--entry-timeout=86400",
             ]
             return try await node.run(RootCalls.lookUpTop, outage, on: mount)
         },
@@ -57,14 +57,15 @@ enum RootMountHandlers {
 extension Outage {
     /// A mount waits 10 s for a brick that does not respond (afr-common.c,
     /// `__afr_launch_notify_timer`), so this one sends those connections to a closed port.
-    fileprivate func mount(of volume: Volume) -> ClientMount {
+    func mount(of volume: Volume) -> ClientMount {
         let name = volume.head.volfileName
         let options = bricks.flatMap { index in
             ["remote-host=localhost", "remote-port=1"].map {
                 "--xlator-option=\(name)-client-\(index).\($0)"
             }
         }
+        // `GF_CLIENT_PID_NO_ROOT_SQUASH`.
         return ClientMount(
-            volfileID: "\(name)", clientPID: 0, logName: "layout-mount-\(name)", options: options)
+            volfileID: "\(name)", clientPID: -4, logName: "layout-mount-\(name)", options: options)
     }
 }

@@ -9,6 +9,18 @@ extension FeatureCore {
     var topology: TopologyChanges { TopologyChanges(core: unrestricted) }
     var states: VolumeStates { VolumeStates(cluster: cluster, jobs: transactions.jobs) }
 
+    func start(_ name: String, force: Bool, _ changeRequest: ChangeRequest) async throws
+        -> ChangedVolume
+    {
+        let volume = try cluster.volume(name, in: await cluster.fresh())
+        let hasAddedSets = try await BuiltInControl.prepareStart(of: volume, self)
+        let started = try await states.start(name, force: force, changeRequest)
+        if hasAddedSets, !changeRequest.isAsync {
+            await BuiltInControl.prepareAddedSets(of: started.volume, self)
+        }
+        return started
+    }
+
     var deletion: VolumeDeletion {
         VolumeDeletion(transactions: transactions, admissions: admissions)
     }

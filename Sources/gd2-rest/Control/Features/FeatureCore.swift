@@ -212,7 +212,7 @@ struct FeatureCore: VolumeCore {
         _ = try await Self.failing {
             if !isStarted { try await reviewStop("\(volume.id)") }
             return try await isStarted
-                ? states.start("\(volume.id)", force: true, changeRequest)
+                ? start("\(volume.id)", force: true, changeRequest)
                 : states.stop("\(volume.id)", changeRequest)
         }
     }

@@ -55,8 +55,11 @@ struct FeatureFindings: Sendable {
         let volumes = await survey.run(on: Array(state.volumes.values))
         let started = volumes.filter { !$0.bricks.isEmpty && $0.volume.head.snapshot == nil }
         let heals = await HealHealth.findings(of: started, core)
+        let space = await started.gather {
+            SpaceHealth.findings(of: await SpaceHealth.addingRebalance(to: $0, core))
+        }
         return Found(
-            checks: 2 * started.count, findings: heals + started.flatMap(SpaceHealth.findings),
+            checks: 2 * started.count, findings: heals + space,
             volumes: volumes)
     }
 }

@@ -234,14 +234,18 @@ enum RebalanceRoutes {
         _ request: RebalanceReq, _ call: RouteCall, _ core: any VolumeCore
     ) async throws -> DryRunInfo {
         let (volume, command) = try await starting(request, call, core)
-        return DryRunInfo(changes: [
-            PendingChange(
-                .start, "volume/\(volume.name)",
-                command == .fixLayout
-                    ? "the directory layout of volume \(volume.name) would be updated so that new "
-                        + "files use all bricks; existing files would not be moved"
-                    : "the files of volume \(volume.name) would be rebalanced across all bricks")
-        ])
+        return DryRunInfo(
+            changes: [
+                PendingChange(
+                    .start, "volume/\(volume.name)",
+                    command == .fixLayout
+                        ? "the directory layout of volume \(volume.name) would be updated so that new "
+                            + "files use all bricks; existing files would not be moved"
+                        : "the files of volume \(volume.name) would be rebalanced across all bricks"
+                )
+            ],
+            notes: command == .fixLayout
+                ? [] : migrationWarnings(for: "\(volume.name)", options: volume.options))
     }
 
     private static func planStop(

@@ -191,13 +191,13 @@ enum ShrinkRoutes {
     private static func planStart(
         _ request: VolShrinkReq, _ call: RouteCall, _ core: any VolumeCore
     ) async throws -> DryRunInfo {
-        let (_, bricks) = try await starting(request, call, core)
+        let (volume, bricks) = try await starting(request, call, core)
         return DryRunInfo(
             changes: bricks.map { brick in
                 PendingChange(
                     .start, "brick/\(core.place(of: brick))",
                     "the files on \(core.name(of: brick)) would be migrated to other bricks")
-            })
+            }, notes: migrationWarnings(for: "\(volume.name)", options: volume.options))
     }
 
     private static func planStop(

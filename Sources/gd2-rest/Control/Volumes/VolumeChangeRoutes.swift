@@ -42,7 +42,7 @@ struct VolumeChangeRoutes: Sendable {
         job(API.volumeStart) { body, call in
             try await core.states.planStart(call.volume, force: body.forceStartBricks ?? false)
         } change: { body, call, changeRequest in
-            try await core.states.start(
+            try await core.start(
                 call.volume, force: body.forceStartBricks ?? false, changeRequest)
         }
     }

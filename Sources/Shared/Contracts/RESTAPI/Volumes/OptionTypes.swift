@@ -94,6 +94,10 @@ public let laterEpochHeader = "Gd2-Later-Epoch"
 /// commas.
 public let silentNodesHeader = "Gd2-Silent-Nodes"
 
+/// An error field with the percentage of a long preparation. Nothing has changed yet, and repeating
+/// the request continues the preparation.
+public let preparationField = "prepared-percent"
+
 /// A named group of volume options that are set together.
 public struct OptionGroupInfo: Hashable, Sendable, Codable {
     /// One option in a group.

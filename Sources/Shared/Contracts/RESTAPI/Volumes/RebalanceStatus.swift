@@ -108,3 +108,13 @@ public struct RebalanceNode: Hashable, Sendable, Codable {
         case leftSeconds = "time-left"
     }
 }
+
+/// Returns the warnings for a migration of a volume with these options.
+package func migrationWarnings(for volume: String, options: [String: String]) -> [String] {
+    guard options["features.shard"] == "on" else { return [] }
+    return [
+        "volume \(volume) is sharded, and GlusterFS can hang or corrupt writes while shards "
+            + "migrate; unmount its clients until the rebalance has completed or the brick "
+            + "removal is committed"
+    ]
+}

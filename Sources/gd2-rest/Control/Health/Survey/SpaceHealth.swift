@@ -1,6 +1,7 @@
 import Feature
 import Formats
 import GlusterModel
+import RESTAPI
 import VolumeData
 
 /// The findings about the disks of a volume's online bricks.
@@ -10,7 +11,10 @@ enum SpaceHealth {
         let full = [fullBricks(surveyed), fullInodes(surveyed)].compactMap(\.self)
         // The advice for full bricks already covers a rebalance.
         return full
-            + [full.isEmpty ? uneven(surveyed) : nil, closedRoot(surveyed), unread(surveyed)]
+            + [
+                full.isEmpty ? uneven(surveyed) : nil, closedRoot(surveyed),
+                resetDirectories(surveyed), unread(surveyed),
+            ]
             .compactMap(\.self)
     }
 
@@ -105,17 +109,35 @@ enum SpaceHealth {
         )
     }
 
+    /// Queries the nodes only if the outcome of a rebalance decides a finding.
+    static func addingRebalance(to surveyed: SurveyedVolume, _ core: any VolumeCore) async
+        -> SurveyedVolume
+    {
+        var failed = surveyed
+        failed.hasFailedRebalance = true
+        guard let task = RebalanceDaemon().task(of: surveyed.volume), task.leaving == nil,
+            uneven(surveyed) == nil, uneven(failed) != nil
+        else { return surveyed }
+        let status = await RebalanceRoutes.status(of: surveyed.volume, task, core)
+        failed.hasFailedRebalance =
+            status.state == RebalanceStatus.failed
+            || status.isOver && status.nodes.contains { Int($0.failures) ?? 0 > 0 }
+        return failed
+    }
+
     private static func uneven(_ surveyed: SurveyedVolume) -> FeatureFinding? {
         let usages = surveyed.sets.compactMap { set in
             set.filter { !$0.brick.isArbiter }.compactMap(percent).max()
         }
         guard let most = usages.max(), let least = usages.min(), most >= Limits.unevenFromPercent,
-            most - least >= Limits.unevenPoints, wouldRebalanceHelp(surveyed.volume)
+            most - least >= Limits.unevenPoints,
+            surveyed.hasFailedRebalance || wouldRebalanceHelp(surveyed.volume)
         else { return nil }
         return FeatureFinding(
             code: "SETS_UNEVEN", isError: false, volume: surveyed.volume.name,
             why: "data is unevenly distributed: some bricks are \(most)% full, but others are "
-                + "only \(least)% full",
+                + "only \(least)% full"
+                + (surveyed.hasFailedRebalance ? ", and the last rebalance had failures" : ""),
             next: "to spread the files evenly across the bricks, run",
             command: "glustercli volume rebalance \(surveyed.volume.name) start")
     }
@@ -146,6 +168,21 @@ enum SpaceHealth {
                 + "755, run this command as root on any node",
             command: "d=$(mktemp -d) && mount -t glusterfs localhost:/\(name) $d && "
                 + "chmod 755 $d && umount $d && rmdir $d")
+    }
+
+    private static func resetDirectories(_ surveyed: SurveyedVolume) -> FeatureFinding? {
+        guard let path = surveyed.bricks.compactMap({ $0.vitals?.resetDirectory }).min() else {
+            return nil
+        }
+        let name = surveyed.volume.name
+        return FeatureFinding(
+            code: "DIRECTORIES_INACCESSIBLE", isError: false, volume: name,
+            why: "directory \(String(path.prefix(1_024)).debugDescription) has owner root:root and "
+                + "mode 000, which GlusterFS can set by mistake after bricks are added",
+            next: "restore the owner and mode on a mount, or use mode 700 if only root should have "
+                + "access; to list all such directories, run this command as root on any node",
+            command: "d=$(mktemp -d) && mount -t glusterfs localhost:/\(name) $d && "
+                + "(cd $d && find . -type d -perm 000 -uid 0 -gid 0); umount $d; rmdir $d")
     }
 
     private static func unread(_ surveyed: SurveyedVolume) -> FeatureFinding? {

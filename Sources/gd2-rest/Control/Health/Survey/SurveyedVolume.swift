@@ -57,6 +57,9 @@ struct SurveyedVolume: Sendable {
     var volume: Volume
     /// In topology order, with the thin arbiter last. Empty unless the volume is started.
     var bricks: [SurveyedBrick]
+    /// True if the last rebalance is failing, or left files or directories behind. Set only if the
+    /// sets are uneven.
+    var hasFailedRebalance = false
 
     var sets: [ArraySlice<SurveyedBrick>] {
         bricks.isEmpty

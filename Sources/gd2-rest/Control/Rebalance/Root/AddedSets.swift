@@ -4,7 +4,7 @@ import GlusterModel
 import Synchronization
 import VolumeData
 
-/// Creates the top-level directories (``TopDirectories``) and a root layout on an added set.
+/// Creates the top-level directories (``TopDirectories``), ACLs and a root layout on an added set.
 ///
 /// DHT repairs the root's owner and mode from a set whose root has a layout. If a lookup finds no
 /// such set, DHT writes mode 000 instead (dht-common.c, `dht_lookup_dir_cbk`). An added set has no
@@ -55,6 +55,10 @@ final class AddedSets: Sendable {
         let outage = await Outage(of: volume, core)
         guard await outage.unavailableSet(of: volume, core) == nil else { return false }
         await TopDirectories.spread(in: volume, during: outage, core)
+        // The layouts end the retries of the periodic task, so they come last. The other bricks of
+        // its set cover a node that misses this call.
+        let sources = volume.topology.bricks.filter { roots[$0.index]?.hasRange == true }
+        _ = await core.perform(MDSCalls.copyACLs, volume.id, on: Set(sources.map(\.peer)))
         await addLayouts(to: volume, core)
         return true
     }

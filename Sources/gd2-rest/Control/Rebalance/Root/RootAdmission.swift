@@ -3,7 +3,8 @@ import GD2Error
 import GlusterModel
 import VolumeData
 
-/// Refuses to add sets if the root directory cannot be prepared (``RootTime``, ``RootLayout``).
+/// Refuses to add sets if the directories cannot be prepared (``RootTime``, ``RootLayout``,
+/// ``MDSMarks``).
 struct RootAdmission: Admission {
     func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
         guard case .moreSets(let volume) = change, volume.head.state != .created else { return [] }
@@ -18,6 +19,13 @@ struct RootAdmission: Admission {
             }
         } else if survey.hasInvalidTime, let reason = await Self.writeBlocker(of: volume, core) {
             throw RootTime.failure(in: volume, reason)
+        }
+        if volume.topology.subvolumes.count == 1 {
+            // The error names the node to upgrade.
+            let batch = await MDSBatch.survey(volume, from: MDSCalls.buckets, core)
+            if batch.failures.values.contains(where: { $0.code == .conflict }) {
+                try batch.requireAllSets(core)
+            }
         }
         return []
     }

@@ -60,7 +60,7 @@ struct BrickMove: Sendable {
             arguments: BrickArguments(
                 volume: volume.id, name: volume.name, bricks: [move.new], flags: flags),
             input: try JSONValue(encoding: old.id))
-        var changed = try BrickReplacement(changes: changes).next(volume, after: move)
+        var changed = try await BrickReplacement(changes: changes).next(volume, after: move)
         // The brick keeps its files.
         changed.head.unhealed = volume.head.unhealed
         let change = TopologyChange(

@@ -115,7 +115,7 @@ struct BrickReplacement: Sendable {
         return Replacing(
             replacement: replacement, flags: flags,
             change: TopologyChange(
-                volume: volume, changed: try next(volume, after: replacement),
+                volume: volume, changed: try await next(volume, after: replacement),
                 operation: .replaceBrick,
                 steps: [
                     step(isArbiter ? .prepareBricks : .prepareReplacement, replacement.new),
@@ -129,9 +129,9 @@ struct BrickReplacement: Sendable {
 
     /// The new brick inherits the old brick's index, so its node would repeat a rebalance that has
     /// already finished. Like glusterd, this resets such a rebalance.
-    func next(_ volume: Volume, after replacement: Replacement) throws -> Volume {
+    func next(_ volume: Volume, after replacement: Replacement) async throws -> Volume {
         var changed = try volume.next(with: replacement.topology)
-        if changes.hasEndedMigration(volume) {
+        if await changes.hasEndedMigration(volume) {
             changed.head.tasks?[MigrationCalls.task]?.resetBy = "replace-brick"
             changed.head.tasks?[MigrationCalls.task]?.indexEnd = 0
         }
@@ -231,11 +231,14 @@ struct BrickReplacement: Sendable {
 }
 
 extension TopologyChanges {
-    /// Whether the volume has a rebalance or brick removal whose job is no longer running.
-    func hasEndedMigration(_ volume: Volume) -> Bool {
+    /// Whether the volume has a rebalance or brick removal that has ended. Its job ends a few
+    /// seconds after the nodes have reported that.
+    func hasEndedMigration(_ volume: Volume) async -> Bool {
         guard let task = volume.head.tasks?[MigrationCalls.task] else { return false }
-        return !transactions.jobs.reader.records(cluster.mirror.view).contains {
+        let hasOpenJob = transactions.jobs.reader.records(cluster.mirror.view).contains {
             "\($0.id)" == task.id && !$0.state.hasEnded
         }
+        guard hasOpenJob, !task.isStopped else { return true }
+        return await RebalanceRoutes.status(of: volume, task, core).isOver
     }
 }

@@ -189,7 +189,7 @@ struct BrickReset: Sendable {
         let (volume, brick) = (reset.volume, reset.brick)
         var changed = volume
         changed.head = reset.head(stopped: false)
-        if changes.hasEndedMigration(volume) {
+        if await changes.hasEndedMigration(volume) {
             changed.head.tasks?[MigrationCalls.task]?.resetBy = "reset-brick"
         }
         changed.setUnhealed(adding: [brick.index])

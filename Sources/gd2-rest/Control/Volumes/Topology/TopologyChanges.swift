@@ -22,11 +22,15 @@ struct TopologyChanges: Sendable {
     func make(_ plan: TopologyChange, _ changeRequest: ChangeRequest) async throws -> ChangedVolume
     {
         try await waitForLeases(plan.fencing)
+        var plan = plan
         if plan.addsSets {
             let peers = Set(plan.fencing.following.map(\.peer))
-            try await BuiltInControl.prepareRoot(of: plan.volume, on: peers, core)
+            try await BuiltInControl.prepareDirectories(of: plan.volume, on: peers, core)
+            plan.recheck = { [volume = plan.volume, recheck = plan.recheck] in
+                try await recheck?()
+                try await MDSMarks.markNew(in: volume, core)
+            }
         }
-        var plan = plan
         plan.changed = await OutdatedReplicas.raisingQuorum(
             of: plan.changed, new: plan.newBricks, from: plan.volume, core)
         let change = try await transactions.locked(

@@ -58,6 +58,7 @@ package struct RemovalArguments {
         case .start:
             let start = ChangeOperation(try API.volumeShrinkStart(name, body: body)) { common in
                 let options = try await common.client.volume(name).options
+                try common.confirmMigration(of: name, options: options)
                 if let prompt = Self.migrationPrompt(name, options: options) {
                     try common.confirm(prompt)
                 }

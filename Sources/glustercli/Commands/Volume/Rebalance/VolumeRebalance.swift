@@ -69,7 +69,13 @@ package enum RebalanceAction: Equatable {
             }
         case .start(let option):
             try ReportOperation(
-                changing: API.rebalanceStart(name, body: RebalanceReq(option: option)),
+                changing: ChangeOperation(
+                    API.rebalanceStart(name, body: RebalanceReq(option: option))
+                ) { common in
+                    guard option != "fix-layout" else { return }
+                    let options = try await common.client.volume(name).options
+                    try common.confirmMigration(of: name, options: options)
+                },
                 outcome: "volume \(name): rebalance started; "
                     + "to check its progress, run glustercli volume rebalance \(name) status")
         case .stop:

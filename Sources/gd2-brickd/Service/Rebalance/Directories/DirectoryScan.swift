@@ -1,0 +1,107 @@
+import CoreFoundation
+import Feature
+import Glibc
+import GlusterModel
+import Synchronization
+import VolumeData
+
+/// Searches a brick for directories that an earlier add-brick has damaged or left unmarked. Every
+/// set has every directory, so only a volume's first set is scanned.
+struct DirectoryScan: Sendable {
+    private static let scans = Mutex<[BrickID: DirectoryScan]>([:])
+    private static let unmarked = Mutex<Set<VolumeID>>([])
+
+    private var generation = 0
+    private var next = 0
+    private var spent = Duration.zero
+    private var due = ContinuousClock.now
+    /// The GFIDs of some directories that DHT has reset.
+    private(set) var reset: Set<String> = []
+    private(set) var hasUnmarked = false
+
+    static let reconciler = NodeReconciler(
+        "directory-scan", summary: "Searches for directories that have lost their owner and mode.",
+        schedule: .every(.seconds(30)), deadline: Limits.taskDeadline
+    ) { node in [ReconcilerRun { try await run(on: node) }] }
+
+    static let handler = NodeHandler(MDSCalls.takeUnmarked) { _, _ in
+        unmarked.withLock { ids in
+            defer { ids = [] }
+            return Array(ids)
+        }
+    }
+
+    /// Returns the path of a directory that is still damaged. Blocks.
+    static func resetDirectory(on brick: Brick) throws -> String? {
+        let ids = scans.withLock { $0[brick.id]?.reset } ?? []
+        guard !ids.isEmpty else { return nil }
+        let directories = try BrickDirectories(brick.path)
+        for id in ids.sorted() {
+            if let found = try directories.directory(id), try isReset(found) { return found.path }
+        }
+        // Only a sample is kept, so there may be more.
+        scans.withLock { $0[brick.id] = nil }
+        return nil
+    }
+
+    mutating func advance(on directories: BrickDirectories, until end: ContinuousClock.Instant)
+        throws
+    {
+        let start = ContinuousClock.now
+        hasUnmarked = false
+        next = try directories.visitBuckets(from: next) { bucket in
+            try directories.forEach(in: bucket) { directory in
+                if reset.count < RebalanceLimits.resetSample, try Self.isReset(directory) {
+                    reset.insert(directory.id)
+                }
+                if try directory.file.needsMark() { hasUnmarked = true }
+            }
+            return .now < end
+        }
+        spent += .now - start
+    }
+
+    private static func isReset(_ directory: BrickDirectories.Directory) throws -> Bool {
+        let status = try directory.file.status()
+        // Clients access shards as root, and cannot change their directory.
+        return status.st_mode & 0o7777 == 0 && status.st_uid == 0 && status.st_gid == 0
+            && directory.names.first != Array(".shard".utf8)
+    }
+
+    private static func run(on node: any NodeTools) async throws {
+        var bricks: [(volume: Volume, brick: Brick)] = []
+        for volume in await node.managedVolumes()
+        where volume.head.state == .started && volume.head.snapshot == nil {
+            let sets = volume.topology.subvolumes
+            guard sets.count > 1 || volume.head.generation > 1,
+                let brick = sets.first?.first(where: { $0.peer == node.peer })
+            else { continue }
+            bricks.append((volume, brick))
+        }
+        let ids = Set(bricks.map(\.brick.id))
+        scans.withLock { $0 = $0.filter { ids.contains($0.key) } }
+        let end = ContinuousClock.now + RebalanceLimits.diskTurn
+        try await bricks.shuffled().tryEach { volume, brick in
+            var scan = scans.withLock { $0[brick.id] } ?? DirectoryScan()
+            if scan.generation != volume.head.generation {
+                (scan.generation, scan.next, scan.due) = (volume.head.generation, 0, .now)
+            }
+            guard .now < end, scan.due <= .now,
+                await node.onlineBricks(of: volume).contains(brick.index)
+            else { return }
+            scan = try await BrickDirectories.with(brick.path) { [scan] directories in
+                var scan = scan
+                try scan.advance(on: directories, until: end)
+                return scan
+            }
+            if scan.hasUnmarked, volume.topology.subvolumes.count > 1 {
+                unmarked.withLock { _ = $0.insert(volume.id) }
+            }
+            if scan.next == MDSCalls.buckets {
+                scan.due = .now + scan.spent * (RebalanceLimits.scanRestFactor * ids.count)
+                (scan.next, scan.spent) = (0, .zero)
+            }
+            scans.withLock { $0[brick.id] = scan }
+        }
+    }
+}

@@ -1,0 +1,214 @@
+import Feature
+import GD2Error
+import Glibc
+import GlusterModel
+import HostSystem
+import StoreMirror
+import Synchronization
+import VolumeData
+
+/// Runs a ``DirectoryWalk`` after sets are added and before the rebalance process starts, and
+/// restores ``PlainFiles`` after that process has ended. Pending work survives a restart.
+final class DirectoryWalks: Sendable {
+    /// The raw values end the names of the files that record pending work.
+    private enum Work: String { case walk, acls, files }
+
+    private struct Progress: Sendable {
+        var work: Work
+        /// A new task or topology starts the walk again.
+        var key: String
+        var position = DirectoryWalk.Position()
+        var failures = 0
+        var failure = ""
+    }
+
+    private static let progress = Mutex<[VolumeID: Progress]>([:])
+
+    private let node: LocalNode
+    /// The volumes that may have files in the state directory.
+    private let recorded: Mutex<Set<VolumeID>>
+
+    init(_ node: LocalNode) {
+        self.node = node
+        let directory = Self.directory(node)
+        let names = logged("opendir", directory, DirectoryReader(directory))?.map(\.text) ?? []
+        recorded = Mutex(Set(names.compactMap { VolumeID(String($0.prefix(36))) }))
+    }
+
+    var reconciler: NodeReconciler {
+        NodeReconciler(
+            "directory-walk", summary: "Creates directories and their ACLs on added bricks.",
+            schedule: .afterChanges(RebalanceLimits.walkPause), deadline: .seconds(3_600)
+        ) { _ in
+            await self.due().map { listed, _ in
+                ReconcilerRun(listed) {
+                    // The previous run may have finished the work while this one was queued.
+                    for (volume, work) in await self.due() where volume.id == listed.id {
+                        try await self.run(work, on: volume)
+                    }
+                }
+            }
+        }
+    }
+
+    func hasWork() async -> Bool { await !due().isEmpty }
+
+    /// Implements ``MDSCalls/copyACLs``. `wake` starts the reconciler.
+    func copyACLs(in id: VolumeID, wake: () -> Void) async throws(GD2Error) -> Bool {
+        _ = try await node.knownVolume(id)
+        mkdir(Self.directory(node), 0o700)
+        do { try DurableFile.replace(Self.file(.acls, id, node), with: []) } catch {
+            throw GD2Error(.unavailable, "\(error)")
+        }
+        recorded.withLock { _ = $0.insert(id) }
+        wake()
+        let end = ContinuousClock.now + RebalanceLimits.aclWait
+        while Self.has(.acls, id, node) {
+            guard .now < end, await pause(RebalanceLimits.walkPause) else { return false }
+        }
+        return true
+    }
+
+    /// Returns the status of a migration whose process is not running because of this work.
+    static func report(of volume: Volume, hasEnded: Bool, _ node: any NodeTools) -> RebalanceReport?
+    {
+        let known = progress.withLock { $0[volume.id] }.flatMap { $0.key == key(volume) ? $0 : nil }
+        guard hasEnded ? has(.files, volume.id, node) : known?.work == .walk else { return nil }
+        if let known, known.failures >= EarlierRuns.failuresMax {
+            let step = hasEnded ? "restore the ACLs of moved files" : "visit all directories"
+            return RebalanceReport(
+                state: .failed, message: "cannot \(step) (\(known.failure)); retrying")
+        }
+        return RebalanceReport(
+            state: .running,
+            message: hasEnded
+                ? "restoring the ACLs of moved files"
+                : "creating directories on all bricks (\(known?.position.directories ?? 0) so far)")
+    }
+
+    private func due() async -> [(Volume, Work)] {
+        let held = await node.supervisor.heldMigrations
+        var due: [(Volume, Work)] = []
+        recorded.withLock { $0.formUnion(held) }
+        for id in recorded.withLock({ $0 }) {
+            let cluster = await node.supervisor.cluster
+            guard let volume = cluster.volumes[id] else {
+                if cluster.freshness == .current, !cluster.unreadableVolumes.contains(id) {
+                    for work in [Work.acls, .files] { unlink(Self.file(work, id, node)) }
+                    forgetIfDone(id)
+                }
+                continue
+            }
+            guard volume.head.state == .started else { continue }
+            if held.contains(id) {
+                due.append((volume, .walk))
+            } else if Self.has(.acls, id, node) {
+                due.append((volume, .acls))
+            } else if !Self.has(.files, id, node) {
+                forgetIfDone(id)
+            } else if await !isMigrating(volume) {
+                due.append((volume, .files))
+            }
+        }
+        return due
+    }
+
+    private func forgetIfDone(_ id: VolumeID) {
+        Self.progress.withLock { $0[id] = nil }
+        recorded.withLock { if !Self.has(.acls, id, node) { $0.remove(id) } }
+    }
+
+    private func isMigrating(_ volume: Volume) async -> Bool {
+        guard volume.topology.subvolumes.count > 1,
+            RebalanceDaemon().task(of: volume)?.peers(of: volume.topology).contains(node.peer)
+                == true
+        else { return false }
+        return await node.finishedTask(RebalanceDaemon.kind, of: volume) == nil
+    }
+
+    private func run(_ work: Work, on volume: Volume) async throws {
+        let key = Self.key(volume)
+        let start = Self.progress.withLock { all in
+            let known = all[volume.id].flatMap { $0.key == key && $0.work == work ? $0 : nil }
+            all[volume.id] = known ?? Progress(work: work, key: key)
+            return known?.position ?? DirectoryWalk.Position()
+        }
+        // A migration that is stopped during its walk can leave a list of files.
+        defer { recorded.withLock { _ = $0.insert(volume.id) } }
+        do {
+            let position = try await advance(work, on: volume, from: start)
+            if position.isFinished { try await finish(work, on: volume) }
+            Self.progress.withLock {
+                $0[volume.id] =
+                    position.isFinished ? nil : Progress(work: work, key: key, position: position)
+            }
+        } catch {
+            let failures = Self.progress.withLock { all in
+                all[volume.id]?.failures += 1
+                all[volume.id]?.failure = (error as? GD2Error)?.message ?? "\(error)"
+                return all[volume.id]?.failures ?? 1
+            }
+            await pause(min(.seconds(failures), RebalanceLimits.walkRetryMax))
+            throw error
+        }
+    }
+
+    private func advance(_ work: Work, on volume: Volume, from start: DirectoryWalk.Position)
+        async throws -> DirectoryWalk.Position
+    {
+        var mount = MountedVolume.mount(of: volume)
+        mount.timeout = RebalanceLimits.walkWait
+        mkdir(Self.directory(node), 0o700)
+        let mounted = MountedVolume(volume)
+        let files = PlainFiles(volume: mounted, list: Self.file(.files, volume.id, node))
+        guard work != .files else {
+            return .init(isFinished: try await node.run(PlainFiles.call, files, on: mount))
+        }
+        let movesFiles =
+            work == .walk
+            && RebalanceDaemon().task(of: volume)?.command != RebalanceCommand.fixLayout.rawValue
+        let walk = DirectoryWalk(
+            volume: mounted, bricks: try await readableBricks(of: volume), start: start,
+            visitsAll: work == .walk, plainFiles: movesFiles ? files : nil)
+        return try await node.run(DirectoryWalk.call, walk, on: mount)
+    }
+
+    /// The rest of a set covers a brick whose disk has failed.
+    private func readableBricks(of volume: Volume) async throws -> [Int: BrickPath] {
+        var bricks: [Int: BrickPath] = [:]
+        for brick in volume.bricks(of: node.peer) {
+            do {
+                bricks[brick.index] = try await BrickDirectories.with(brick.path) { _ in brick.path
+                }
+            } catch { if volume.topology.layout == .distribute { throw error } }
+        }
+        return bricks
+    }
+
+    private func finish(_ work: Work, on volume: Volume) async throws {
+        guard await node.volume(volume.id).map(Self.key) == Self.key(volume) else { return }
+        unlink(Self.file(work == .files ? .files : .acls, volume.id, node))
+        if work == .walk { try await node.supervisor.finishWalk(of: volume) }
+    }
+
+    /// Returns false if the task is cancelled.
+    @discardableResult private func pause(_ time: Duration) async -> Bool {
+        (try? await node.supervisor.host.sleep(for: time)) != nil
+    }
+
+    private static func key(_ volume: Volume) -> String {
+        ProcessPlan.key(RebalanceDaemon(), volume)
+    }
+
+    private static func directory(_ node: any NodeTools) -> String {
+        node.directories.state + "/migrations"
+    }
+
+    private static func file(_ work: Work, _ id: VolumeID, _ node: any NodeTools) -> String {
+        "\(directory(node))/\(id).\(work.rawValue)"
+    }
+
+    private static func has(_ work: Work, _ id: VolumeID, _ node: any NodeTools) -> Bool {
+        access(file(work, id, node), F_OK) == 0 || errno != ENOENT
+    }
+}

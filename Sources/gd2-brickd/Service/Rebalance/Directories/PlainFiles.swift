@@ -1,0 +1,110 @@
+import CoreFoundation
+import Feature
+import FoundationEssentials
+import GD2Error
+import Glibc
+import GlusterModel
+import HostSystem
+
+/// A list of the files that have no ACL although their directory has a default ACL.
+///
+/// A migration creates each file anew, so the file inherits the default ACL. DHT overwrites that
+/// only if the original has an ACL (dht-rebalance.c, `dht_migrate_file`). The list is written
+/// before the migration, and is used afterwards to remove the inherited ACLs.
+struct PlainFiles: Sendable, Codable {
+    /// One line of the list.
+    private struct Entry: Codable {
+        var brick: BrickPath
+        var directory: [Data]
+        var name: Data
+        /// As a client sees it, so it is the same after the migration.
+        var inode: UInt64
+        var inherited: Data
+    }
+
+    static let call = MountCall<PlainFiles, Bool>("layout.remove-inherited-acls")
+    static let work = MountedWork(call) { files, path throws(GD2Error) in
+        try files.volume.use(at: path, files.removeInheritedACLs)
+        return true
+    }
+
+    var volume: MountedVolume
+    var list: String
+
+    /// Adds the files of one directory, which is `local` on the brick.
+    func record(
+        in local: PinnedFile, at names: [PinnedFile.Name], of brick: BrickPath, mounted: PinnedFile
+    ) throws {
+        guard let defaults = try local.attribute(PosixACL.defaults),
+            PosixACL.inherited(from: defaults, mode: 0) != nil
+        else { return }
+        var lines: [UInt8] = []
+        try local.forEachEntry { entry in
+            MountedVolume.noteProgress()
+            // A file that the mount cannot read, for example in split-brain, does not migrate.
+            guard try Self.plainFile(entry.name, in: local) != nil,
+                let status = try? Self.plainFile(entry.name, in: mounted),
+                let acl = PosixACL.inherited(from: defaults, mode: status.st_mode)
+            else { return }
+            let line = Entry(
+                brick: brick, directory: names.map { Data($0) }, name: Data(entry.name),
+                inode: UInt64(status.st_ino), inherited: Data(acl))
+            // The newline comes first, so that it ends a line that a crash has cut short.
+            lines.append(UInt8(ascii: "\n"))
+            lines += try JSONEncoder().encode(line)
+            guard lines.count > RebalanceLimits.listBufferBytes else { return }
+            try append(lines)
+            lines = []
+        }
+        if !lines.isEmpty { try append(lines) }
+    }
+
+    private func append(_ lines: [UInt8]) throws {
+        do { try DurableFile.append(list, lines) } catch {
+            guard error.code == ENOENT else { throw error }
+            try DurableFile.replace(list, with: lines)
+        }
+    }
+
+    private func removeInheritedACLs(on mount: PinnedFile) throws {
+        guard let stream = fopen(list, "re") else { throw FileError(list, "open", errno) }
+        var (line, capacity) = (UnsafeMutablePointer<CChar>?.none, 0)
+        defer {
+            free(line)
+            fclose(stream)
+        }
+        while case let count = getline(&line, &capacity, stream), count > 0, let line {
+            MountedVolume.noteProgress()
+            let json = Data(bytes: line, count: count)
+            guard let entry = try? JSONDecoder().decode(Entry.self, from: json) else { continue }
+            do { try restore(entry, on: mount) } catch let error as FileError where error.isGone {}
+        }
+        guard ferror(stream) == 0 else { throw FileError(list, "read", errno) }
+    }
+
+    /// Leaves a file alone if it has not moved, or if a user has replaced it or changed its ACL.
+    private func restore(_ entry: Entry, on mount: PinnedFile) throws {
+        func open(below root: PinnedFile) throws -> PinnedFile? {
+            try root.directory(at: entry.directory.map { Array($0) })?
+                .child(Array(entry.name), isDirectory: false)
+        }
+        let local = try? open(below: PinnedFile(root: "\(entry.brick)"))?.status()
+        guard local.map(Self.isDataFile) != true, let file = try open(below: mount),
+            try UInt64(file.status().st_ino) == entry.inode,
+            try file.attribute(PosixACL.access) == Array(entry.inherited)
+        else { return }
+        try file.set(PosixACL.access, to: nil)
+    }
+
+    private static func plainFile(_ name: PinnedFile.Name, in directory: PinnedFile) throws -> stat?
+    {
+        guard let file = try directory.child(name, isDirectory: false) else { return nil }
+        let status = try file.status()
+        return try isDataFile(status) && file.attribute(PosixACL.access) == nil ? status : nil
+    }
+
+    /// DHT's link to another set has only the sticky bit.
+    private static func isDataFile(_ status: stat) -> Bool {
+        ![S_IFDIR, S_IFLNK].contains(status.st_mode & S_IFMT) && status.st_mode & 0o7777 != 0o1000
+    }
+}

@@ -1,0 +1,134 @@
+# Volumes grow, rebalance and shrink while a client walks the tree and creates directories. No owner, mode, ACL, attribute
+# or name differs afterwards, on a new mount or on any brick. DIRECTORIES sets the size of the tree.
+. Tests/e2e/node.sh
+. Tests/e2e/cases
+node_start
+! short || : "${CASES:=^(replica|dispersed|hidden|restored)$}"
+
+tree() { python3 Tests/e2e/tree.py "$@"; }
+# The damage needs two lookups of a directory, so this client caches none.
+mount_at() {
+    mkdir -p "$1" && glusterfs -s 127.0.0.1 --volfile-id "$V" --acl --entry-timeout=0 --xlator-option='*-md-cache.md-cache-timeout=0' "$1" ||
+        fail "cannot mount $V"
+}
+populate() {
+    must volume start "$V"
+    mount_at "$M"; eventually 30 connected_to_all "$M"
+    mkdir "$B/model" && tree create "$B/model" "${DIRECTORIES:-40}" && tree create "$M" "${DIRECTORIES:-40}" || fail "cannot create the tree"
+}
+begin_use() { rm -f "$B/model.stop"; tree use "$M" "$B/model" & user=$!; }
+end_use() { touch "$B/model.stop"; wait "$user" || fail "the client had an error"; }
+has_clients() { equal "bricks of the client" "$1" "$(ls -d "$M"/.meta/graphs/active/*-client-* | wc -l)"; connected_to_all "$M"; }
+add() { # BRICK...
+    touch "$B/model.growing"
+    must volume add-brick "$V" "$@" force
+    eventually 30 has_clients "$(bricks | wc -l)"
+    rm "$B/model.growing"
+}
+rebalance() { must volume rebalance "$V" start force; eventually 200 has_state rebalance completed; }
+remove() { # BRICK...
+    must volume remove-brick "$V" "$@" start
+    eventually 200 has_state remove-brick completed
+    must volume remove-brick "$V" "$@" commit
+}
+matches() { # ROOT [d]
+    tree show "$B/model" "${@:2}" >"$B/expected" && tree show "$@" >"$B/actual" && diff "$B/expected" "$B/actual" >"$B/differences" ||
+        fail "$1 differs in $(grep -c '^<' "$B/differences") entries: $(head -n 12 "$B/differences")"
+}
+unchanged() {
+    local brick
+    for brick in $(bricks); do matches "${brick#*:}" d; done
+    mount_at "$M.new"; matches "$M.new"; umount "$M.new"
+}
+# Every directory has a hash range on the brick.
+visited() {
+    omits '=0x.\{16\}0\{16\}$' find "$1" -name '.glusterfs*' -prune -o -type d -exec getfattr -n trusted.glusterfs.dht -e hex {} +
+}
+# Removing the old set makes the copies on the new set the only ones.
+grow_and_shrink() { # LAYOUT...
+    create "$@" "$H"/a{1,2,3}
+    populate
+    begin_use; add "$H"/b{1,2,3}; rebalance; end_use
+    unchanged; visited "$B/b1"
+    begin_use; remove "$H"/a{1,2,3}; end_use
+    unchanged
+}
+
+test_replica() { grow_and_shrink replica 3; }
+test_dispersed() { grow_and_shrink disperse 3 redundancy 1; }
+
+test_without_rebalance() {
+    create "$H/a"; populate
+    begin_use; add "$H/b"; end_use
+    ls -lR "$M" "$M" >/dev/null || fail "cannot read the tree"
+    eventually 30 matches "$B/b" d
+    unchanged
+}
+
+# The marks of some directories leave with a brick, and no client is mounted to set them again.
+test_after_shrinking() {
+    create "$H"/{a,b,c}; populate; umount "$M"
+    remove "$H/a"
+    must volume add-brick "$V" "$H/d" force
+    mount_at "$M"; ls -lR "$M" "$M" >/dev/null || fail "cannot read the tree"
+    rebalance; unchanged
+}
+
+test_stopped() {
+    create disperse 3 redundancy 1 "$H"/a{1,2,3}; populate; umount "$M"
+    must volume stop "$V" --yes; must volume add-brick "$V" "$H"/b{1,2,3} force; must volume start "$V"
+    mount_at "$M"; ls -lR "$M" "$M" >/dev/null || fail "cannot read the tree"
+    rebalance; unchanged
+}
+
+test_restored() {
+    disk btrfs 1G "$B/disk"
+    create "$H/disk/a"; populate; umount "$M"
+    must snapshot create before "$V"
+    must volume add-brick "$V" "$H/disk/b" force
+    must volume stop "$V" --yes; must snapshot restore before --yes; must volume start "$V"
+    mount_at "$M"; ls -lR "$M" "$M" >/dev/null || fail "cannot read the tree"
+    rebalance; unchanged
+}
+
+# A rebalance by glusterd can leave directories on one set only, where listings omit them.
+test_hidden() {
+    create "$H"/{a,b}; populate
+    mkdir -p {"$M","$B/model"}/new/{a,b}/{1..12} && umount "$M" || fail "cannot create directories"
+    must volume stop "$V" --yes
+    local brick
+    for brick in a b; do
+        rmdir "$B/$brick/new/$brick"/* && find "$B/$brick/.glusterfs" -xtype l -delete || fail "cannot hide directories"
+    done
+    must volume start "$V"
+    rebalance; unchanged; visited "$B/a"; visited "$B/b"
+}
+
+test_doctor() {
+    create "$H/a"; start
+    mkdir -p "$M/top/closed" && chmod 0 "$M/top/closed" || fail "cannot create a directory"
+    must volume add-brick "$V" "$H/b" force
+    is_reported() { cli doctor -o json | jq -e '.findings[] | select(.code == "DIRECTORIES_INACCESSIBLE").why | contains("/top/closed")'; }
+    eventually 30 after_task directory-scan is_reported
+    eventually 30 has_clients 2
+    chmod 755 "$M/top/closed" || fail chmod
+    eventually 10 no_finding DIRECTORIES_INACCESSIBLE
+}
+
+# An imported volume may have grown without marks.
+test_grown_earlier() {
+    create "$H/a"; start
+    mkdir -p "$M/top/below" && umount "$M" || fail "cannot create a directory"
+    must volume add-brick "$V" "$H/b" force
+    setfattr -x trusted.glusterfs.dht.mds "$B/a/top/below" || fail "add-brick has set no mark"
+    node_kill gd2-brickd; settle
+    eventually 30 after_task directory-scan after_task directory-marks getfattr -n trusted.glusterfs.dht.mds "$B/a/top/below"
+}
+
+test_sharded() {
+    create "$H"/{a,b}; must volume set "$V" features.shard on; start
+    exits 3 "is sharded" cli volume remove-brick "$V" "$H/b" start --dry-run
+    prints "warning: .* is sharded" cli volume rebalance "$V" start
+}
+
+run_cases
