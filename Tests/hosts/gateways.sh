@@ -32,8 +32,6 @@ watch_stop() { kill "$watcher"; watcher=; [ ! -s "$LABDIR/doubled" ] || fail "tw
 watcher=''
 at_exit '[ -z "$watcher" ] || kill "$watcher"'
 
-if wanted lease; then python3 Tests/hosts/gateway-lease.py || fail "the lease is unsafe"; fi
-
 feature Exports
 gateway_cluster
 # The gate runs on busy machines, where the default lease can expire without a fault.

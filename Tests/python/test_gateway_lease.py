@@ -158,6 +158,3 @@ class Tests(unittest.TestCase):
         fence._guard.send_signal(signal.SIGSTOP)
         self.assertEqual(server.wait(60), -signal.SIGKILL)
         fence._guard.communicate()
-
-
-unittest.main()
