@@ -16,16 +16,17 @@ CLANG = $$(swiftc -print-target-info | sed -n 's|.*"runtimeResourcePath": "\(.*\
 TESTS = NO_COLOR=1 $(BIN)/gd2PackageTests.xctest --testing-library swift-testing
 BIN = $(CURDIR)/.build/$(CONFIGURATION)
 PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd
-PACKAGES = acl attr btrfs-progs chrpath curl dbus etcd-client etcd-server g++ glusterfs-client glusterfs-server iproute2 jq kmod \
-	libc6-dev libcap-dev libjs-dygraphs libssl-dev libsystemd-dev lvm2 openssh-server openssl pkg-config procps pyflakes3 python3 \
-	rsync shellcheck systemd thin-provisioning-tools user-mode-linux util-linux xfsprogs xxd zlib1g-dev
+BUILD_PACKAGES = g++ libc6-dev libcap-dev libjs-dygraphs libssl-dev libsystemd-dev pkg-config zlib1g-dev
+DEMO_PACKAGES = $(BUILD_PACKAGES) curl etcd-client etcd-server glusterfs-client glusterfs-server iproute2 jq openssl procps util-linux
+PACKAGES = $(DEMO_PACKAGES) acl attr btrfs-progs chrpath dbus kmod lvm2 openssh-server pyflakes3 python3 rsync shellcheck systemd \
+	thin-provisioning-tools user-mode-linux xfsprogs xxd
 PACKAGES += iptables keepalived libnfs-dev libnfs-utils nfs-ganesha nfs-ganesha-gluster samba samba-vfs-modules smbclient
 # For backups.
 PACKAGES += restic
 # For the tests of gd2-docker and gd2-csi.
 PACKAGES += busybox-static crun docker.io podman protobuf-compiler python3-grpcio python3-protobuf
-# Only for `make lint`. It brings in Node.js, which the build does not need.
-LINT_PACKAGES = eslint
+# Only for `make lint`. ESLint brings in Node.js, which the build does not need.
+LINT_PACKAGES = eslint mypy
 PACKAGES += $(LINT_PACKAGES)
 # Only for the scripts that `make test` skips.
 MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base locales mmdebstrap nftables prometheus python3-pexpect \
@@ -41,16 +42,17 @@ export SWIFT_BACKTRACE = enable=no
 # puts --as-needed before the libraries from swiftc. The prefix map keeps the build directory out of compiled C code.
 RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-prefix-map=$(CURDIR)/='
 
-.PHONY: help setup setup-all build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults conformance bench scale check fix openapi proto man install install-docker install-csi uninstall deb rpm packages
+.PHONY: help setup setup-all suites build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults conformance bench scale check fix openapi proto man install install-docker install-csi uninstall deb rpm packages
 
 help:
 	@echo 'setup      install the Debian packages for building and for make test; setup-all: for every test (root)'
 	@echo 'build      build all programs (CONFIGURATION=release for speed)'
 	@echo 'demo       start a node, create a volume, mount it, write and read a file, clean up (root)'
 	@echo 'test       build, and run the unit tests and the scripts in Tests/gate, as CI does (root)'
-	@echo 'test-all   run every test; takes hours and resumes after an interruption; FAILED=1, FRESH=1, ONLY=e2e/* (root)'
+	@echo 'test-all   run the unit, e2e and hosts tests; resumes after an interruption (root)'
+	@echo '           MINUTES=30, SHARD=1/4, ONLY=e2e/*, FAILED=1 and FRESH=1 select steps, also for soak'
 	@echo 'unit       build, and run the unit tests, or ONLY=VolgenTests'
-	@echo 'soak       run the sustained-load, random-fault and fail-point tests from test-all (root; SEED=n)'
+	@echo 'soak       run the long tests: sustained load, random faults, fuzzing and Kubernetes (root; SEED=n)'
 	@echo 'e2e-faults run only the random-fault tests from soak, on three and five hosts (root; SEED=n)'
 	@echo "conformance run GlusterFS's own regression tests: SOURCE=its source directory [ONLY=tests/bugs/cli] (root)"
 	@echo 'sim        simulate a cluster with faults: SEED=n [ROUNDS=m] (docs/internals/testing.md)'
@@ -103,8 +105,9 @@ build build-tests: .build/standard.pch
 	set -o pipefail; $(BUILD) $(if $(filter build-tests,$@),--build-tests) 2>&1 | sed -u '/whole.module.optimization/d'
 	$(if $(filter release,$(CONFIGURATION)),packaging/link-shared .build/release)
 
-demo deb: LINT_PACKAGES =
-demo: setup build
+demo:
+	$(MAKE) --no-print-directory setup PACKAGES='$(DEMO_PACKAGES)'
+	$(MAKE) --no-print-directory build
 	BIN=$(BIN) VERBOSE=1 Tests/e2e/run Tests/demo.sh
 
 # `unit` builds the programs, too.
@@ -112,8 +115,17 @@ test: setup
 	$(MAKE) --no-print-directory unit
 	Tests/run gate
 
-test-all: setup-all build-tests
-	set -f; Tests/run all $(ONLY) $(if $(FAILED),--failed) $(if $(FRESH),--fresh)
+# Scripts test the optimized build. Unit tests and fail points need the debug build.
+suites: setup-all
+	$(MAKE) --no-print-directory build-tests CONFIGURATION=debug
+	$(MAKE) --no-print-directory build CONFIGURATION=release
+
+SELECTION = $(ONLY) $(if $(FAILED),--failed) $(if $(FRESH),--fresh) $(SHARD:%=--shard %) $(MINUTES:%=--minutes %)
+# Scripts have their own settings with some of these names.
+RUN_SUITE = set -f; env -u MAKEFLAGS -u BIN -u ONLY -u FAILED -u MINUTES Tests/run
+test-all: suites
+	Tests/released 388ab1b4
+	$(RUN_SUITE) all $(SELECTION)
 
 unit: build-tests
 	$(if $(ONLY),$(TESTS) --filter '$(ONLY)',Tests/unit/run)
@@ -132,9 +144,8 @@ e2e:
 hosts:
 	BIN=$(BIN) Tests/hosts/run
 
-soak: setup-all build
-	SEED=$(SEED) BIN=$(BIN) Tests/soak/run
-	SEED=$(SEED) BIN=$(BIN) Tests/api/run
+soak: suites
+	$(RUN_SUITE) soak $(SELECTION)
 
 FAULT_SECONDS ?= 900
 e2e-faults: setup build
@@ -246,6 +257,7 @@ install-csi:
 	packaging/install-program $(BIN)/gd2-csi $(PREFIX)/sbin $(PREFIX)/lib/gd2-csi "$(DESTDIR)"
 
 deb: CONFIGURATION = release
+deb: LINT_PACKAGES =
 deb: PACKAGES += debhelper
 deb: setup build
 	packaging/make-deb $(BIN) .build/deb

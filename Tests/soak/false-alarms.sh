@@ -1,5 +1,5 @@
 # A healthy cluster raises no alarm under steady client load, during a rebalance or during a rollout. MINUTES (60) sets the duration,
-# and LIMIT must be 5 minutes longer. If LIMIT is too short for an hour, as in `make test-all`, the default is 15 minutes.
+# and LIMIT must be 5 minutes longer. If LIMIT is too short for an hour, as in `make soak`, the default is 15 minutes.
 . Tests/hosts/library
 . Tests/hosts/sandboxed
 fits() { [ $(($1 * 60 + 300)) -le "${LIMIT:-1200}" ]; }
