@@ -1,15 +1,18 @@
 """Unit tests of the backup worker's logic. backups.sh runs them."""
 import calendar
+import errno
 import os
 import random
 import socket
 import sys
 import tempfile
 import unittest
+from unittest import mock
 
 sys.path.insert(0, "Sources/Features/Backups/Node/Worker")
 import catalog
 import restic
+import restore
 from placement import Placement
 
 DAY = 86_400
@@ -131,6 +134,17 @@ class Placing(unittest.TestCase):
 
     def test_overwriting_deletes_no_directory(self):
         self.assertEqual(self.place({"d/f": "1"}, {"d": "2"}, [], True), {"d/f": "1", "d.old": "2"})
+
+
+class Staging(unittest.TestCase):
+    def test_a_failed_removal_is_repeated_and_then_reported(self):
+        full = OSError(errno.ENOSPC, "full")
+        for failures, expected in (1, None), (restore.REMOVAL_PASSES, full):
+            with tempfile.TemporaryDirectory() as root, mock.patch("time.sleep"):
+                os.mkdir(root + "/staging")
+                with mock.patch("os.rmdir", wraps=os.rmdir, side_effect=[full] * failures + [mock.DEFAULT]):
+                    self.assertIs(restore.remove_tree(root + "/staging"), expected)
+                self.assertEqual(os.listdir(root), ["staging"] if expected else [])
 
 
 unittest.main()

@@ -128,6 +128,27 @@ import Testing
         #expect(try await site.records.runs.isEmpty)
     }
 
+    @Test(arguments: [BackupReport.State.done, .failed], [BackupReport.State.done, .failed])
+    func aRestoreThatLeavesFilesIsCleanedUp(
+        result: BackupReport.State, cleaning: BackupReport.State
+    ) async throws {
+        let site = try await BackupSite()
+        let (key, runner) = (try await site.begin(.restore), site.runner())
+        var restore = BackupRun.Restore(path: try #require(VolumePath("/")), label: "old")
+        (restore.isPrepared, restore.appliesDefinition) = (true, false)
+        try await BackupRecords.update(site) { $0.runs[key]?.restore = restore }
+        site.state.withLock {
+            $0.report = BackupReport(result, "first result")
+            $0.report.hasStaging = true
+            $0.cleaningReport = BackupReport(cleaning)
+        }
+        var state = await runner.advance(key, site)
+        if try await !site.records.runs.isEmpty { state = await runner.advance(key, site) }
+        #expect(site.state.withLock { $0.started.map(\.spec.operation) } == [.restore, .clean])
+        #expect("\(state)".contains("first result"))
+        #expect("\(state)".contains("/.gd2-restore-*") == (cleaning == .failed))
+    }
+
     @Test func unconfirmedQuotaPathsAreSavedWithAWarning() async throws {
         let site = try await BackupSite()
         let json = #"{"path": "/home", "size": {"hard": 1000}}"#

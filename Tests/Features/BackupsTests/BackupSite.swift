@@ -21,6 +21,8 @@ final class BackupSite: QuietCore {
         /// The workers that were started, with their nodes, and the report that all of them give.
         var started: [(node: UInt64, spec: BackupSpec)] = []
         var report = BackupReport(.running, "reading")
+        /// Replaces `report` once a worker has been started to clean up.
+        var cleaningReport: BackupReport?
         var elapsed = Duration.zero
     }
 
@@ -116,7 +118,9 @@ final class BackupSite: QuietCore {
                 return [true]
             case BackupCalls.poll.name:
                 let isKnown = state.started.contains { $0.spec.run == argument as? String }
-                return [isKnown ? state.report : nil]
+                let isCleaning = state.started.last?.spec.operation == .clean
+                let report = (isCleaning ? state.cleaningReport : nil) ?? state.report
+                return [isKnown ? report : nil]
             case LimitCalls.usage.name: return [[String: LimitCalls.Usage]()]
             case SnapshotCalls.offers.name:
                 return [[Int(node) - 1: SnapshotSupport(problem: "not on btrfs")]]

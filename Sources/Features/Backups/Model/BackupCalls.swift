@@ -116,6 +116,8 @@ package struct BackupReport: Hashable, Sendable, Codable {
     package var command: String?
     /// The ``BackupTarget/deadWorkers`` whose locks are removed.
     package var unlocked: [String] = []
+    /// True if a restore has not deleted its staging directory.
+    package var hasStaging: Bool?
     package var good: GoodBackup?
     package var definition: VolumeDefinition?
     package var backups: [Entry]?

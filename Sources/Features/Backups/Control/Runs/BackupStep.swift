@@ -196,14 +196,19 @@ struct BackupStep {
             // restic cannot remove its lock from a target that has disappeared.
             if report.state == .failed { records.bury(workerOf: run) }
             (run.outcome, run.node) = (outcome, nil)
+            if report.hasStaging == true { Self.cleanUp(&run, before: outcome) }
         }
     }
 
     /// A restore that has lost a worker may have left its staging directory in the volume. Unless
     /// a later worker has succeeded, one more runs only to delete that directory.
     private func conclude(_ outcome: BackupOutcome) async throws(GD2Error) -> Workflow.State? {
-        if let original = run.deferredOutcome {
+        if var original = run.deferredOutcome {
             guard outcome.state != .done, try await volume() != nil else {
+                return try await finish(original)
+            }
+            if original.state == .done {
+                original.text += "; delete the temporary directory /.gd2-restore-* from the volume"
                 return try await finish(original)
             }
             let cause = original.state == .cancelled ? "the job was cancelled" : original.text
@@ -217,9 +222,12 @@ struct BackupStep {
         guard outcome.state != .done, run.losses > 0, run.volume != nil,
             run.restore?.isPrepared == true
         else { return try await finish(outcome) }
-        return try await update { run, _ in
-            (run.deferredOutcome, run.outcome, run.stop, run.losses) = (outcome, nil, nil, 0)
-        }
+        return try await update { run, _ in Self.cleanUp(&run, before: outcome) }
+    }
+
+    /// Makes the next worker delete the staging directory, through a new mount.
+    private static func cleanUp(_ run: inout BackupRun, before outcome: BackupOutcome) {
+        (run.deferredOutcome, run.outcome, run.stop, run.losses) = (outcome, nil, nil, 0)
     }
 
     private func finish(_ outcome: BackupOutcome) async throws(GD2Error) -> Workflow.State? {

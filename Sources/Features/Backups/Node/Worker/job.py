@@ -106,6 +106,8 @@ class Job:
         # The error that restic is retrying after.
         self.trouble = ""
         self.unlocked: list[str] = []
+        # True while the volume may have the staging directory of this restore.
+        self.has_staging = False
         # Runs before the worker exits, also after a stop.
         self.clean_up: Callable[[], None] = lambda: None
         self._began = self._reported = now()
@@ -144,7 +146,7 @@ class Job:
                          "text": phase + (": " + detail() if detail else "")})
 
     def report(self, values: Json) -> None:
-        values = {"percent": 0, "text": "", **values, "unlocked": self.unlocked}
+        values = {"percent": 0, "text": "", **values, "unlocked": self.unlocked, "hasStaging": self.has_staging}
         for key in ("text", "next"):
             if values.get(key):
                 values[key] = self.printable(values[key])

@@ -2,6 +2,7 @@
 
 restic overwrites files and follows symbolic links in its target, so it only ever gets a new directory.
 """
+import contextlib
 import ctypes
 import errno
 import json
@@ -9,6 +10,8 @@ import os
 import re
 import shutil
 import stat
+import time
+from typing import Optional
 
 import catalog
 import store
@@ -20,6 +23,7 @@ from volume import Mount
 
 BLOCK_BYTES = 64 << 10
 SHARD_BYTES_MIN = 4 << 20  # The minimum of features.shard-block-size.
+REMOVAL_PASSES, REMOVAL_PAUSE_SECONDS = 3, 1.1
 PUNCH_HOLE = 3  # FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE
 
 
@@ -70,6 +74,7 @@ def restore(job: Job) -> Json:
             check_space(restic, mount.path, size, saved["usedBytes"])
         staging = STAGING_PREFIX + job.spec["run"]
         placement = Placement(job.check, request["overwrites"], request["label"])
+        job.has_staging = True
         try:
             extract(job, restic, mount, make_staging(job, root, staging), source, size)
             job.can_stop = False
@@ -85,7 +90,7 @@ def restore(job: Job) -> Json:
             job.can_stop = False
             unmount(job.private + "/staging")
             if not job.is_paused:
-                shutil.rmtree(f"{mount.path}/{staging}", ignore_errors=True)
+                job.has_staging = remove_tree(f"{mount.path}/{staging}") is not None
         placement.finish(root)
     return {"text": f"restored {counted(count, 'file')} ({size_text(size)}) {placement.summary}", "definition": saved}
 
@@ -93,26 +98,41 @@ def restore(job: Job) -> Json:
 def clean(job: Job) -> Json:
     job.progress("deleting the partly restored files", 99)
     with Mount(job, job.private + "/volume", is_writable=True) as mount:
-        is_clean = remove_staging(mount.path)
+        errors = remove_staging(mount.path)
         mount.check()
-    if not is_clean:
-        raise Failure("cannot delete some of the partly restored files")
+    if errors:
+        raise Failure(f"cannot delete some of the partly restored files: {errors[0].strerror or errors[0]}")
     return {}
 
 
-def remove_staging(root: str) -> bool:
-    """Removes what dead workers have left, and returns True if nothing remains.
+def remove_staging(root: str) -> list[OSError]:
+    """Removes what earlier workers have left, and returns an error for each directory that remains.
 
     Only one restore at a time writes to a volume.
     """
-    is_clean = True
+    errors = []
     for name in os.listdir(root):
         if re.fullmatch(re.escape(STAGING_PREFIX) + r"gd2-[0-9a-f-]+", name):
             status = os.lstat(f"{root}/{name}")
             if stat.S_ISDIR(status.st_mode) and status.st_uid == 0:
-                shutil.rmtree(f"{root}/{name}", ignore_errors=True)
-                is_clean = is_clean and not os.path.lexists(f"{root}/{name}")
-    return is_clean
+                errors.append(remove_tree(f"{root}/{name}"))
+    return [error for error in errors if error]
+
+
+def remove_tree(path: str) -> Optional[OSError]:
+    """Returns None if the tree is gone.
+
+    A full brick can create a file without a GFID, which clients cannot delete. A lookup assigns the GFID once the
+    first pass has freed space and the file is a second old (posix-helpers.c, `posix_gfid_heal`).
+    """
+    for number in range(REMOVAL_PASSES):
+        time.sleep(REMOVAL_PAUSE_SECONDS if number else 0)
+        errors: list[OSError] = []
+        shutil.rmtree(path, onerror=lambda _call, _path, info: errors.append(info[1]))
+        with contextlib.suppress(OSError):
+            if not errors or os.path.basename(path) not in os.listdir(os.path.dirname(path)):
+                return None
+    return errors[0]
 
 
 def check_space(restic: Restic, root: str, size: int, used: int) -> None:
