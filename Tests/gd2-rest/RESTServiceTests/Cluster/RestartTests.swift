@@ -2,6 +2,7 @@ import Feature
 import GD2Error
 import GlusterModel
 import HTTPTypes
+import Logging
 import RESTAPI
 import Testing
 
@@ -50,6 +51,22 @@ import Testing
         let new = RunningBrick(onlineSeconds: seconds, clients: clients, needsRestart: false)
         #expect(RestartRule.allows(set[1], of: set, [0: new, 1: old, 2: old]) == isAllowed)
         #expect(!RestartRule.allows(set[1], of: set, [0: new, 1: old]))
+    }
+
+    @Test func aFailedRestartFailsTheTaskAlsoDuringItsBackoff() async throws {
+        let volume = try volume(.replicate(copies: 3, arbiter: false))
+        try await SharedCluster.with { cluster, _ in
+            let node = try Coordinator(
+                1, cluster.store, cluster.nodes, directory: cluster.directory)
+            let restarts = RollingRestarts(core: node.core, log: Logger(label: "test"))
+            for _ in 0..<2 {
+                await #expect(throws: GD2Error(.timedOut, "cannot restart brick /b: offline")) {
+                    try await restarts.advance(volume, [volume.topology.bricks[0]]) { _ in
+                        throw GD2Error(.timedOut, "offline")
+                    }
+                }
+            }
+        }
     }
 
     @Test func multiplexingWaitsForOlderNodes() async throws {
