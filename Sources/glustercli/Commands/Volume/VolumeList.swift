@@ -1,5 +1,6 @@
 import ArgumentParser
 import CLIClient
+import GD2Error
 import RESTAPI
 
 struct VolumeList: AsyncParsableCommand {
@@ -17,9 +18,12 @@ struct VolumeList: AsyncParsableCommand {
     func run() async throws {
         try await watch.running(common) {
             let (client, isTable) = (try common.client, common.output == .table)
-            async let checked = isTable ? Self.health(client) : [:]
+            async let checked = Self.health {
+                isTable ? try await client.get(API.volumeHealth()) : []
+            }
             let volumes = try await client.volumes()
-            let health = await checked
+            let (health, warning) = await checked
+            if let warning, !volumes.isEmpty { writeError(warning) }
             try render(volumes, as: common.output, names: volumes.map(\.name)) {
                 var table = self.table(volumes)
                 table.headers += ["HEALTH", "TOLERATES", "USED", "SIZE", "FULL BY"]
@@ -46,10 +50,17 @@ struct VolumeList: AsyncParsableCommand {
             })
     }
 
-    /// Empty if the request fails, as it does with an older gd2-rest. The list is still useful.
-    private static func health(_ client: APIClient) async -> [String: VolumeHealthInfo] {
-        let all = (try? await client.get(API.volumeHealth())) ?? []
-        return Dictionary(all.map { ($0.id, $0) }) { $1 }
+    /// Returns the health by volume ID. A failure is only a warning: the list is still useful.
+    static func health(_ request: @Sendable () async throws -> [VolumeHealthInfo]) async
+        -> (volumes: [String: VolumeHealthInfo], warning: String?)
+    {
+        do { return (Dictionary(try await request().map { ($0.id, $0) }) { $1 }, nil) } catch {
+            let failure = error as? GD2Error
+            let cause =
+                failure?.code == .notFound
+                ? "the server runs an older version of gd2" : failure?.message ?? "\(error)"
+            return ([:], "warning: cannot show health and capacity: \(cause)")
+        }
     }
 
     private static func cells(_ info: VolumeHealthInfo?) -> [String] {

@@ -29,7 +29,11 @@ struct VolumeRestartBricks: AsyncParsableCommand {
     /// Call after changing cluster options. Reports automatic restarts and, if `mayAsk` is true,
     /// offers to restart the remaining bricks.
     static func offer(_ common: CommonOptions, mayAsk: Bool) async throws {
-        guard let all = try? await common.client.get(API.pendingRestarts()) else { return }
+        guard let all = try? await common.client.get(API.pendingRestarts()) else {
+            return writeError(
+                "warning: cannot check whether bricks need a restart; see glustercli cluster restarts"
+            )
+        }
         if all.contains(where: \.automatic) {
             writeError("note: bricks are restarting one at a time; see glustercli cluster restarts")
         }
