@@ -66,7 +66,7 @@ struct AuditEntry: Sendable {
         case .object(let members): return members.flatMap { fields(of: $1, at: path + [short($0)]) }
         case .array(let items):
             return items.enumerated().flatMap { fields(of: $1, at: path + ["\($0)"]) }
-        case .bool, .integer, .unsigned, .number, .string: return [(name, value.text)]
+        case .bool, .integer, .unsigned, .number, .string: return [(name, value.text.withoutTokens)]
         }
     }
 

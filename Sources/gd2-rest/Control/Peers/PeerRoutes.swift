@@ -109,7 +109,8 @@ struct PeerRoutes: Sendable {
             .change(API.joinTokenRevoke, .around) { _, call in
                 let id = call["token"]
                 _ = try await cluster.fresh()
-                return try await local.plan(.revokeToken(id: id), .delete, "token/\(id)")
+                return try await local.plan(
+                    .revokeToken(id: id), .delete, "token/\(id.withoutTokens)")
             } answer: { _, call in
                 _ = try await cluster.fresh()
                 try await local.calls.revokeToken(call["token"])

@@ -15,7 +15,7 @@ struct JoinSecret: Sendable {
     var addresses: [String]
     private let rawKey: [UInt8]
 
-    private static let prefix = "gd2-1-"
+    static let prefix = "gd2-1-"
     private static let keyBytes = 32
     private static let fingerprintBytes = 32
 

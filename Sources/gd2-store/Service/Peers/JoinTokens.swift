@@ -92,8 +92,11 @@ struct JoinTokens: Sendable {
         _ = try await store.txn(if: [], then: [.delete(key: keys.token(token.id))])
     }
 
-    /// Finds a token by its ID or a unique prefix of it.
-    func token(_ id: String) async throws -> JoinToken {
+    /// Finds a token by its ID, a unique prefix of the ID, or its secret.
+    func token(_ text: String) async throws -> JoinToken {
+        let id =
+            text.hasPrefix(JoinSecret.prefix)
+            ? CertificateChain.fingerprint(of: try JoinSecret(text).key.publicKey) : text
         let found = try await all().filter { $0.id.hasPrefix(id) && !id.isEmpty }
         guard let token = found.first, found.count == 1 else {
             throw GD2Error(

@@ -8,7 +8,7 @@ enum Redaction {
     /// log in with (xlators/protocol/auth/login/src/login.c).
     private static let keywords = [
         "passw", "username", "user name", "login", "secret", "seckey", "token", "bearer",
-        "private key", "private-key", "api-key", "apikey", "gd2_",
+        "private key", "private-key", "api-key", "apikey", "gd2_", "gd2-1-",
     ]
 
     static func lines(_ bytes: some Collection<UInt8>) -> [UInt8] {

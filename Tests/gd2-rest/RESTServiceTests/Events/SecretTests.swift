@@ -20,6 +20,8 @@ import Testing
             "brick h1:/gd2_bricks/0123456789abcdef is offline",
             "brick h1:/gd2_bricks/0123456789abcdef is offline"
         ),
+        ("/tokens/gd2-1-\(String(repeating: "aZ_-9", count: 20))?a", "/tokens/gd2-1-(hidden)?a"),
+        ("/v1/volumes/gd2-1-data", "/v1/volumes/gd2-1-data"),
     ])
     func secretsAreHidden(text: String, shown: String) { #expect(text.withoutSecrets == shown) }
 
