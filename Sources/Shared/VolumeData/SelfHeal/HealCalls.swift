@@ -14,6 +14,9 @@ package enum HealCalls {
     package static let start = NodeAction<HealRequest, Bool>("self-heal.start")
     package static let splitBrain = NodeAction<SplitBrainSpec, SplitBrainInfo>(
         "self-heal.split-brain")
+    /// The response is keyed by brick index, and omits the bricks without that regular file.
+    package static let replicas = NodeQuery<SplitBrainSpec, [Int: FileReplica]>(
+        "self-heal.replicas")
     /// Returns the number of entries to heal for each brick, in volume order. The list is empty if
     /// the node's bricks record no pending heals.
     package static let written = NodeQuery<VolumeID, [Int]>("self-heal.written")
@@ -79,6 +82,22 @@ package struct SplitBrainSpec: Hashable, Sendable, Codable {
         self.choice = choice
         self.file = file
         self.brick = brick
+    }
+}
+
+/// A regular file on one brick.
+package struct FileReplica: Hashable, Sendable, Codable {
+    package var gfid: [UInt8]
+    /// The seconds and nanoseconds of the mtime that the ctime feature has recorded, or else empty.
+    package var mtime: [Int64]
+    /// The indices of the bricks that have missed writes.
+    package var accused: Set<Int>
+    package var hasPendingMetadata = false
+
+    package init(gfid: [UInt8], mtime: [Int64], accused: Set<Int> = []) {
+        self.gfid = gfid
+        self.mtime = mtime
+        self.accused = accused
     }
 }
 

@@ -46,7 +46,7 @@ enum HealHandlers {
             try await call(.statistics, node.knownVolume(id), node)
         },
         SplitBrainHandler.handler, WrittenFilesHandler.handler, FileHealHandler.handler,
-        HealReportHandler.handler,
+        HealReportHandler.handler, FileReplicaHandler.handler,
     ]
 
     static func measure(_ volume: Volume, _ node: any NodeTools) async -> [MetricSample] {

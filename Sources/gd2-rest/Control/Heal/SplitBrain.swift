@@ -34,7 +34,7 @@ enum SplitBrain {
                 "cannot resolve split brain: all bricks of volume \(volume.name) are offline")
         }
         let wasSplit = await isSplit(spec.file, of: volume, bricks, core)
-        let answer = await core.perform(HealCalls.splitBrain, spec, on: [peer])[peer]
+        let answer = try await heal(spec, of: volume, on: peer, core)
         guard let answer else {
             throw GD2Error(
                 .unavailable, "cannot resolve split brain: \(core.peerName(peer)) is unreachable")
@@ -44,6 +44,21 @@ enum SplitBrain {
             if wasSplit, error.message.contains(notSplit) { return SplitBrainInfo(isHealed: true) }
             throw GD2Error(error.code, "\(what): \(error.message)")
         }
+    }
+
+    private static func heal(
+        _ spec: SplitBrainSpec, of volume: Volume, on peer: PeerID, _ core: any VolumeCore
+    ) async throws(GD2Error) -> Result<SplitBrainInfo, GD2Error>? {
+        if spec.choice == .latestMtime,
+            let source = try await LatestReplica.find(spec, in: volume, core)
+        {
+            var chosen = spec
+            (chosen.choice, chosen.brick) = (.sourceBrick, source)
+            let answer = await core.perform(HealCalls.splitBrain, chosen, on: [peer])[peer]
+            // A source brick with an IPv6 address is invalid.
+            guard case .failure(let error) = answer, error.code == .invalid else { return answer }
+        }
+        return await core.perform(HealCalls.splitBrain, spec, on: [peer])[peer]
     }
 
     /// GlusterFS also reports this after healing a file's contents if its attributes were not in

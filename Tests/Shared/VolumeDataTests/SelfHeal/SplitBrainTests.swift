@@ -45,6 +45,22 @@ import Testing
         #expect(try await SplitBrainHandler.run(spec, on: slow.volume, slow).isHealed == false)
     }
 
+    @Test func theLatestReplicaIsChosenOnlyIfItIsCertain() {
+        let old = FileReplica(gfid: [1], mtime: [5, 900], accused: [1, 2])
+        let new = FileReplica(gfid: [1], mtime: [6, 100], accused: [0])
+        #expect(LatestReplica.choose(among: [0, 1], [0: old, 1: new]) == 1)
+        #expect(LatestReplica.choose(among: [0, 1, 2], [0: old, 1: new, 2: new]) == 1)
+        #expect(LatestReplica.choose(among: [0, 1, 2], [0: old, 1: new]) == nil)
+        var others = [FileReplica](repeating: old, count: 4)
+        others[0].mtime = new.mtime
+        others[1].mtime = []
+        others[2].gfid = [2]
+        others[3].hasPendingMetadata = true
+        for other in others {
+            #expect(LatestReplica.choose(among: [0, 1], [0: other, 1: new]) == nil)
+        }
+    }
+
     @Test func acceptsFileNamesAsHealInfoPrintsThem() throws {
         let id = "gfid:00000000-0000-4000-8000-00000000000a"
         #expect(try SplitBrain.file("/a") == "/a")
