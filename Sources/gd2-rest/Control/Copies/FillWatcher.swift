@@ -6,23 +6,37 @@ import VolumeData
 /// When the heal of new bricks has finished, clears their fill mark and restores the quorum of
 /// their set. If there are no new bricks, a run costs one local request.
 struct FillWatcher: Sendable {
+    private let stalled = StalledFills()
+
     var reconciler: ControlReconciler {
-        .periodic("new-bricks", summary: "Detects when new bricks have finished healing.") {
+        .periodic("new-bricks", summary: "Follows the heal of new bricks until it has finished.") {
             try await self.run(on: $0, $1)
         }
     }
 
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
-        try await clearMarks(on: node, core)
+        var failures = try await clearMarks(on: node, core)
         let raised = try await core.volumes().filter {
             $0.head.unhealed != nil && $0.head.state == .started
         }
         let due = raised.filter { !Self.raisedSets(of: $0, on: node).isEmpty }
-        _ = await Array(due.shuffled().prefix(SurveyLimits.fillsAtOnce)).gather {
-            volume -> [Bool] in
-            await Self.restoreQuorum(of: volume, on: node, core)
-            return []
+        failures += await Array(due.shuffled().prefix(SurveyLimits.fillsAtOnce)).gather { volume in
+            await Self.failures(of: volume) {
+                try await Self.restoreQuorum(of: volume, on: node, core)
+            }
         }
+        if let failure = failures.min(by: { $0.message < $1.message }) { throw failure }
+    }
+
+    /// One volume's failure must not delay the other volumes.
+    private static func failures(of volume: Volume, _ body: () async throws -> Void) async
+        -> [GD2Error]
+    {
+        do { try await body() } catch {
+            let cause = GD2Error(converting: error)
+            return [GD2Error(cause.code, "volume \(volume.name): \(cause.message)")]
+        }
+        return []
     }
 
     private static func raisedSets(of volume: Volume, on node: PeerID) -> [[Brick]] {
@@ -33,7 +47,7 @@ struct FillWatcher: Sendable {
     }
 
     private static func restoreQuorum(of volume: Volume, on node: PeerID, _ core: any VolumeCore)
-        async
+        async throws(GD2Error)
     {
         let sets = raisedSets(of: volume, on: node)
         var survey = CopySurvey(of: sets, in: volume)
@@ -42,35 +56,48 @@ struct FillWatcher: Sendable {
             .intersection(volume.head.unhealed ?? [])
         guard !healed.isEmpty else { return }
         // After a failure the quorum stays raised, and the next run tries again.
-        try? await core.markHealed(healed, of: volume)
+        do { try await core.markHealed(healed, of: volume) } catch {
+            // Every node of the set makes this change, so conflicts are normal.
+            if error.code != .conflict { throw error }
+        }
     }
 
-    private func clearMarks(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
+    private func clearMarks(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error)
+        -> [GD2Error]
+    {
         // The doctor reports a gd2-brickd that is down, and an older one sets no marks.
         let answer = await core.query(CopyCalls.unfilled, true, on: [node])[node]
-        guard case .success(let paths) = answer, !paths.isEmpty else { return }
+        guard case .success(let paths) = answer else { return [] }
+        stalled.forget(except: paths)
+        guard !paths.isEmpty else { return [] }
         let volumes = try await core.volumes().filter { $0.head.state == .started }
         // A survey can take seconds.
         let due = volumes.filter { $0.bricks(of: node).contains { paths.contains($0.path) } }
             .shuffled().prefix(SurveyLimits.fillsAtOnce)
-        _ = await Array(due).gather { volume -> [Bool] in
+        return await Array(due).gather { volume -> [GD2Error] in
             let bricks = volume.bricks(of: node).filter { paths.contains($0.path) }
-            await Self.clearMarks(of: bricks, in: volume, on: node, core)
-            return []
+            return await Self.failures(of: volume) {
+                try await self.follow(bricks, in: volume, on: node, core)
+            }
         }
     }
 
-    private static func clearMarks(
-        of bricks: [Brick], in volume: Volume, on node: PeerID, _ core: any VolumeCore
-    ) async {
+    private func follow(
+        _ bricks: [Brick], in volume: Volume, on node: PeerID, _ core: any VolumeCore
+    ) async throws(GD2Error) {
         let indices = Set(bricks.map(\.index))
         let sets = volume.topology.subvolumes.filter { $0.contains(where: bricks.contains) }
         var survey = CopySurvey(of: sets.map(Array.init), in: volume)
         await survey.run(core) { $0.newlyFilled.isSuperset(of: indices) }
         let filled = survey.newlyFilled.intersection(indices)
-        guard !filled.isEmpty else { return }
-        // After a failure the mark stays, and the next run tries again.
-        _ = await core.perform(
-            CopyCalls.markFilled, .init(volume: volume.id, indices: filled), on: [node])
+        if !filled.isEmpty {
+            // After a failure the mark stays, and the next run tries again.
+            _ = try await core.perform(
+                CopyCalls.markFilled, .init(volume: volume.id, indices: filled), on: [node])[node]?
+                .get()
+        }
+        for brick in bricks where !filled.contains(brick.index) {
+            try await stalled.check(brick, of: volume, survey.reports, core)
+        }
     }
 }

@@ -9,4 +9,6 @@ enum SurveyLimits {
     static let surveyRetryTime = Duration.seconds(4)
     /// The number of volumes with new bricks that are examined in one run.
     static let fillsAtOnce = 16
+    /// How many runs must find the same number of pending entries before a full heal starts.
+    static let fillIdleRuns = 20
 }

@@ -188,6 +188,21 @@ import Testing
         #expect(core.filled.withLock { $0 } == [])
     }
 
+    @Test(arguments: [(0, 2), (7, SurveyLimits.fillIdleRuns + 1)])
+    func aDispersedBrickThatStaysEmptyGetsAFullHeal(entries: Int, runs: Int) async throws {
+        let core = try HealVolumes(Self.dispersed, counts: [0: 0, 1: entries, 2: entries])
+        let empty = CopyReport(isOnline: true, fill: .healing, versions: [0, 0])
+        core.rounds.withLock {
+            $0 = [[0: empty, 1: Self.fragments(1, 0), 2: Self.fragments(1, 0)]]
+        }
+        let watcher = FillWatcher()
+        for _ in 0..<runs {
+            #expect(core.fullHeals.withLock { $0 } == [])
+            try await watcher.run(on: core.peer, core)
+        }
+        #expect(core.fullHeals.withLock { $0 } == [core.volume.topology.bricks[1].peer])
+    }
+
     @Test func aStopWaitsForEveryHealInTheSet() async throws {
         let reports = [0: Self.accusing(2), 1: Self.sound, 2: Self.sound]
         #expect(

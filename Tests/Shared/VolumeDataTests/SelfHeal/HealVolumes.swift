@@ -27,6 +27,7 @@ final class HealVolumes: QuietCore, QuietNode {
     /// The readable roots, by brick index. Nil simulates older nodes.
     let roots = Mutex<[Int: BrickRoot]?>(nil)
     let filled = Mutex<Set<Int>>([])
+    let fullHeals = Mutex<[PeerID]>([])
     let taskEvents = Mutex<[String]>([])
 
     init(
@@ -86,6 +87,10 @@ final class HealVolumes: QuietCore, QuietNode {
     func send<Kind, Argument, Answer>(
         _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
+        if (argument as? HealRequest)?.isFull == true, !rounds.withLock({ $0.isEmpty }) {
+            fullHeals.withLock { $0 += peers }
+            return [:]
+        }
         if call.name.hasPrefix("copies.") {
             return copyAnswers(call.name, argument, of: peers)
         }
