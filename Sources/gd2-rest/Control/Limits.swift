@@ -172,6 +172,8 @@ enum Limits {
     /// The maximum number of records in one write.
     static let auditAtOnce = 32
     static let auditRetry: Duration = .seconds(2)
+    /// How long a change waits for its audit record to be stored.
+    static let auditBeginWait: Duration = .seconds(1)
     /// The timeout for writing the remaining records at shutdown.
     static let auditDrainTime: Duration = .milliseconds(400)
     /// How long an audit record waits for its job to finish.

@@ -8,8 +8,8 @@ import StoreSchema
 import Synchronization
 import Transaction
 
-/// Writes audit records in the background, so that a change never waits for a second write. The
-/// initial version of a record is part of the change's own write (``ChangeRequest/audit``).
+/// Writes audit records. The initial version of a record is part of the change's own write
+/// (``ChangeRequest/audit``) or precedes it (``begin(_:)``). Results are written in the background.
 final class AuditLog: Service {
     private let jobs: JobPresenter
     private let gates: FeatureGates
@@ -43,6 +43,20 @@ final class AuditLog: Service {
             }
         }
         _ = await firstAnswer(within: Limits.auditDrainTime) { try? await self.writeWaiting() }
+    }
+
+    /// Stores `record` before its change starts. If the store is unavailable, the record is only
+    /// queued, because the change may be the one that repairs the store.
+    func begin(_ record: AuditInfo) async {
+        guard let keys, jobs.mirror.view.freshness == .current else { return add(record) }
+        let result: TxnResult? = await firstAnswer(within: Limits.auditBeginWait) {
+            [store = jobs.store] in
+            // A write that arrives late must not replace the result.
+            try? await store.txn(
+                if: [.createRevision(key: keys.audit + record.position, equals: 0)],
+                then: [record.put(keys)])
+        }
+        if result == nil { add(record) }
     }
 
     /// Queues `record`, replacing any earlier version of it.

@@ -97,7 +97,8 @@ struct CertificateChanges: Sendable {
             for name in read.expired.prefix(Limits.preparedWithCommit) {
                 writes.append(.delete(key: keys.clientCertificates + name))
             }
-            let result = try await cluster.store.txn(if: [read.isSame], then: writes)
+            let result = try await cluster.store.txn(
+                if: [read.isSame], then: ChangeReceipt.adding(to: writes))
             if result.succeeded { return value }
         }
         throw GD2Error(.conflict, "another request is changing the certificates; try again")

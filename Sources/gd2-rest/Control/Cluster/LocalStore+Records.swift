@@ -18,10 +18,10 @@ extension LocalStore {
             guard !isDryRun, new != old else { return (old, new) }
             let result = try await store.txn(
                 if: [.modRevision(key: key, equals: known?.modRevision ?? 0)],
-                then: [
+                then: ChangeReceipt.adding(to: [
                     try new.map { .put(key: key, value: try RecordCoding.encode($0)) }
                         ?? .delete(key: key)
-                ])
+                ]))
             try await mirror.see(result.revision)
             if result.succeeded { return (old, new) }
         }

@@ -13,7 +13,8 @@ extension LocalStore {
         var isUnclear = false
         while true {
             do {
-                let result = try await store.txn(if: conditions, then: operations)
+                let result = try await store.txn(
+                    if: conditions, then: ChangeReceipt.adding(to: operations))
                 guard !result.succeeded, isUnclear, let found = try await store.get(key),
                     found.value == value
                 else { return result }

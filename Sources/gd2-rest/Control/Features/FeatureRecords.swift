@@ -22,11 +22,11 @@ struct FeatureRecords: Sendable {
             value.map { .put(key: prefix + key, value: $0) }
                 ?? StoreAPI.Operation.delete(key: prefix + key)
         }
-        for start in stride(from: 0, to: operations.count, by: StoreAPI.Limits.txnOperationsMax) {
-            let end = min(start + StoreAPI.Limits.txnOperationsMax, operations.count)
+        for start in stride(from: 0, to: operations.count, by: ChangeReceipt.operationsMax) {
+            let end = min(start + ChangeReceipt.operationsMax, operations.count)
             let result = try await local.store.txn(
                 if: [.createRevision(key: head, equals: known.createRevision)],
-                then: Array(operations[start..<end]))
+                then: ChangeReceipt.adding(to: Array(operations[start..<end])))
             guard result.succeeded else { throw Self.isGone(volume) }
         }
     }
@@ -40,12 +40,11 @@ struct FeatureRecords: Sendable {
 
     func setSettings(_ changes: [String: String?], _ feature: String) async throws {
         let prefix = try await local.mirror.identity(of: local.store).keys.featureSettings(feature)
-        _ = try await local.store.txn(
-            if: [],
-            then: changes.map { key, value in
-                value.map { .put(key: prefix + key, value: Array($0.utf8)) }
-                    ?? StoreAPI.Operation.delete(key: prefix + key)
-            })
+        let operations = changes.map { key, value in
+            value.map { .put(key: prefix + key, value: Array($0.utf8)) }
+                ?? StoreAPI.Operation.delete(key: prefix + key)
+        }
+        _ = try await local.store.txn(if: [], then: ChangeReceipt.adding(to: operations))
     }
 
     private func prefix(_ feature: String, _ volume: Volume) async throws -> String {

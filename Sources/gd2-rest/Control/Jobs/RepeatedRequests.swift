@@ -47,7 +47,7 @@ struct RepeatedRequests: Sendable {
 
     /// Runs a change that is not a Txn of gd2-rest at most once: reserves its key first, and stores
     /// its response afterwards. A failure releases the key. If gd2-rest exits in between, the key
-    /// is released when its lease expires.
+    /// is released when its lease expires, unless the change has left a ``ChangeReceipt``.
     func once(_ changeRequest: ChangeRequest, _ change: () async throws -> RouteResponse)
         async throws
         -> RouteResponse
@@ -57,10 +57,12 @@ struct RepeatedRequests: Sendable {
         try await writeOutcome(of: key.hash, keys)
         if let first = try await answer(to: changeRequest) { return first }
         let lease = try await session.require().lease
+        let receipt = ChangeReceipt.key(of: key, keys)
+        let value = try RecordCoding.encode(RequestRecord(digest: key.digest))
         let taken: TxnResult
         do {
             taken = try await store.txn(
-                if: changeRequest.conditions(keys),
+                if: changeRequest.conditions(keys) + [.createRevision(key: receipt, equals: 0)],
                 then: try changeRequest.reserving(keys, lease: lease))
         } catch {
             // The store may have applied the reservation although the call failed.
@@ -69,17 +71,24 @@ struct RepeatedRequests: Sendable {
         }
         guard taken.succeeded else {
             if let first = try await answer(to: changeRequest) { return first }
+            guard try await store.get(receipt) == nil else { throw Self.interrupted }
             throw GD2Error(
                 .unavailable,
                 "a concurrent request with the same idempotency key failed; try again")
         }
         func record(_ outcome: [StoreAPI.Operation]) async {
-            do { _ = try await store.txn(if: [], then: outcome) } catch {
-                unwritten.add(key.hash, changeRequest.job, outcome)
+            let operations = outcome + [.delete(key: receipt)]
+            do { _ = try await store.txn(if: [], then: operations) } catch {
+                unwritten.add(key.hash, changeRequest.job, operations)
             }
         }
         let response: RouteResponse
-        do { response = try await change() } catch {
+        do {
+            response = try await ChangeReceipt.$current.withValue(.put(key: receipt, value: value))
+            {
+                try await change()
+            }
+        } catch {
             if Self.mayContinue(after: error) {
                 await record(try changeRequest.keeping(keys, answer: Self.unknownOutcome()))
             } else {
@@ -154,6 +163,11 @@ struct RepeatedRequests: Sendable {
         let failure = GD2Error(converting: error)
         return Task.isCancelled || isTemporary(failure) && failure.fields["job"] != nil
     }
+
+    private static let interrupted = GD2Error(
+        .conflict,
+        "the original request with this \(idempotencyHeader) was interrupted after it had made "
+            + "some or all of its changes; check the result, and use a new key to run it again")
 
     private static func unknownOutcome() throws -> StoredAnswer {
         let message =

@@ -119,13 +119,9 @@ package struct RouteRunner: Sendable {
     private func audited(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
         var changeRequest = try ChangeRequest(call)
         let entry = entry(route, call, changeRequest)
-        if route.repeats == .inItsTxn, audit.keys != nil {
-            changeRequest.audit = entry.record
-        } else {
-            audit.add(entry.record)
-        }
+        if route.repeats == .inItsTxn, audit.keys != nil { changeRequest.audit = entry.record }
         do {
-            let response = try await run(route, call, changeRequest)
+            let response = try await run(route, call, changeRequest, entry.record)
             if changeRequest.isAsync {
                 audit.endWithJob(entry)
             } else {
@@ -148,10 +144,9 @@ package struct RouteRunner: Sendable {
     }
 
     /// A change that reuses an idempotency key receives the original response.
-    private func run(_ route: RouteHandler, _ call: APICall, _ changeRequest: ChangeRequest)
-        async throws
-        -> RouteResponse
-    {
+    private func run(
+        _ route: RouteHandler, _ call: APICall, _ changeRequest: ChangeRequest, _ record: AuditInfo
+    ) async throws -> RouteResponse {
         try Provisioning.check(call, of: route.description)
         let traits = route.description.traits
         guard !changeRequest.isAsync || traits.contains(.job) else {
@@ -159,6 +154,7 @@ package struct RouteRunner: Sendable {
         }
         func answer() async throws -> RouteResponse {
             let expected = try await tags.require(route.description, call)
+            if changeRequest.audit == nil { await audit.begin(record) }
             var call = call
             call.changeRequest = changeRequest
             call.changeRequest?.expected = expected

@@ -174,6 +174,42 @@ import Transaction
         }
     }
 
+    /// gd2-rest dies before it stores the response, and the retry reaches another node.
+    @Test(arguments: [false, true])
+    func aRetryAfterACrashRunsOnlyIfNothingWasWritten(hasWritten: Bool) async throws {
+        try await RESTFixture.with { rest in
+            let (mirror, identity) = (rest.mirror, try await rest.store.identity())
+            func send(_ change: (CutStore) async throws -> Void) async throws {
+                let store = CutStore(rest.store, identity.peer)
+                let repeated = RepeatedRequests(
+                    store: store, mirror: mirror,
+                    jobs: JobPresenter(
+                        store: store, mirror: mirror, cluster: ClusterReader(mirror)),
+                    session: rest.session)
+                var request = ChangeRequest(by: "test")
+                request.key = RequestKey(hash: "key", digest: "request")
+                _ = try await repeated.once(request) {
+                    try await change(store)
+                    return RouteResponse(status: 201)
+                }
+            }
+            let records = FeatureRecords(local: rest.nodes.local)
+            try await send { store in
+                if hasWritten { try await records.setSettings(["by": "first"], "demo") }
+                store.isCut = true
+            }
+            // The reservation expires with the session.
+            _ = try await rest.store.txn(if: [], then: [.delete(key: identity.keys.request("key"))])
+            var code: ErrorCode?
+            do {
+                try await send { _ in try await records.setSettings(["by": "retry"], "demo") }
+            } catch let error as GD2Error { code = error.code }
+            #expect(code == (hasWritten ? .conflict : nil))
+            #expect(try await records.settings("demo") == ["by": hasWritten ? "first" : "retry"])
+            #expect(try await rest.store.list(prefix: identity.keys.requests).values.count == 1)
+        }
+    }
+
     @Test(arguments: ["/v1/peers/tokens", "/v1/peers/pair", "/v1/cluster/join"])
     func tokenPairAndJoinRoutesRejectKeys(path: String) async throws {
         try await RESTFixture.with { rest in

@@ -46,7 +46,10 @@ import Testing
                     [AuditInfo].self
                 ).isEmpty)
             // The audit log does not run here, as if gd2-rest had died after each change.
-            #expect(try await Self.stored(rest).map(\.result) == [.begun, .begun])
+            let stored = try await Self.stored(rest)
+            #expect(stored.count { $0.object == "volume/gv0" } == 2)
+            #expect(stored.contains { $0.action == API.userSet.description.name })
+            #expect(stored.allSatisfy { $0.result == .begun })
         }
     }
 

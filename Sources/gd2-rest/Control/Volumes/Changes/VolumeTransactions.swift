@@ -91,6 +91,8 @@ struct VolumeTransactions: Sendable {
         _ record: TransactionRecord, _ change: Locked, _ commit: TransactionRunner.Commit,
         _ changeRequest: ChangeRequest
     ) async throws {
+        var commit = commit
+        commit.operations = ChangeReceipt.adding(to: commit.operations)
         jobs.noteBegun()
         let revision = try await runner.perform(
             record, change.job, lock: change.lock, commit: commit,
