@@ -74,24 +74,37 @@ test_future_time_and_dangling_link() {
     eventually 70 listed
 }
 
+# Each brick has the latest replica of one file.
 test_split_brain_by_time() {
     unhealed replica 2 "$H"/{a,b}
     must volume set "$V" cluster.quorum-type none
-    echo old >"$M/file"
-    kill_brick a; echo earlier >>"$M/file"; umount "$M"
+    echo old | tee "$M"/{file,dated}
+    kill_brick a; echo earlier | tee -a "$M"/{file,dated}; umount "$M"
+    setfattr -n trusted.glusterfs.mdata -v "0x01$(printf '%016x' 0 1 0 $((EPOCHSECONDS + 86400)) 0 1 0)" "$B/b/dated" || fail setfattr
     kill_brick b
     mv -T "$B/a.away" "$B/a"
     eventually 60 pgrep -f -- "--brick-name $B/a "
     eventually 30 remount
-    echo later >>"$M/file"; umount "$M"
+    echo later | tee -a "$M"/{file,dated}; umount "$M"
     revive b
     eventually 30 prints ^/file cli volume heal "$V" info split-brain
-    # GlusterFS may find no difference between the times. The error must then name the command that works.
-    if ! cli volume heal "$V" split-brain latest-mtime /file 2>"$B/error"; then
-        prints source-brick cat "$B/error"
-        must volume heal "$V" split-brain source-brick "$H/a" /file
-    fi
+    must volume heal "$V" split-brain latest-mtime /file
     prints later cat "$B/b/file"
+    must volume heal "$V" split-brain latest-mtime "gfid:$(find "$B/a/.glusterfs" -samefile "$B/a/dated" -printf %f)"
+    prints earlier cat "$B/a/dated"
+}
+
+# The root keeps version 0 if its client exits early, and then looks the same as the root of an empty brick.
+test_new_brick_with_equal_version() {
+    unhealed disperse 3 redundancy 1 "$H"/{a,b,c}; write d
+    is_settled() { equal "index entries" "" "$(find "$B"/?/.glusterfs/indices/xattrop -printf '%f\n' | grep "$GFID")"; }
+    eventually 30 is_settled; umount "$M"
+    setfattr -n trusted.ec.version -v "0x$(printf '%032x' 0)" "$B"/{a,b,c} || fail setfattr
+    must volume replace-brick "$V" "$H/c" "$H/n" commit force --yes
+    setfattr -n trusted.glusterfs.mdata -v "0x01$(printf '%016x' 0 1 0 1 0 1 0)" "$B"/{a,b,n} || fail setfattr
+    must volume heal "$V" enable
+    is_filled() { equal fragments $FILES "$(find "$B/n/d" -type f -size +0 | wc -l)"; }
+    eventually 40 after_task new-bricks is_filled
 }
 
 test_after_removal_of_first_set() {

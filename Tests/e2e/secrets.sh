@@ -50,6 +50,15 @@ test_revoked_by_token() {
     exits 4 token ann
 }
 
+test_join_token_revoked_by_token() {
+    local token; token=$(must peer token create -o json | jq -r .token)
+    cli peer token revoke "$token" --dry-run -o json >"$B/plan"; equal "exit status of the dry run" 3 $?
+    omits "$token" cli peer token revoke "$token"
+    equal tokens "" "$(cli peer token list -o name)"
+    exits 5 "does not exist" cli peer token revoke "$token"
+    is_hidden "$token" JoinTokenRevoke
+}
+
 test_key_without_padding() {
     local key; key=whsec_$(printf "our secret" | base64)
     must events webhook-test $URL --secret "$key"
