@@ -30,7 +30,7 @@ enum LatestReplica {
             if case .failure(let error) = answers[brick.peer], error.code != .conflict {
                 throw GD2Error(
                     error.code,
-                    "cannot read the modification time on \(core.place(of: brick)): \(error.message)"
+                    "cannot read the mtime on \(core.place(of: brick)): \(error.message)"
                 )
             }
         }

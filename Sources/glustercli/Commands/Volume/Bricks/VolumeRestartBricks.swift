@@ -31,7 +31,8 @@ struct VolumeRestartBricks: AsyncParsableCommand {
     static func offer(_ common: CommonOptions, mayAsk: Bool) async throws {
         guard let all = try? await common.client.get(API.pendingRestarts()) else {
             return writeError(
-                "warning: cannot check whether bricks need a restart; see glustercli cluster restarts"
+                "warning: cannot check whether bricks need a restart; "
+                    + "see glustercli cluster restarts"
             )
         }
         if all.contains(where: \.automatic) {
