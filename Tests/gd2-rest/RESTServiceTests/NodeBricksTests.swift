@@ -4,6 +4,7 @@ import GlusterModel
 import HTTPTypes
 import RESTAPI
 import StoreAPI
+import StoreMirror
 import SwiftProtobuf
 import TestTiming
 import Testing
@@ -107,6 +108,16 @@ import Testing
                         peer: Self.far, isReachable: false, role: .voter, seenAgo: .seconds(4)),
                 ])
             #expect(await rest.nodes.local.unreachable(of: [Self.near, Self.far]) == [Self.far])
+        }
+    }
+
+    @Test func statusExplainsThatAVolumeIsNotStarted() async throws {
+        try await RESTFixture.with { rest in
+            let state = ClusterReader(rest.mirror).current
+            var volume = try SurveyedVolume.sample().volume
+            volume.head.state = .stopped
+            let bricks = VolumePresenter(state: state).bricks(volume, NodeBricks.States())
+            #expect(bricks.count { $0.message == "the volume is not started" } == 3)
         }
     }
 

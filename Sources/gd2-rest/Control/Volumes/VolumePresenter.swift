@@ -109,6 +109,9 @@ struct VolumePresenter {
                 status.size = SizeInfo(
                     capacity: now.capacityBytes, used: now.usedBytes, free: now.freeBytes)
             }
+            if volume.head.state != .started, status.online != true {
+                status.message = "the volume is not started"
+            }
             if let message = report?.message, !message.isEmpty { status.message = message }
             if let peer = state.peers[brick.peer], peer.isInMaintenance {
                 status.message =
