@@ -77,10 +77,11 @@ struct SampleRoutes: Sendable {
                 let part = own.samples[step]
             else { return found }
             parts[brick.index] = part
+            found.vitals = BrickVitals(volume: volume.id, index: brick.index, onlineSeconds: 0)
+            found.vitals?.fileSystem = own.fileSystem
             if let capacity = UInt64(whole: part.capacity), capacity > 0,
                 let used = UInt64(whole: part.used)
             {
-                found.vitals = BrickVitals(volume: volume.id, index: brick.index, onlineSeconds: 0)
                 found.vitals?.space = BrickUsage(
                     fileSystem: own.fileSystem, capacityBytes: capacity, usedBytes: used,
                     freeBytes: 0)

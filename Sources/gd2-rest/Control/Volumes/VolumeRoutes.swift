@@ -87,6 +87,8 @@ struct VolumeRoutes: Sendable {
         for start in stride(from: 0, to: count, by: layout.bricksCount) {
             let set = zip(bricks, volume.topology.bricks).dropFirst(start)
                 .prefix(layout.bricksCount).filter { !$0.1.isArbiter }.compactMap(\.0.size)
+                // A brick whose disk is unreadable reports zeros.
+                .filter { $0.capacity > 0 }
             let factor = layout.sizeFactor
             size.capacity += (set.map(\.capacity).min() ?? 0) * factor
             size.free += (set.map(\.free).min() ?? 0) * factor

@@ -26,7 +26,14 @@ struct VolumeCapacity {
         }
         guard !sets.isEmpty, !sets.contains(where: \.isEmpty) else { return nil }
         // Bricks on the same file system share its space, as in GlusterFS's `shared-brick-count`.
-        let shares = Dictionary(sets.joined().map { ($0.0, 1.0) }, uniquingKeysWith: +)
+        // An offline brick keeps its share, because its files are still there.
+        var shares: [FileSystem: Double] = [:]
+        for found in surveyed.sets.joined() where !found.brick.isArbiter {
+            guard let id = found.vitals?.space?.fileSystem ?? found.vitals?.fileSystem else {
+                continue
+            }
+            shares[FileSystem(peer: found.brick.peer, id: id), default: 0] += 1
+        }
         let factor = Double(surveyed.volume.topology.layout.sizeFactor)
         var (capacity, used, free, growth) = (0.0, 0.0, 0.0, Double?.some(0))
         for set in sets {
