@@ -1,5 +1,6 @@
 import Foundation
 import GlusterModel
+import HostSystem
 import TemporaryFolder
 import Testing
 
@@ -107,5 +108,15 @@ import Testing
         let epoch = Self.identity(own, recovering: recovering)
             .epoch(fromStored: stored.map { Epoch($0) }, isDirect: false)
         #expect(epoch?.number == found)
+    }
+
+    /// A link to itself is unreadable even for root.
+    @Test(arguments: ["pki", "etcd"]) func unreadableStateIsNotANewNode(name: String) throws {
+        try TemporaryFolder.with { directory in
+            try FileManager.default.createSymbolicLink(
+                atPath: "\(directory)/\(name)", withDestinationPath: name)
+            #expect(throws: FileError.self) { try NodeIdentity.prepare(directory: directory) }
+            #expect(throws: FileError.self) { try EtcdData.hasLog("\(directory)/\(name)") }
+        }
     }
 }

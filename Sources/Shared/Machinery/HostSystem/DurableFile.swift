@@ -30,6 +30,15 @@ public enum DurableFile {
         return Array(bytes.prefix(filled))
     }
 
+    /// Returns the sorted names in a directory, or none if it does not exist. Throws if it is
+    /// unreadable, so that callers cannot mistake it for an empty directory.
+    public static func names(in directory: String) throws(FileError) -> [String] {
+        if let names = directoryEntries(directory) { return names.sorted() }
+        let code = errno
+        guard code == ENOENT else { throw FileError(directory, "list", code) }
+        return []
+    }
+
     /// Replaces the file and syncs it to disk. `settle` can change the group or mode of the new
     /// file before it is renamed into place.
     public static func replace(

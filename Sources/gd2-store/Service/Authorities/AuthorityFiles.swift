@@ -1,6 +1,7 @@
 import Certificates
 import Crypto
 import FoundationEssentials
+import HostSystem
 import Membership
 import StoreAPI
 import SwiftASN1
@@ -54,7 +55,7 @@ extension ClusterCertificates {
 
     /// Removes the copies that etcd no longer uses.
     func dropMemberTrust(except file: String) throws {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+        let names = try DurableFile.names(in: directory)
         for name in names where name.hasPrefix("peer-trust-") && name != file {
             try TextFile.remove(path(name))
         }

@@ -1,13 +1,23 @@
-import FoundationEssentials
+import Glibc
+import HostSystem
 
 /// Inspects etcd's data directory.
 public enum EtcdData {
     /// Whether a write-ahead log exists. Without one, etcd starts as a new member: a single member
     /// has an empty store, and one of several has lost its votes.
-    public static func isThere(_ directory: String) -> Bool {
-        let names = try? FileManager.default.contentsOfDirectory(atPath: directory + "/member/wal")
-        return names?.contains { $0.hasSuffix(".wal") } ?? false
+    static func hasLog(_ directory: String) throws(FileError) -> Bool {
+        do {
+            return try DurableFile.names(in: directory + "/member/wal").contains {
+                $0.hasSuffix(".wal")
+            }
+        } catch {
+            guard error.code == ENOTDIR else { throw error }
+            return false
+        }
     }
+
+    /// Whether etcd can start from this data. An unreadable log is logged and yields false.
+    public static func isThere(_ directory: String) -> Bool { (try? hasLog(directory)) == true }
 
     /// The log message that explains why etcd is not started, and how to recover.
     public static func loss(of directory: String) -> String {

@@ -37,7 +37,7 @@ struct NodeIdentity: Codable, Hashable {
         try FileManager.default.createDirectory(
             atPath: directory, withIntermediateDirectories: true)
         if let identity = try load(directory) { return identity }
-        if let trace = trace(in: directory) {
+        if let trace = try trace(in: directory) {
             throw StoreServiceError.lostIdentity(directory, trace: trace)
         }
         var generator = SystemRandomNumberGenerator()
@@ -62,18 +62,19 @@ struct NodeIdentity: Codable, Hashable {
 
     /// Returns a path that proves that this node once had an identity, or nil. The identity is
     /// written before any of these files. Only a data disk or snapshots can predate it.
-    static func trace(in directory: String) -> String? {
-        let files = FileManager.default
-        let names = { (path: String) in
-            ((try? files.contentsOfDirectory(atPath: path)) ?? []).sorted()
-        }
+    static func trace(in directory: String) throws -> String? {
         let single = ["member.json", "role.json", "place.json", "voters.json", "view"]
-        let clusters = names(directory + "/pki").filter { ClusterID($0) != nil }
-        let data = names(directory).filter {
+        let clusters = try DurableFile.names(in: directory + "/pki").filter { ClusterID($0) != nil }
+        let data = try DurableFile.names(in: directory).filter {
             $0 == "etcd" || $0.hasPrefix("etcd-") || $0 == "aside"
         }
         let traces = single + clusters.map { "pki/" + $0 } + data.map { $0 + "/member" }
-        return traces.map { directory + "/" + $0 }.first { files.fileExists(atPath: $0) }
+        return try traces.map { directory + "/" + $0 }.first { path in
+            if access(path, F_OK) == 0 { return true }
+            let code = errno
+            guard code == ENOENT || code == ENOTDIR else { throw FileError(path, "access", code) }
+            return false
+        }
     }
 
     /// Returns an identity for `peer` in a new single-node cluster.

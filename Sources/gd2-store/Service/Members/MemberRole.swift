@@ -3,6 +3,7 @@ import Crypto
 import FoundationEssentials
 import Glibc
 import GlusterModel
+import HostSystem
 import Logging
 import SwiftASN1
 import Synchronization
@@ -71,7 +72,7 @@ actor MemberRole {
             record = MemberRecord(
                 cluster: identity.cluster, member: 0, peerURL: url,
                 initialCluster: ["\(identity.peer)=\(url)"], joins: false, isAlone: true,
-                dataDirectory: (isLost ? onlyData : nil) ?? "etcd",
+                dataDirectory: try (isLost ? onlyData() : nil) ?? "etcd",
                 digest: RoleDigest.founder,
                 clusterToken: identity.cluster.description, trust: try own.freezeMemberTrust())
             if isLost { record?.hasRun = true }
@@ -262,12 +263,11 @@ actor MemberRole {
     // MARK: Member data
 
     /// Name of the directory that contains etcd data, or nil unless there is exactly one.
-    private var onlyData: String? {
+    private func onlyData() throws -> String? {
         let directory = configuration.stateDirectory
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
-        let data = names.filter { name in
-            (name == "etcd" || name.hasPrefix("etcd-")) && EtcdData.isThere(directory + "/" + name)
-        }
+        let names = try DurableFile.names(in: directory)
+        let data = try names.filter { $0 == "etcd" || $0.hasPrefix("etcd-") }
+            .filter { try EtcdData.hasLog(directory + "/" + $0) }
         return data.count == 1 ? data[0] : nil
     }
 
@@ -316,7 +316,7 @@ actor MemberRole {
     /// Moves the data of former members aside. Only the most recent data directory is kept.
     private func putAside(except current: String?) throws {
         let directory = configuration.stateDirectory
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+        let names = try DurableFile.names(in: directory)
         for name in names where name == "etcd" || name.hasPrefix("etcd-") {
             // Leave regular files with a matching name alone.
             guard name != current, isDirectory(directory + "/" + name) else { continue }
