@@ -47,8 +47,12 @@ struct OptionGroups: Sendable {
         return spec
     }
 
+    /// A user-defined group takes precedence, because it predates a built-in group of its name.
     func group(named name: String) throws -> OptionGroup? {
-        if let group = OptionGroup.builtIn(named: name) { return group }
+        try userGroup(named: name) ?? OptionGroup.builtIn(named: name)
+    }
+
+    private func userGroup(named name: String) throws -> OptionGroup? {
         guard let keys = mirror.view.identity?.keys,
             let value = mirror.view.values[keys.optionGroup(name)]
         else { return nil }
@@ -62,8 +66,8 @@ struct OptionGroups: Sendable {
             return OptionGroup.builtIn
         }
         let names = mirror.view.values.below(prefix).map(\.key).sorted()
-        return try OptionGroup.builtIn
-            + names.compactMap { try group(named: String($0.dropFirst(prefix.count))) }
+        let own = try names.compactMap { try userGroup(named: String($0.dropFirst(prefix.count))) }
+        return OptionGroup.builtIn.filter { !names.contains(prefix + $0.name) } + own
     }
 
     /// Creates a user-defined group. Its values are validated as far as possible without a volume.
@@ -137,11 +141,11 @@ struct OptionGroups: Sendable {
     }
 
     func deletable(_ name: String) throws -> OptionGroup {
+        if let group = try userGroup(named: name) { return group }
         guard OptionGroup.builtIn(named: name) == nil else {
             throw GD2Error(.invalid, "cannot delete group \(name): it is built in")
         }
-        guard let group = try group(named: name) else { throw unknown(name) }
-        return group
+        throw unknown(name)
     }
 
     func exists(_ name: String) -> GD2Error {
