@@ -19,7 +19,10 @@ public struct Volgen: Sendable {
         switch role {
         case .client:
             guard needed <= audience.opVersion else {
-                throw .opVersion(needed: needed, known: audience.opVersion, volume: volume.name)
+                let unmet = clientRequirements(of: volume).filter { $0.value > audience.opVersion }
+                throw .opVersion(
+                    needed: needed, known: audience.opVersion, volume: volume.name,
+                    options: unmet.keys.sorted())
             }
             try graph.addClient(isTrusted: audience.isTrusted)
         case .brick(let index):
@@ -58,15 +61,27 @@ public struct Volgen: Sendable {
 
     /// The lowest op-version of a client that understands the volume's set options.
     public func clientOpVersion(of volume: Volume) -> Int {
-        var needed = 1
-        if case .disperse = volume.topology.layout { needed = 30_600 }
-        for (key, value) in volume.options {
+        clientRequirements(of: volume).values.max() ?? 1
+    }
+
+    /// The op-version that each option, or the volume's type, requires of a client.
+    private func clientRequirements(of volume: Volume) -> [String: Int] {
+        var needed: [String: Int] = [:]
+        if case .disperse = volume.topology.layout { needed["disperse"] = 30_600 }
+        for (key, value) in volume.options where !Self.tuning.contains(key) {
             guard let entry = table.entry(key), entry.isClientSide else { continue }
             if entry.kind.value == .bool, entry.kind.canonical(value) == "off" { continue }
-            needed = max(needed, entry.opVersion)
+            needed[key] = entry.opVersion
         }
         return needed
     }
+
+    /// Options that gd2 sets itself and that an older client can safely ignore, although glusterd
+    /// would refuse that client. They affect only its own timeouts, or only self-heal daemons.
+    private static let tuning: Set<String> = [
+        "client.tcp-user-timeout", "client.keepalive-time", "client.keepalive-interval",
+        "client.keepalive-count", "cluster.shd-max-threads", "disperse.shd-max-threads",
+    ]
 }
 
 extension SubvolumeLayout {

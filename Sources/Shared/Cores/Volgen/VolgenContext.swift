@@ -106,7 +106,7 @@ public enum VolgenError: Error, Equatable, CustomStringConvertible {
     case noThinArbiter(volume: VolumeName)
     case noSelfHeal(volume: VolumeName)
     case noDaemon(kind: String)
-    case opVersion(needed: Int, known: Int, volume: VolumeName)
+    case opVersion(needed: Int, known: Int, volume: VolumeName, options: [String])
 
     public var description: String {
         switch self {
@@ -119,8 +119,9 @@ public enum VolgenError: Error, Equatable, CustomStringConvertible {
             "volume \(volume) has no redundancy, so there is nothing to heal"
         case .noDaemon(let kind):
             "cannot generate the volfile for \(kind): this node's peer ID is not known yet"
-        case .opVersion(let needed, let known, let volume):
-            "volume \(volume) requires op-version \(needed), "
+        case .opVersion(let needed, let known, let volume, let options):
+            "volume \(volume) requires op-version \(needed) "
+                + "for \(options.joined(separator: ", ")), "
                 + "but the client only supports op-version \(known); "
                 + "upgrade GlusterFS on the client"
         }

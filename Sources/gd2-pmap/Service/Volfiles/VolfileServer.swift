@@ -239,10 +239,13 @@ final class VolfileServer: Sendable {
                 let reply = willReply(now)
                 if generation.load(ordering: .sequentiallyConsistent) == before { return reply }
             }
-        } catch VolgenError.opVersion(let needed, let known, let volume) {
+        } catch VolgenError.opVersion(let needed, let known, let volume, let options) {
             log.warning(
                 "client op-version is too old",
-                metadata: ["volume": "\(volume)", "required": "\(needed)", "supported": "\(known)"])
+                metadata: [
+                    "volume": "\(volume)", "required": "\(needed)", "supported": "\(known)",
+                    "options": "\(options.joined(separator: ","))",
+                ])
             return GetSpecReply.failed(.notSupported).bytes
         } catch {
             log.warning(

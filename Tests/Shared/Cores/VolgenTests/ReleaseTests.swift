@@ -59,4 +59,18 @@ import VolumeOptions
         volume.options["server.manage-gids"] = "on"
         #expect(try written(volume, 110_000) == "false")
     }
+
+    @Test func tuningDefaultsDoNotLockOutOldClients() throws {
+        let golden = try GoldenCase("rep3")
+        var volume = golden.volume
+        volume.options = CreateOptions.options(for: volume.topology.layout)
+        let refusal = #expect(throws: VolgenError.self) {
+            try Volgen().volfile(
+                of: volume, for: .client, audience: Audience(isTrusted: false, opVersion: 30_700),
+                context: golden.context)
+        }
+        #expect(refusal?.description.contains("30800 for cluster.granular-entry-heal,") == true)
+        volume.options["cluster.granular-entry-heal"] = "off"
+        #expect(Volgen().clientOpVersion(of: volume) == 1)
+    }
 }
