@@ -72,4 +72,13 @@ import Testing
         }
         #expect(refusal?.message == "Did you mean performance.cache-size?")
     }
+
+    @Test(arguments: ["cluster.readdir-failover", "nfs.port"])
+    func getAllListsAnOptionWithoutADefaultOnlyIfItIsSet(key: String) throws {
+        var option = Self.option(key, "")
+        #expect(try GlusterOptions.select("all", from: [option]).isEmpty)
+        #expect(try GlusterOptions.select(key, from: [option]).count == 1)
+        option.modified = true
+        #expect(try GlusterOptions.select("all", from: [option]).count == 1)
+    }
 }

@@ -7,6 +7,20 @@ import VolumeOptions
 enum GlusterOptions {
     private static let table = OptionTable.standard
     private static let opVersionKeys = ["cluster.op-version", "cluster.max-op-version"]
+    /// Keys of glusterd's option map that no xlator declares.
+    private static let undeclared: Set<String> = [
+        "cluster.nufa", "cluster.switch", "cluster.strict-readdir", "cluster.readdir-failover",
+        "client.own-thread", "client.ta-brick-port", "features.limit-usage",
+        "storage.xattr-user-namespace-mode", "config.memory-accounting", "config.transport",
+        "features.s3plugin-seckey", "features.s3plugin-keyid", "features.s3plugin-bucketid",
+        "features.s3plugin-hostname",
+    ]
+
+    /// glusterd omits an unset option if it finds no default, as for the NFS server that is no
+    /// longer shipped (GlusterFS glusterd-utils.c, glusterd_get_value_for_vme_entry).
+    private static func isListed(_ key: String) -> Bool {
+        !undeclared.contains(key) && (!key.hasPrefix("nfs.") || table.mapDefault(key) != nil)
+    }
 
     // MARK: volume set
 
@@ -39,7 +53,8 @@ enum GlusterOptions {
         var text = ""
         var root = XML("options")
         root.isOnOneLine = true
-        for option in catalogue where table.entry(option.name)?.isHidden != true {
+        for option in catalogue
+        where table.entry(option.name)?.isHidden != true && !undeclared.contains(option.name) {
             let value = shown(option.defaultValue)
             let description = shown(option.description ?? "")
             text += "Option: \(option.name)\nDefault Value: \(value)\n"
@@ -93,7 +108,7 @@ enum GlusterOptions {
     ) throws(Refusal) -> [VolumeOptionInfo] {
         guard name != "all" else {
             let positions = Dictionary(zip(table.entries.map(\.key), 0...)) { first, _ in first }
-            return options.sorted {
+            return options.filter { $0.modified || isListed($0.name) }.sorted {
                 positions[$0.name, default: Int.max] < positions[$1.name, default: Int.max]
             }
         }
