@@ -69,7 +69,9 @@ struct GlusterPeers {
     private func known(_ peer: PeerInfo, as host: String) async -> Reply {
         await record(host, of: peer)
         if peer.isSelf == true { return Self.outcome("Probe on localhost not needed", number: 1) }
-        let isNewName = host != peer.name && !peer.listedHosts.contains(host)
+        let isNewName = !([peer.name] + peer.listedHosts).contains {
+            $0.lowercased() == host.lowercased()
+        }
         return isNewName && peer.isConnected ? Self.outcome("success") : Self.alreadyListed(host)
     }
 
@@ -79,7 +81,7 @@ struct GlusterPeers {
         let probed = Peer.probedHosts(in: peer.metadata)
         let shown = peer.metadata[Peer.shownHostKey]
         guard HostAddress(host) != nil, !Self.loopback.contains(host), host != peer.id,
-            host != shown, !probed.contains(host)
+            !(probed + [shown ?? ""]).contains(where: { $0.lowercased() == host.lowercased() })
         else { return }
         var edit = PeerEditReq()
         edit.metadata = Peer.metadata(probedAs: host).filter { $0.key != Peer.shownHostKey }

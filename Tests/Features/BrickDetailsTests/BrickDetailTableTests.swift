@@ -1,5 +1,6 @@
 import CLIClient
 import FeatureAPI
+import RESTAPI
 import Testing
 
 @testable import FeatureCommands
@@ -46,5 +47,10 @@ import Testing
         brick.calls = []
         #expect(
             BrickDetailTable.table("callpool", [brick]).rows == [["h1:/a", "no pending calls"]])
+    }
+
+    @Test func aClientOnTheLocalSocketIsShownAsLocalhost() {
+        let client = ClientInfo(address: "unix", volfile: "gv0", isTrusted: true, opVersion: 1)
+        #expect(StatusPart.text(of: [client]).contains("\nlocalhost "))
     }
 }

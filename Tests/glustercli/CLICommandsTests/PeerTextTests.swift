@@ -25,18 +25,18 @@ import Testing
         dead.role = "client"
         dead.clockSkewMs = -4
         dead.heardSecondsAgo = 3_725
-        dead.message = "connection refused"
+        dead.message = "timed out"
         return [own, ahead, dead, peer("h4", online: false)]
     }
 
     @Test func statusShowsWhichNodesAreReachable() {
         #expect(
             PeerText.status(Self.peers) == """
-                NAME  ID     ROLE    REACHABLE        CLOCK SKEW  LAST SEEN      REASON
-                h1    id-h1  voter   yes (this node)  -           -              -
-                h2    id-h2  voter   yes              +1.2 s      0 s ago        -
-                h3    id-h3  client  no               -4 ms       1 h 2 min ago  connection refused
-                h4    id-h4  -       no               -           -              -
+                NAME  ID     ROLE       REACHABLE        CLOCK SKEW  LAST SEEN      REASON
+                h1    id-h1  voter      yes (this node)  -           -              -
+                h2    id-h2  voter      yes              +1.2 s      0 s ago        -
+                h3    id-h3  non-voter  no               -4 ms       1 h 2 min ago  timed out
+                h4    id-h4  -          no               -           -              -
 
                 """)
     }
@@ -80,13 +80,13 @@ import Testing
                 Name: h3
                 ID: id-h3
                 Online: no
-                Role: client
+                Role: non-voter
                 Zone: z1
                 Addresses: h3:24008
                 Client addresses: h3:24007
                 Clock skew: -4 ms
                 Last seen: 1 h 2 min ago
-                Reason: connection refused
+                Reason: timed out
                 Metadata: owner=ann
 
                 """)

@@ -95,11 +95,17 @@ package enum StatusPart: String, ExpressibleByArgument, CaseIterable {
             all += try await common.client.get(API.volumeClients(volume))
         }
         try render(all, as: common.output, names: all.map(\.address)) {
-            Table(
-                headers: ["CLIENT", "VOLFILE", "OP-VERSION"],
-                rows: all.map { [$0.address, $0.volfile, "\($0.opVersion)"] }
-            ).text
+            text(of: all)
         }
+    }
+
+    static func text(of clients: [ClientInfo]) -> String {
+        Table(
+            headers: ["CLIENT", "VOLFILE", "OP-VERSION"],
+            rows: clients.map {
+                [$0.address == "unix" ? "localhost" : $0.address, $0.volfile, "\($0.opVersion)"]
+            }
+        ).text
     }
 
     /// A volume has one task at a time.

@@ -10,7 +10,7 @@ enum PeerText {
                 + (hasNetworks ? ["NETWORKS"] : []),
             rows: peers.map { peer in
                 [
-                    peer.name, peer.id, peer.role ?? "-",
+                    peer.name, peer.id, role(peer) ?? "-",
                     peer.isSelf == true
                         ? "yes (this node)"
                         : peer.slow == true ? "slow" : peer.online ? "yes" : "no",
@@ -28,6 +28,11 @@ enum PeerText {
             + peers.flatMap { peer in
                 (resting(peer) + left(peer) + fences(peer)).map { "\(peer.name): \($0)\n" }
             }.joined()
+    }
+
+    /// The API's value `client` would suggest a GlusterFS client.
+    private static func role(_ peer: PeerInfo) -> String? {
+        peer.role == "client" ? "non-voter" : peer.role
     }
 
     private static func networks(_ peer: PeerInfo) -> String {
@@ -77,7 +82,7 @@ enum PeerText {
     static func show(_ peer: PeerInfo) -> String {
         var lines = [
             ("Name", peer.name), ("ID", peer.id), ("Online", peer.online ? "yes" : "no"),
-            ("Role", peer.role ?? "unknown"), ("Zone", peer.zone ?? "-"),
+            ("Role", role(peer) ?? "unknown"), ("Zone", peer.zone ?? "-"),
             ("Addresses", peer.peerAddresses.joined(separator: ", ")),
             ("Client addresses", peer.clientAddresses.joined(separator: ", ")),
         ]

@@ -57,19 +57,21 @@ extension PeerInfo {
 
     var hosts: [String] {
         let addresses = clientAddresses.isEmpty ? peerAddresses : clientAddresses
-        let hosts = addresses.map { address in
-            // HOST:PORT, or an IPv6 address.
-            address.filter { $0 == ":" }.count == 1 ? String(address.prefix { $0 != ":" }) : address
-        }
-        let given = metadata[Peer.shownHostKey]
-        return [given].compactMap(\.self) + hosts.filter { $0 != given }
+        let hosts = addresses.map { PeerPort($0)?.host ?? $0 }
+        return Self.distinct([metadata[Peer.shownHostKey]].compactMap(\.self) + hosts)
+    }
+
+    /// Keeps the first spelling of each host name.
+    private static func distinct(_ hosts: [String]) -> [String] {
+        var seen: Set<String> = []
+        return hosts.filter { seen.insert($0.lowercased()).inserted }
     }
 
     /// The names in `peer status`. As in glusterd, a probed node has only its probed names.
     var listedHosts: [String] {
         let probed = Peer.probedHosts(in: metadata)
         guard let first = hosts.first, !probed.isEmpty else { return hosts }
-        return [first] + probed.filter { $0 != first }
+        return Self.distinct([first] + probed)
     }
 
     func isNamed(_ host: String) -> Bool {
