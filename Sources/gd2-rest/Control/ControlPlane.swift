@@ -41,7 +41,8 @@ package struct ControlPlane {
         let pmap = try PmapClient(path: configuration.pmapSocket)
         let local = LocalStore(
             calls: ClusterClient(client), store: store, mirror: mirror,
-            status: { try await client.status() })
+            status: { try await client.status() },
+            names: PeerNames { await ClusterClient(client).lookup($0) })
         let nodes = NodeBricks(own: bricks, local: local)
         let session = Session(store: store, mirror: mirror, log: context.log)
         let runner = TransactionRunner(

@@ -5,6 +5,7 @@ import GlusterModel
 import LocalGRPC
 import Logging
 import Membership
+import NIOCore
 import ServiceLifecycle
 import StoreAPI
 import StoreMirror
@@ -237,6 +238,9 @@ struct StoreServices {
                         return quorum.isElecting
                     }),
                 clusterGateway,
+                HostLookup.method.service(for: ["admin", "gd2-rest"]) {
+                    await HostLookup.system($0)
+                },
             ], log: context.log)
     }
 

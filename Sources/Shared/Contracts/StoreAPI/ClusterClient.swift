@@ -3,6 +3,7 @@ public import GD2Error
 import GRPCCore
 public import GlusterModel
 import LocalGRPC
+import NIOCore
 import SwiftProtobuf
 
 /// A client for gd2-store's cluster API on `store.sock`: peers, members, snapshots and calls to
@@ -14,6 +15,7 @@ public struct ClusterClient: Sendable {
     private static let shortCall = Duration.seconds(5)
     /// Longer than gd2-store's own timeout for a webhook.
     private static let sending = Duration.seconds(10)
+    private static let resolving = Duration.seconds(2)
 
     public init(_ store: StoreClient) { self.store = store }
 
@@ -164,6 +166,17 @@ public struct ClusterClient: Sendable {
             try await cluster.tryPorts(request, options: options)
         }
         return reply.blocked.map { PeerPort(host: $0.host, port: Int($0.port)) }
+    }
+
+    /// Resolves `host` in gd2-store, or in this process if gd2-store is stopped or too old. Returns
+    /// nil after a timeout.
+    public func lookup(_ host: String) async -> HostLookup? {
+        do {
+            return try await HostLookup.method.call(
+                host, through: store.grpc, timeout: Self.resolving)
+        } catch let error as RPCError where error.code == .deadlineExceeded {
+            return nil
+        } catch { return await HostLookup.system(host) }
     }
 
     /// Sends `event` from this node and returns the HTTP status of the response.

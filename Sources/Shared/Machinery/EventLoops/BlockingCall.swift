@@ -1,15 +1,16 @@
 public import NIOCore
-import NIOPosix
+public import NIOPosix
 import Synchronization
 
 /// Runs the blocking `body` on a pool thread. Returns nil after `limit`, but the thread stays busy
 /// until `body` returns, because a call to a dead disk or name server cannot be interrupted.
 public func blocking<Value: Sendable>(
-    within limit: TimeAmount, _ body: @escaping @Sendable () -> Value
+    within limit: TimeAmount, on pool: NIOThreadPool = .singleton,
+    _ body: @escaping @Sendable () -> Value
 ) async -> Value? {
     await withCheckedContinuation { continuation in
         let answer = FirstAnswer(continuation)
-        NIOThreadPool.singleton.submit { _ in answer.give(body()) }
+        pool.submit { _ in answer.give(body()) }
         MultiThreadedEventLoopGroup.singleton.next().scheduleTask(in: limit) { answer.give(nil) }
     }
 }

@@ -31,12 +31,19 @@ public struct LocalMethod<Request: Codable & Sendable, Response: Codable & Senda
         try await withThrowingTaskGroup(of: Void.self, returning: Response.self) { group in
             group.addTask { try await local.run() }
             defer { group.cancelAll() }
-            return try await local.client.unary(
-                request: ClientRequest(message: request), descriptor: descriptor,
-                serializer: JSONMessage<Request>(), deserializer: JSONMessage<Response>(),
-                options: LocalClient.options(timeout: timeout, wait: false)
-            ) { try $0.message }
+            return try await call(request, through: local.client, timeout: timeout)
         }
+    }
+
+    /// Uses an existing connection, and throws `RPCError`.
+    public func call(
+        _ request: Request, through client: GRPCClient<some ClientTransport>, timeout: Duration
+    ) async throws -> Response {
+        try await client.unary(
+            request: ClientRequest(message: request), descriptor: descriptor,
+            serializer: JSONMessage<Request>(), deserializer: JSONMessage<Response>(),
+            options: LocalClient.options(timeout: timeout, wait: false)
+        ) { try $0.message }
     }
 
     /// Serves the method to `programs`, which are names from the server's ``CallerTable``.

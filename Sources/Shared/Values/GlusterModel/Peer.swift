@@ -5,7 +5,8 @@ public struct Peer: Hashable, Sendable, Codable {
     public var name: String
     /// Host names or addresses without a port, in order of preference. Volfiles use the first.
     public var addresses: [String]
-    /// `host:port` of the port that GlusterFS clients use (24007 unless configured otherwise).
+    /// `host:port` of the port that GlusterFS clients use (24007 unless configured otherwise). An
+    /// IPv6 address has no brackets, because gd2-pmap sends this text to GlusterFS clients.
     public var clientAddresses: [String]
     /// The TCP port on which its gd2-store serves other nodes. Defaults to 24008.
     public var nodePort: Int?
@@ -15,6 +16,11 @@ public struct Peer: Hashable, Sendable, Codable {
 
     enum CodingKeys: String, CodingKey {
         case schema, id, name, addresses, clientAddresses, nodePort, metadata
+    }
+
+    /// ``clientAddresses`` for users and URLs, with brackets around IPv6 addresses.
+    public var shownClientAddresses: [String] {
+        clientAddresses.map { PeerPort($0)?.description ?? $0 }
     }
 
     /// Whether the node only votes and has no bricks.

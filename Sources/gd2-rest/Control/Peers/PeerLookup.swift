@@ -13,7 +13,8 @@ extension ClusterState {
         if ["localhost", "127.0.0.1", "::1"].contains(host) { return selfPeer }
         let sorted = peers.values.sorted { $0.id < $1.id }
         let names: [(Peer) -> [String]] = [
-            { [$0.name] }, \.addresses, \.clientAddresses, { [$0.shownHost].compactMap(\.self) },
+            { [$0.name] }, \.addresses, \.shownClientAddresses,
+            { [$0.shownHost].compactMap(\.self) },
             { Peer.probedHosts(in: $0.metadata) },
         ]
         for names in names {

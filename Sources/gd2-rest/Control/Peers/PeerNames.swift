@@ -1,6 +1,9 @@
 import GD2Error
 import GlusterModel
+import NIOCore
+import Networks
 import RESTAPI
+import StoreAPI
 import StoreMirror
 
 /// Resolves host names that are not in any peer record, such as `h2.example.net` for `h2`, or
@@ -32,7 +35,9 @@ struct PeerNames: Sendable {
         var found: Set<String> = []
         // This many hosts are enough to detect an IPv6-only cluster.
         for host in hosts.prefix(Limits.hostsLookedUp) {
-            guard let known = await lookup(host) else { break }
+            // An IP address needs no name server.
+            let known = IPAddress(host) == nil ? await lookup(host) : HostLookup(addresses: [host])
+            guard let known else { break }
             let addresses = known.addresses.filter { !PeerAddress.isLoopback($0) }
             guard !addresses.isEmpty, addresses.allSatisfy({ $0.contains(":") }) else { continue }
             found.insert(host)

@@ -27,7 +27,7 @@ struct PeerPresenter {
         var info = PeerInfo(
             id: peer.id.description, name: peer.name,
             peerAddresses: peer.addresses.map(Self.withPort),
-            clientAddresses: peer.clientAddresses, online: isUp(peer), metadata: peer.metadata)
+            clientAddresses: peer.shownClientAddresses, online: isUp(peer), metadata: peer.metadata)
         // As in GlusterD2, the zone defaults to the peer ID.
         info.zone = peer.metadata[zoneMetadataKey] ?? peer.id.description
         if isSelf(peer) { info.isSelf = true }

@@ -75,7 +75,7 @@ struct WebSessionRoutes: Sendable {
         }
         var info = WebTokenInfo(
             token: token.text, user: name, role: role, validSeconds: Limits.webLinkSeconds)
-        info.address = cluster.reader.current.selfPeer?.clientAddresses.first
+        info.address = cluster.reader.current.selfPeer?.shownClientAddresses.first
         return info
     }
 

@@ -1,4 +1,5 @@
 import GlusterModel
+import HTTPTypes
 import NIOCore
 import RESTAPI
 import StoreAPI
@@ -48,6 +49,19 @@ import Testing
         "00000000-0000-0000-0000-000000000002",
     ])
     func unknownNameMatchesNoPeer(text: String) { #expect(Self.state.peer(named: text) == nil) }
+
+    @Test func anIPv6AddressIsDetectedWithoutANameServer() async {
+        let names = PeerNames { _ in nil }
+        #expect(await names.withoutIPv4(["10.0.0.1", "fd00::1"]) == ["fd00::1"])
+    }
+
+    @Test func anIPv6ClientAddressIsShownInBrackets() async throws {
+        try await RESTFixture.with { rest in
+            try await rest.addPeer("fd00::7")
+            let peers = try await rest.send(.get, "/v1/peers").value([PeerInfo].self)
+            #expect(peers.contains { $0.clientAddresses == ["[fd00::7]:24007"] })
+        }
+    }
 }
 
 @Suite struct PeerNamesTests {

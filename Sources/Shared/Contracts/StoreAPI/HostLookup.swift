@@ -1,17 +1,37 @@
 import EventLoops
 import Glibc
-import NIOCore
+public import LocalGRPC
+public import NIOCore
+import NIOPosix
 
 /// The result of resolving a host on this node, through `/etc/hosts`, DNS and any other source in
 /// nsswitch.conf.
-struct HostLookup: Hashable, Sendable {
-    var addresses: Set<String> = []
+public struct HostLookup: Hashable, Sendable, Codable {
+    /// The method of gd2-store that resolves a host for gd2-rest, which has no network access.
+    public static let method = LocalMethod<String, HostLookup?>("gd2.store.v1.Resolver/Lookup")
+    /// A separate pool, so that a dead name server does not delay disk I/O.
+    private static let threads = {
+        let pool = NIOThreadPool(numberOfThreads: 4)
+        pool.start()
+        return pool
+    }()
+
+    public var addresses: Set<String> = []
     /// The result of the reverse lookup, if `host` is an address.
-    var name: String?
+    public var name: String?
+
+    public init(addresses: Set<String> = [], name: String? = nil) {
+        (self.addresses, self.name) = (addresses, name)
+    }
 
     /// Returns nil after `limit`. getaddrinfo blocks on dead name servers and cannot be cancelled.
-    static func system(_ host: String, limit: TimeAmount = .seconds(2)) async -> HostLookup? {
-        await blocking(within: limit) { HostLookup(asking: host) }
+    public static func system(_ host: String, limit: TimeAmount = .seconds(2)) async -> HostLookup?
+    {
+        let deadline = NIODeadline.now() + limit
+        // Skip a lookup that expired in the queue.
+        return await blocking(within: limit, on: threads) { () -> HostLookup? in
+            NIODeadline.now() < deadline ? HostLookup(asking: host) : nil
+        } ?? nil
     }
 }
 
