@@ -12,9 +12,10 @@ public final class AppliedView: Sendable {
         last.withLock { $0 = (view.number, view.revision, view.identity) }
     }
 
-    /// True once the program has acted on a view of the same cluster and epoch.
+    /// True once the program has acted on a view of the same cluster and epoch, unless the store
+    /// has since gone back to a lower revision.
     public func hasEpoch(of view: MirrorView) -> Bool {
-        last.withLock { $0?.identity } == view.identity
+        last.withLock { view.continues($0?.identity, from: $0?.revision ?? 0) }
     }
 
     /// Returns the summary of the mirror's `newest` view, followed by the applied revision.

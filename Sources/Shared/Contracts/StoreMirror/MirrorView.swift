@@ -43,6 +43,11 @@ public struct MirrorView: Sendable {
         recent.keys(after: number, to: self.number)
     }
 
+    /// False if the store was replaced or rolled back after the view with these values.
+    func continues(_ identity: StoreIdentity?, from revision: Int64) -> Bool {
+        self.identity == identity && self.revision >= revision
+    }
+
     /// For a state dump.
     public var summary: [String] {
         ["revision \(revision)", "freshness \(freshness)", "watches-lost \(losses)"]

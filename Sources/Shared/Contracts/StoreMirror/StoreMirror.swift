@@ -24,8 +24,6 @@ public final class StoreMirror: Service {
         var refused: Set<String> = []
         /// The keys that changed since the file was written; nil if any key may have.
         var unsaved: Set<String>?
-        /// Bytes that may be appended to the file before it is rewritten.
-        var fileAppendBudget = 0
     }
 
     private struct Subscriber {
@@ -47,6 +45,8 @@ public final class StoreMirror: Service {
     private let log: Logger
     private let clock: ServiceClock
     private let state: Mutex<State>
+    /// Bytes that may be appended to the file before it is rewritten. Locked during each write.
+    private let appendBudget = Mutex(0)
     private let writeWait: Duration
     private let maySave: @Sendable (MirrorView) -> Bool
 
@@ -363,24 +363,34 @@ public final class StoreMirror: Service {
         }
     }
 
+    /// Writes `view` or a successor to the file now, regardless of `maySave`. Logs a failure.
+    public func persist(_ view: MirrorView) { save(including: view) }
+
     /// A failed retry is only logged at debug level.
-    @discardableResult private func save(isRetry: Bool = false) -> Bool {
-        let (view, changed, appendBudget) = state.withLock { state in
-            defer { (state.unsaved, state.fileAppendBudget) = ([], 0) }
-            return (state.view, state.unsaved, state.fileAppendBudget)
+    @discardableResult
+    private func save(including needed: MirrorView? = nil, isRetry: Bool = false) -> Bool {
+        appendBudget.withLock { budget in
+            let (view, changed) = state.withLock { state -> (MirrorView, Set<String>?) in
+                if let needed, !state.view.continues(needed.identity, from: needed.revision) {
+                    state.unsaved = nil
+                    return (needed, nil)
+                }
+                defer { state.unsaved = [] }
+                return (state.view, state.unsaved)
+            }
+            let left = exchange(&budget, with: 0)
+            guard let keys = view.identity?.keys else { return true }
+            guard needed != nil || maySave(view) else { return false }
+            do {
+                budget = try file.save(
+                    view, of: followed(keys), changed: changed, appendBudget: left)
+            } catch {
+                log.log(
+                    level: isRetry ? .debug : .error, "failed to write the store cache",
+                    metadata: ["file": "\(file.path)", "error": "\(error)"])
+                return false
+            }
+            return true
         }
-        guard let keys = view.identity?.keys else { return true }
-        guard maySave(view) else { return false }
-        do {
-            let left = try file.save(
-                view, of: followed(keys), changed: changed, appendBudget: appendBudget)
-            state.withLock { $0.fileAppendBudget = left }
-        } catch {
-            log.log(
-                level: isRetry ? .debug : .error, "failed to write the store cache",
-                metadata: ["file": "\(file.path)", "error": "\(error)"])
-            return false
-        }
-        return true
     }
 }

@@ -13,6 +13,8 @@ public struct PendingCleanup: Hashable, Sendable, Codable {
     /// older fences, and steps with this one.
     public var lock: String
     public var fence: FencingToken
+    /// See ``TransactionRecord/deletedIn``.
+    public var deletedIn: Epoch?
     public var isUndo: Bool
     public var step: Step
     /// When the work was deferred, by the clock of the coordinator's node; nil if unknown.
@@ -33,6 +35,7 @@ public struct PendingCleanup: Hashable, Sendable, Codable {
         operation = record.operation
         lock = record.lock
         fence = record.fence
+        deletedIn = record.deletedIn
         step = record.steps[number]
         self.sinceMs = sinceMs
     }

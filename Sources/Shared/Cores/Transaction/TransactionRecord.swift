@@ -13,6 +13,9 @@ public struct TransactionRecord: Hashable, Sendable, Codable {
     /// The lock's epoch and create revision. A new owner replaces it. A record that was written in
     /// the same write as its lock has token 0 in the store; see ``locked(at:)``.
     public var fence: FencingToken
+    /// For the deletion of a volume, the epoch in which it began. The fence has a later epoch if
+    /// the journal was resumed from a restored store. Older versions drop this field.
+    public var deletedIn: Epoch?
     public var operation: Operation
     public var steps: [Step]
     public var phase: Phase
@@ -48,6 +51,7 @@ public struct TransactionRecord: Hashable, Sendable, Codable {
         self.lock = lock
         self.fence = fence
         self.operation = operation
+        deletedIn = operation == .deleteVolume ? fence.epoch : nil
         self.steps = steps.enumerated()
             .sorted { ($0.element.order, $0.offset) < ($1.element.order, $1.offset) }
             .map(\.element)

@@ -19,6 +19,8 @@ actor FormerVolumes {
     private var records: [VolumeID: FormerVolume] = [:]
     /// The volumes whose files could not be read, and that may therefore be lost.
     private var unreadable: Set<VolumeID> = []
+    /// False if the directory could not be listed, so that any volume may be lost.
+    private let isListed: Bool
     private var known: ClusterState
     /// When each volume that is being attached was claimed.
     private var claims: [VolumeID: Int64] = [:]
@@ -31,7 +33,9 @@ actor FormerVolumes {
     ) {
         (self.directory, known, self.log, self.now) = (directory, last, log, now)
         logged("mkdir", directory, mkdir(directory, 0o700))
-        for name in directoryEntries(directory) ?? [] where name.hasSuffix(".json") {
+        let names = attempt("list", directory) { try DurableFile.names(in: directory) }
+        isListed = names != nil
+        for name in names ?? [] where name.hasSuffix(".json") {
             let record = attempt("read", "\(directory)/\(name)") {
                 let data = try Data(contentsOf: URL(filePath: "\(directory)/\(name)"))
                 return try JSONDecoder().decode(FormerVolume.self, from: data)
@@ -47,18 +51,30 @@ actor FormerVolumes {
     // MARK: Following the store
 
     /// Processes each view before the supervisor does. Returns the volumes that must not run.
-    func see(_ state: ClusterState, changed: Set<VolumeID>?) -> Set<VolumeID> {
-        if state.identity != nil {
+    ///
+    /// `cleanups` returns this node's pending cleanups in the view. `persist` writes the view to
+    /// disk; it is called if a later restore could otherwise go unnoticed after a crash.
+    func see(
+        _ state: ClusterState, changed: Set<VolumeID>?,
+        cleanups: @Sendable () -> [PendingCleanup] = { [] }, persist: @Sendable () -> Void = {}
+    ) -> Set<VolumeID> {
+        if let peer = state.identity?.peer {
             let old = known
             known = state
-            if old.identity != nil {
-                let wentBack = old.identity != state.identity || state.revision < old.revision
-                for id in (wentBack ? nil : changed) ?? Set(old.volumes.keys)
-                where !state.unreadableVolumes.contains(id) {
-                    keep(id, of: old, wentBack: wentBack)
-                }
+            let wentBack = old.identity != state.identity || state.revision < old.revision
+            let ids =
+                (wentBack ? nil : changed) ?? Set(old.volumes.keys).union(state.volumes.keys)
+            let deleted = wentBack ? missedDeletions(cleanups(), since: old) : []
+            for id in ids where !state.unreadableVolumes.contains(id) {
+                keep(id, of: old, wentBack: wentBack && !deleted.contains(id))
             }
             for record in records.values { settle(record, since: old) }
+            let isAhead = ids.contains { id in
+                let (before, after) = (old.volumes[id], state.volumes[id])
+                if let before, let after, before.supersedes(after) { return false }
+                return [before, after].contains { $0?.allBricks(of: peer).isEmpty == false }
+            }
+            if isAhead { persist() }
         }
         return Set(records.values.filter { $0.unowned != nil }.map(\.id))
     }
@@ -70,6 +86,26 @@ actor FormerVolumes {
             records.values.filter { $0.unowned != nil && known.volumes[$0.id] == nil }.map(\.name))
         return names.isEmpty
             ? [] : Set(known.volumes.values.filter { names.contains($0.name) }.map(\.id))
+    }
+
+    /// Returns the volumes that were deleted after `old`, with all of this node's bricks. An
+    /// earlier deletion proves nothing, because the volume has been attached again since.
+    private func missedDeletions(_ cleanups: [PendingCleanup], since old: ClusterState)
+        -> Set<VolumeID>
+    {
+        guard let seen = old.identity, seen.cluster == known.identity?.cluster else { return [] }
+        let missed = cleanups.filter { cleanup in
+            let id = cleanup.step.arguments.volume
+            guard cleanup.operation == .deleteVolume, !cleanup.isUndo, known.volumes[id] == nil,
+                let volume = old.volumes[id], let revision = old.volumeRevisions[id]
+            else { return false }
+            let isLater =
+                cleanup.fence.epoch == seen.epoch
+                ? cleanup.fence.token > revision : (cleanup.deletedIn ?? seen.epoch) > seen.epoch
+            let removed = Set(cleanup.step.arguments.bricks.map(\.id))
+            return isLater && removed.isSuperset(of: volume.allBricks(of: seen.peer).map(\.id))
+        }
+        return Set(missed.map(\.step.arguments.volume))
     }
 
     /// Saves the definition of a volume that is deleted or rolled back in the new view.
@@ -131,6 +167,11 @@ actor FormerVolumes {
             throw GD2Error(
                 .unavailable,
                 "this node has not loaded the restored cluster configuration yet")
+        }
+        guard isListed else {
+            throw GD2Error(
+                .unavailable,
+                "cannot list \(directory); repair this directory, then restart gd2-brickd")
         }
         guard !unreadable.contains(step.arguments.volume) else {
             throw GD2Error(

@@ -184,4 +184,59 @@ import Transaction
             #expect(await former.namesakes == [])
         }
     }
+
+    @Test func aNewTopologyIsOnDiskBeforeItRuns() async throws {
+        let (small, large) = (try volume([0]), try volume([0, 1], generation: 2))
+        var (sharded, tuned) = (small, small)
+        sharded.options["features.shard"] = "on"
+        tuned.options["performance.nl-cache"] = "on"
+        let cases: [(Volume?, Volume?, Int)] = [
+            (nil, small, 1), (small, large, 1), (small, sharded, 1), (small, nil, 1),
+            (small, tuned, 0),
+        ]
+        for (before, after, writes) in cases {
+            try await TemporaryFolder.with { directory in
+                await confirmation(expectedCount: writes) { written in
+                    _ = await open(directory, after: view(before)).see(
+                        view(after, revision: 11), changed: [Self.id], persist: { written() })
+                }
+            }
+        }
+    }
+
+    /// The node last saw the volume change at revision 8 of epoch 1.
+    @Test(
+        arguments: [
+            (1, 1, 12, [0, 1], false), (2, 2, 5, [0, 1], false), (1, 1, 5, [0, 1], true),
+            (1, 2, 12, [0, 1], true), (2, 2, 12, [0], true),
+        ] as [(UInt64, UInt64, Int64, [Int], Bool)])
+    func aMissedDeletionIsNotALoss(
+        began: UInt64, ended: UInt64, token: Int64, bricks: [Int], isLost: Bool
+    ) async throws {
+        var record = TransactionRecord(
+            id: TransactionID(high: 0, low: 1), owner: IncarnationID(high: 0, low: 1), lock: "gv0",
+            fence: FencingToken(epoch: Epoch(began), token: 0), operation: .deleteVolume,
+            steps: [step(.removeBricks, try volume(bricks))])
+        record.fence = FencingToken(epoch: Epoch(ended), token: token)
+        record.phase = .committed(step: 0)
+        let cleanup = try #require(PendingCleanup(of: record, step: 0))
+        try await TemporaryFolder.with { directory in
+            var last = view(try volume([0, 1]))
+            last.volumeRevisions[Self.id] = 8
+            let lost = await open(directory, after: last).see(
+                view(nil, epoch: 2), changed: nil, cleanups: { [cleanup] })
+            #expect(lost.isEmpty != isLost)
+        }
+    }
+
+    @Test func anUnlistableDirectoryBlocksTheRemovalOfBricks() async throws {
+        try await TemporaryFolder.with { directory in
+            try DurableFile.replace(directory + "/former", with: [0])
+            let former = open(directory + "/former", after: view(nil))
+            let removal = step(.removeBricks, try volume([0]))
+            await #expect(throws: GD2Error.self) {
+                try await former.remainder(of: removal, isUndo: false, in: Epoch(1))
+            }
+        }
+    }
 }
