@@ -29,6 +29,28 @@ for program in gd2-rest $(short || echo gd2-store gd2-pmap gd2-brickd); do
     [ -z "$(on systemctl --failed --no-legend)" ] || fail "something has still failed: $(on systemctl --failed --no-legend)"
 done
 
+say "a misnamed configuration file"
+ignored() { on glustercli doctor -o json | grep /etc/gd2/rest.toml; }
+on touch /etc/gd2/rest.toml
+wait_for 30 ignored || fail "doctor does not report the file"
+on rm /etc/gd2/rest.toml
+
+say "a host name that only DNS resolves"
+# The server answers every A query with h1's address, and other queries with no records.
+on systemd-run -q -u dns --socket-property=ListenDatagram=127.0.0.1:53 python3 -c '
+import socket
+server, address = socket.socket(fileno=3), socket.inet_aton(socket.gethostbyname("h1"))
+while True:
+    query, client = server.recvfrom(512)
+    is_a = query[-3] == 1
+    record = bytes.fromhex("c00c 0001 0001 00000000 0004") + address
+    server.sendto(query[:2] + bytes([129, 128, 0, 1, 0, is_a, 0, 0, 0, 0]) + query[12:] + record * is_a, client)
+' || fail "cannot start a name server"
+on sh -c 'rm -f /etc/resolv.conf; echo nameserver 127.0.0.1 >/etc/resolv.conf'
+wait_for 30 on getent ahostsv4 storage.test || fail "the name server does not respond"
+on glustercli peer show storage.test || fail "gd2-rest cannot resolve the name"
+on systemctl stop dns.socket dns.service
+
 on glustercli volume create gv0 h1:/data/gv0 force && on glustercli volume start gv0 || fail "cannot start a volume"
 on mount -t glusterfs h1:/gv0 /mnt || fail mount
 brick=$(on pgrep -x glusterfsd)
@@ -42,9 +64,7 @@ restart() { # UNIT...
     before=$(daemons) sockets=$(invocations 'gd2-*.socket' | sort)
     on systemctl restart "$@" || fail "restart of $*"
     [ "$(daemons | grep -cvxF "$before")" = 5 ] || fail "a restart of $* does not restart all five daemons"
-    # In systemd 257, unlike 252, StopPropagatedFrom= also stops the sockets when the target restarts.
-    [[ $1 = gd2.target && $(systemctl --version | awk 'NR == 1 { print $2 }') -gt 252 ]] ||
-        [ "$(invocations 'gd2-*.socket' | sort)" = "$sockets" ] || fail "a restart of $* closes sockets"
+    [ "$(invocations 'gd2-*.socket' | sort)" = "$sockets" ] || fail "a restart of $* closes sockets"
     wait_for 30 answers && serves || fail "the volume does not work after a restart of $*"
 }
 stop_target() {

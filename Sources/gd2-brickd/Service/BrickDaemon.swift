@@ -167,7 +167,9 @@ private struct Supervising: Service {
         let volfiles = VolfileCheck(
             supervisor: supervisor, pmap: PmapCall(socket: configuration.localSocket))
         var handlers = NodePart.all.flatMap(\.handlers) + tasks.handlers + former.handlers(trash)
-        handlers += HostHandlers(cluster: ClusterClient(store)).all
+        let host = HostHandlers(
+            cluster: ClusterClient(store), directory: context.configurationDirectory)
+        handlers += host.all
         handlers += BrickHandlers(supervisor: supervisor).all + [VitalsHandler(supervisor).handler]
         handlers += [
             ClientCertificates.handler(authority), NeededPorts.handler(supervisor),
@@ -207,7 +209,9 @@ private struct Supervising: Service {
                         for await view in mirror.changes() {
                             let state = decoder.state(of: view)
                             let lost = await former.see(
-                                state, changed: isFirstView ? nil : decoder.changed)
+                                state, changed: isFirstView ? nil : decoder.changed,
+                                cleanups: { PendingCleanups.of(identity.peer, in: view) },
+                                persist: { mirror.persist(view) })
                             isFirstView = false
                             logUnreadable(state.unreadable, unlike: &unreadable)
                             await observers.show(state, changed: decoder.changed)

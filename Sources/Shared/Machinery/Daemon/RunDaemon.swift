@@ -50,6 +50,8 @@ public struct DaemonContext<Configuration: DaemonConfiguration>: Sendable {
     public let log: Logger
     /// New at every start of the process.
     public let incarnation: IncarnationID
+    /// Nil with `--config`, where the administrator chooses the file names.
+    public fileprivate(set) var configurationDirectory: ConfigurationDirectory?
     private let process: DaemonProcess<Configuration>
 
     init(_ configuration: Configuration, _ log: Logger, _ process: DaemonProcess<Configuration>) {
@@ -157,7 +159,8 @@ public func runDaemon<Configuration: DaemonConfiguration>(
     do {
         try FileLimit.check()
         let process = DaemonProcess<Configuration>(listeners: .fromSystemd(), registry: registry)
-        let context = DaemonContext(configuration, log, process)
+        var context = DaemonContext(configuration, log, process)
+        if options.config == nil { context.configurationDirectory = directory }
         var all = try await services(context)
         if let metrics = try metricsServer(context, common, process) {
             all.append(metrics)

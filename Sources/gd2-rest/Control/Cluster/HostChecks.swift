@@ -4,12 +4,14 @@ import Networks
 import RESTAPI
 import StoreMirror
 
-/// Queries each node's clock synchronization, and has the next node test its ports.
+/// Queries each node's clock synchronization and configuration files, and has the next node test
+/// its ports.
 struct HostChecks: Sendable {
     struct Found: Sendable {
         /// Nil if unknown.
         var isClockSynchronized: Bool?
         var blocked: [HealthFacts.BlockedPort] = []
+        var ignoredFiles: [String] = []
     }
 
     /// A port that other nodes must reach, at an address in a network that both nodes share.
@@ -25,11 +27,15 @@ struct HostChecks: Sendable {
     func all() async -> [String: Found] {
         let peers = Set(state.peers.keys)
         async let clocks = bricks.query(HostCalls.clock, true, on: peers, within: wait)
+        async let files = bricks.query(HostCalls.ignoredFiles, true, on: peers, within: wait)
         let ports = await bricks.query(FirewallCalls.ports, true, on: peers, within: wait)
             .compactMapValues { try? $0.get() }
         var found = await blocked(ports).mapValues { Found(blocked: $0) }
         for case (let peer, .success(let isKept?)) in await clocks {
             found[peer, default: Found()].isClockSynchronized = isKept
+        }
+        for case (let peer, .success(let paths)) in await files {
+            found[peer, default: Found()].ignoredFiles = paths
         }
         let named = found.compactMap { id, found in state.peers[id].map { ($0.name, found) } }
         return Dictionary(named) { first, _ in first }
@@ -91,6 +97,7 @@ extension HealthFacts {
             guard let found = hosts[nodes[index].name] else { continue }
             nodes[index].isClockSynchronized = found.isClockSynchronized
             nodes[index].blockedPorts = found.blocked
+            nodes[index].ignoredFiles = found.ignoredFiles
         }
     }
 }

@@ -1,3 +1,4 @@
+import Daemon
 import Formats
 import GlusterModel
 
@@ -28,6 +29,7 @@ extension Diagnosis {
                 check(isKept ? nil : unkept(node.name))
             }
             check(node.blockedPorts.isEmpty ? nil : blocked(node))
+            if !node.ignoredFiles.isEmpty { check(misnamed(node)) }
             check(node.missingNetworks.isEmpty ? nil : missing(node))
         }
         for authority in facts.authorities { check(ends(authority, facts.now)) }
@@ -261,6 +263,17 @@ extension Diagnosis {
                 "allow other nodes and clients to reach these ports; "
                 + "to list the ports and the hosts that need access, run",
             command: "glustercli firewall \(node.name)")
+    }
+
+    private func misnamed(_ node: HealthFacts.Node) -> Finding {
+        Finding(
+            code: .configIgnored, severity: .warning, object: .node(node.name),
+            why: "no daemon reads \(node.ignoredFiles.joined(separator: ", "))",
+            next:
+                "move the settings to a supported file "
+                + "(\(ConfigurationDirectory.fileNames.joined(separator: ", "))) "
+                + "on \(node.name), then restart gd2 there",
+            command: "systemctl restart gd2.target")
     }
 
     private func missing(_ node: HealthFacts.Node) -> Finding {

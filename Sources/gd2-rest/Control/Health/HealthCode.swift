@@ -35,6 +35,7 @@ enum HealthCode: String, CaseIterable, Sendable {
     case peerFenced = "PEER_FENCED"
     case networkMissing = "NETWORK_MISSING"
     case portBlocked = "PORT_BLOCKED"
+    case configIgnored = "CONFIG_IGNORED"
 
     // Volumes and jobs
     case brickOffline = "BRICK_OFFLINE"

@@ -92,6 +92,8 @@ struct HealthFacts: Hashable, Sendable {
         /// True if a time service synchronizes the node's clock. Nil if unknown.
         var isClockSynchronized: Bool?
         var blockedPorts: [BlockedPort] = []
+        /// The paths of configuration files that no daemon reads.
+        var ignoredFiles: [String] = []
         var isInMaintenance = false
 
         init(name: String) {

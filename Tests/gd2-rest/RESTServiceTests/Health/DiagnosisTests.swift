@@ -152,6 +152,9 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         Ailment(.clockUnkept, .warning, .node("h3")) { facts in
             facts.nodes[2].isClockSynchronized = false
         },
+        Ailment(.configIgnored, .warning, .node("h3")) { facts in
+            facts.nodes[2].ignoredFiles = ["/etc/gd2/rest.toml"]
+        },
         Ailment(.portBlocked, .error, .node("h3")) { facts in
             facts.nodes[2].blockedPorts = [
                 .init(address: "10.0.0.3:49152", use: "brick /b1", from: "h1")

@@ -38,6 +38,8 @@ public enum HostCalls {
     public static let clock = NodeQuery<Bool, Bool?>("host.clock")
     /// Returns those ports of other nodes that the node cannot reach.
     public static let blocked = NodeQuery<[PeerPort], [PeerPort]>("host.blocked")
+    /// The paths of configuration files that no daemon reads. The argument is unused.
+    public static let ignoredFiles = NodeQuery<Bool, [String]>("host.ignored-files")
 }
 
 /// Calls that gd2-rest uses to restart bricks one at a time.

@@ -1,17 +1,19 @@
 import FoundationEssentials
 
 /// The directory that holds the daemons' configuration files.
-struct ConfigurationDirectory {
-    static let fileNames = [
+public struct ConfigurationDirectory: Sendable {
+    public static let fileNames = [
         "gd2-store.toml", "gd2-rest.toml", "gd2-pmap.toml", "gd2-brickd.toml", "gd2-sender.toml",
         "gd2-csi.toml", "gd2-docker.toml",
     ]
 
-    var path = "/etc/gd2"
+    let path: String
+
+    public init(path: String = "/etc/gd2") { self.path = path }
 
     /// Returns the files that look like configuration but that no daemon reads. An unreadable
     /// directory yields none, since the result is only used for warnings.
-    func unreadFiles() -> [String] {
+    public func unreadFiles() -> [String] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
         return names.filter { Self.isMisnamed($0) }.sorted().map { "\(path)/\($0)" }
     }
