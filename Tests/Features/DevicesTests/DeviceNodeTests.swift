@@ -69,6 +69,13 @@ import Testing
         #expect(node.didRun("wipefs --all /dev/sdb"))
     }
 
+    @Test(arguments: [false, true]) func anUnreadableDiskIsNeverWiped(mayWipe: Bool) async {
+        let node = Node(Self.disk.merging(["cmp": (2, "Input/output error")]) { $1 })
+        let setup = DeviceSetup(path: "/dev/sdb", mayWipe: mayWipe, others: [])
+        let error = await #expect(throws: GD2Error.self) { try await setup.run(on: node) }
+        #expect(error?.code == .unavailable && !node.didRun("wipefs --all"))
+    }
+
     @Test func aDiskAddedUnderAnotherNameIsNeverWiped() async throws {
         let group = "gd2-00000000-1"
         let node = Node(

@@ -65,6 +65,12 @@ extension DeviceSetup {
         let types = Set(found.split(whereSeparator: \.isWhitespace))
         guard types.isEmpty else { return types.sorted().joined(separator: ", ") }
         let compared = try await node.runOutside("/usr/bin/cmp", ["-n", "1M", path, "/dev/zero"])
+        // cmp(1) exits with 1 for a difference, and with 2 for an error.
+        guard compared.status == 0 || compared.status == 1 else {
+            throw GD2Error(
+                .unavailable,
+                "cannot read the disk (\(compared.transcript)); check the kernel log on the node")
+        }
         return compared.status == 0 ? nil : "unrecognized data"
     }
 
