@@ -11,7 +11,7 @@ on 1 bash -c "mount -t glusterfs $source /run/mnt && echo x >/run/mnt/file" || f
 
 say "an image beside a user's files"
 must_not "already has a file named file" block create file --size 10M --type raw --hosting-volume pvc-1
-must_not "not enough space in volume" block create large --size 390M --hosting-volume pvc-1
+must_not "not enough space in volume" block create large --size 450M --hosting-volume pvc-1
 must block create small --size 20M --type EXT4 --hosting-volume pvc-1
 [ "$(on 1 blkid -o value -s TYPE /run/mnt/small) $(on 1 ls -A /run/mnt | xargs)" = "ext4 file small" ] || fail "$(on 1 ls -lA /run/mnt)"
 must block delete small --yes

@@ -30,7 +30,7 @@ if ! short; then
     say "clones count, and so do limits"
     must snapshot create s1 gv0
     must snapshot clone copy s1
-    [ "$(cli_on 1 device show h2 /run/a -o json | jq '."used-size" / 1048576')" = 1000 ] || fail "$(cli_on 1 device list)"
+    [ "$(cli_on 1 device show h2 /run/a -o json | jq '."used-size" / 1048576')" = 1036 ] || fail "$(cli_on 1 device list)"
     must volume delete copy --yes
     must trash empty copy --yes
     must snapshot delete s1 --yes
@@ -52,8 +52,8 @@ if ! short; then
     must volume start gv1
     on 2 bash -c 'mount -t glusterfs h2:/gv1 /run/mnt && echo kept >/run/mnt/file' || fail "mount gv1"
     must volume grow gv1 400M
-    size=$(on 2 df -m --output=size /run/mnt | tail -n 1)
-    [ "$size" -gt 800 ] && [ "$size" -le 1000 ] || fail "gv1 has $size MiB"
+    size=$(on 2 df -m --output=avail /run/mnt | tail -n 1)
+    [ "$size" -ge 1000 ] && [ "$size" -le 1100 ] || fail "gv1 has $size MiB"
     on 2 umount /run/mnt
     must volume stop gv1 --yes
     on 3 bash -c '. Tests/e2e/node.sh; node_hold gd2-brickd; umount /run/bricks/brick-*/ && node_release gd2-brickd && node_ready' || fail reboot

@@ -63,9 +63,9 @@ test_device() {
     prints zfs cli device list
     refused "same ZFS pool" cli device add "$node" "$B/pool/other"
     size() { equal size "$1" "$(df --output=size -BM "$M" | tail -n 1 | xargs)"; }
-    create_sized; two_snapshots; size 300M
-    must volume grow "$V" 100M; eventually 20 size 400M
-    restore "$V-a"; has a; size 400M
+    create_sized; two_snapshots; size 314M
+    must volume grow "$V" 100M; eventually 20 size 416M
+    restore "$V-a"; has a; size 416M
     must snapshot clone copy "$V-b"
     must snapshot delete "$V-a" --yes; must snapshot delete "$V-b" --yes
     delete "$V"; must trash restore "$V"; start; has a

@@ -111,7 +111,7 @@ gd2 volume create loop --size 300M --tags images
 serve sized; serve loop
 gd2 volume grow loop 300M
 await "no event reports the growth" 'glustercli events --volume loop --since 10m -o name | grep -x volume.expanded'
-await "the image has not grown" '[ $(df -m --output=size /mnt/loop | tail -n 1) -gt 400 ]'
+await "the image has not grown" '[ $(df -m --output=avail /mnt/loop | tail -n 1) -ge 600 ]'
 check "the subvolume has no limit" 'btrfs qgroup show -r /mnt/btrfs | grep -E "3[0-9]{2}[.][0-9]+MiB"'
 
 feature Repair

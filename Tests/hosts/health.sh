@@ -152,7 +152,7 @@ fault limited limited BRICK_FULL warning GlusterWarning healthy "volume by size 
 inject_limited() {
     add_device h1 "$v"
     create --size 300M --tags "$v"; serve
-    check "cannot fill the volume" "fallocate -l 280M /mnt/$v/ballast && sync -f /mnt/disk-$v"
+    check "cannot fill the volume" "fallocate -l 292M /mnt/$v/ballast && sync -f /mnt/disk-$v"
 }
 
 fault inodes inodes INODES_FULL error GlusterError read-only "no free inodes"

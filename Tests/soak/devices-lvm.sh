@@ -12,7 +12,7 @@ mkfs.xfs -q -K -i size=512 /dev/loop2 && mount -o prjquota /dev/loop2 /data/xfs 
 echo data | dd of=/dev/loop3 status=none
 node_start || fail start
 must() { cli "$@" || fail "$*"; }
-megabytes() { df -m --output=size /run/mnt | tail -n 1; }
+megabytes() { df -m --output=avail /run/mnt | tail -n 1; }
 finding() { cli doctor -o json | jq -e ".findings | any(.code == \"$1\")"; }
 gone() { umount /run/mnt; must volume stop "$1" --yes; must volume delete "$1" --yes; }
 
@@ -30,11 +30,12 @@ for kind in xfs lvm; do
     must volume create $kind --size 400M --provisioner $kind
     must volume start $kind
     mount -t glusterfs localhost:/$kind /run/mnt && echo first >/run/mnt/file || fail mount
+    [ "$(megabytes)" -ge 400 ] || fail "it has $(megabytes) MiB"
     fallocate -l 450M /run/mnt/large 2>&1 | grep "No space" || fail "it holds more than its size"
     rm -f /run/mnt/large
     [ $kind = xfs ] || must snapshot create s1 lvm
     must volume grow $kind 200M
-    [ "$(megabytes)" -gt 500 ] || fail "it has $(megabytes) MiB"
+    [ "$(megabytes)" -ge 600 ] || fail "it has $(megabytes) MiB"
     [ $kind = lvm ] || gone xfs
 done
 must trash empty --yes
@@ -60,7 +61,7 @@ must volume delete copy --yes
 must snapshot delete s1 --yes
 must volume start lvm
 mount -t glusterfs localhost:/lvm /run/mnt || fail mount
-grown() { [ "$(megabytes)" -gt 500 ]; }
+grown() { [ "$(megabytes)" -ge 600 ]; }
 wait_for 10 "the size" grown || fail "it has $(megabytes) MiB"
 gone lvm
 must trash restore lvm

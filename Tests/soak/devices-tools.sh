@@ -24,7 +24,7 @@ case_xfs() {
     must volume start p
     size=$(mounted p 'df -m --output=size . | tail -n 1')
     must volume stop p --yes
-    [ "$size" -eq 800 ] || fail "df shows $size MiB"
+    [ "$size" -eq 832 ] || fail "df shows $size MiB"
 }
 
 case_copy() {

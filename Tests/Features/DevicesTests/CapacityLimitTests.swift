@@ -29,14 +29,15 @@ import Testing
         try await site.create("db", 6 * gib) { $0.replica = 1 }
         _ = try await site.send(
             "CapacityLimitSet", CapacityLimit(volumes: "web-*", size: 3 * gib, count: nil))
-        let cases: [(name: String, bricks: Int, data: Int, gibibytes: UInt64)] = [
-            ("a", 1, 1, 24), ("a", 2, 1, 12), ("a", 3, 1, 4), ("a", 3, 2, 8), ("a", 4, 1, 0),
-            ("web-1", 1, 1, 3),
+        let cases: [(name: String, bricks: Int, data: Int, mebibytes: UInt64)] = [
+            ("a", 1, 1, 23_941), ("a", 2, 1, 11_970), ("a", 3, 1, 3_879), ("a", 3, 2, 7_758),
+            ("a", 4, 1, 0),
+            ("web-1", 1, 1, 3_072),
         ]
-        for (name, bricks, data, gibibytes) in cases {
+        for (name, bricks, data, mebibytes) in cases {
             let info = try await DevicePlanner.capacity(
                 for: VolCreateReq(name: name, subvols: []), bricks: bricks, dataBricks: data, site)
-            #expect(info == CapacityInfo(available: gibibytes * gib, nodes: 3))
+            #expect(info.available >> 20 == mebibytes && info.nodes == 3)
         }
     }
 

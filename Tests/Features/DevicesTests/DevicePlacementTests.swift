@@ -29,7 +29,7 @@ import Testing
         let output = await site.refusal {
             _ = try await site.plan("a", 150 * gib) { $0.distribute = 1 }
         }
-        #expect(output.contains("n1:/d1: not enough space (100.0 GiB free, 150.0 GiB needed)"))
+        #expect(output.contains("n1:/d1: not enough space (100.0 GiB free, 153.0 GiB needed)"))
     }
 
     @Test func brickSizesDependOnTheLayout() async throws {
@@ -89,8 +89,8 @@ import Testing
         let site = try await DeviceSite(nodes: 3)
         try await site.create("a", 40 * gib) { ($0.snapshot, $0.snapshotReserveFactor) = (true, 2) }
         #expect(
-            await site.refusal { _ = try await site.plan("b", 30 * gib) }.contains("20.0 GiB free"))
-        for node in 1...3 { try await site.add(node, "/d1", 100 * gib) { $0.overcommit = 1.1 } }
+            await site.refusal { _ = try await site.plan("b", 30 * gib) }.contains("18.4 GiB free"))
+        for node in 1...3 { try await site.add(node, "/d1", 100 * gib) { $0.overcommit = 1.2 } }
         #expect(try await site.plan("b", 30 * gib).topology.capacity == 30 * gib)
     }
 
@@ -102,10 +102,10 @@ import Testing
             (request.size, request.distribute) = (size, sets)
             return try await SpacePlanning(core: site).plan(.grow(volume, request)).topology
         }
-        let larger = try await grown(20 * gib)
+        let larger = try await grown(18 * gib)
         #expect(
-            larger.withoutSpaces == volume.topology.withoutSpaces && larger.capacity == 100 * gib)
-        #expect(await site.refusal { _ = try await grown(21 * gib) }.contains("--distribute 2"))
+            larger.withoutSpaces == volume.topology.withoutSpaces && larger.capacity == 98 * gib)
+        #expect(await site.refusal { _ = try await grown(19 * gib) }.contains("--distribute 2"))
         #expect(await site.refusal { _ = try await grown(.max) }.contains("at most"))
         let wider = try await grown(21 * gib, sets: 2)
         #expect(wider.bricks.map(\.index) == Array(0..<6) && wider.capacity == 101 * gib)
@@ -164,9 +164,42 @@ import Testing
         #expect(sets.allSatisfy { Set($0.map(\.peer)).count == 3 })
     }
 
-    @Test func capacityMatchesTheRequestAndBricksRoundUpToMiB() async throws {
+    @Test func capacityMatchesTheRequestAndBricksIncludeOverhead() async throws {
         let volume = try await DeviceSite(nodes: 3).create("v", 1_000_000_000)
         #expect(volume.topology.capacity == 1_000_000_000)
-        #expect(volume.topology.bricks.allSatisfy { DeviceSpace(of: $0)?.bytes == 954 << 20 })
+        #expect(volume.topology.bricks.allSatisfy { DeviceSpace(of: $0)?.bytes == 982 << 20 })
+    }
+
+    @Test(arguments: Device.Kind.allCases)
+    func theReportedCapacityIsTheLargestVolumeThatFits(kind: Device.Kind) async throws {
+        let site = DeviceSite()
+        for node in 1...3 { try await site.add(node, "/d1", gib) { $0.kind = kind } }
+        let bytes = try await DeviceInventory(site).capacity(
+            DeviceFilter(), bricks: 3, dataBricks: 1
+        ).available
+        #expect(bytes >> 20 == (kind == .lvm || kind == .loop ? 884 : 996))
+        _ = try await site.plan("v", bytes)
+        await #expect(throws: GD2Error.self) { _ = try await site.plan("v", bytes + 1) }
+    }
+
+    @Test(arguments: [0, 2]) func aPartialCloneGrowsAndGetsItsMissingBrick(missing: Int)
+        async throws
+    {
+        let site = try await DeviceSite(nodes: 3)
+        var clone = try await site.create("v", 16 * gib) { $0.arbiter = 1 }
+        clone.topology.bricks[missing].space = nil
+        clone.topology.bricks[missing].peer = clone.topology.bricks[1].peer
+        #expect(clone.plannedSpace(for: clone.topology.bricks[missing]) == nil)
+        clone.head.resetting = [missing]
+        var request = VolExpandReq(bricks: [])
+        request.size = 16 * gib
+        clone.topology = try await SpacePlanning(core: site).plan(.grow(clone, request)).topology
+        var placer = DevicePlacer(try await DeviceInventory(site))
+        var bricks = clone.topology.bricks
+        let new = placer.replacement(for: bricks[missing], in: clone)
+        bricks[missing] = try #require(new)
+        let sizes: [UInt64] = bricks.compactMap(\.space).map { $0.bytes / gib }
+        #expect(sizes == [32, 32, 2])
+        #expect(Set(bricks.map(\.peer)).count == 3)
     }
 }

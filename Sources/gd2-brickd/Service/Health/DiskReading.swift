@@ -72,7 +72,7 @@ struct DiskReading: Sendable {
         if let limit = brick.space, limit.provisioner == "btrfs",
             let used = Btrfs.limitedUsage(ofSubvolumeAt: path)
         {
-            usage.freeBytes = min(usage.freeBytes, limit.bytes - min(used, limit.bytes))
+            usage.freeBytes = min(usage.freeBytes, limit.grossBytes - min(used, limit.grossBytes))
             (usage.capacityBytes, usage.usedBytes) = (used + usage.freeBytes, used)
         }
         space = usage

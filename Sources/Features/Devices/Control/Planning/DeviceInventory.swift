@@ -121,9 +121,12 @@ struct DeviceInventory: Sendable {
         var bytesByNode: [PeerID: Double] = [:]
         for entry in entries.values
         where filter.objection(to: entry.device, in: zone(of: entry.device.peer)) == nil {
-            let isUsable = entry.allocationBlocker(for: SizeRequest.brickMin) == nil
-            bytesByNode[entry.device.peer, default: 0] +=
-                isUsable ? Double(entry.availableBytes) : 0
+            let net = BrickSpace.netBytes(
+                in: entry.availableBytes, provisioner: entry.device.kind.rawValue)
+            let isUsable =
+                net >= SizeRequest.brickMin
+                && entry.allocationBlocker(for: SizeRequest.brickMin) == nil
+            bytesByNode[entry.device.peer, default: 0] += isUsable ? Double(net) : 0
         }
         // A node holds at most one brick of each set. Without the N largest nodes, the others must
         // therefore hold all but N bricks of each set.

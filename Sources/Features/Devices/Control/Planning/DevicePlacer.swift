@@ -46,7 +46,7 @@ struct DevicePlacer: Sendable {
 
     /// Chooses like ``replace(_:in:)``, but leaves the inventory unchanged.
     mutating func replacement(for old: Brick, in volume: Volume) -> Brick? {
-        guard let space = old.space,
+        guard let space = volume.plannedSpace(for: old),
             let set = volume.topology.subvolumes.first(where: { $0.contains(old) })
         else { return nil }
         let zone = inventory.zone(of: old.peer)
@@ -72,6 +72,8 @@ struct DevicePlacer: Sendable {
         for (key, entry) in inventory.entries where key != leaving {
             let peer = entry.device.peer
             let zone = inventory.zone(of: peer)
+            var space = space
+            space.provisioner = entry.device.kind.rawValue
             var why =
                 filter.objection(to: entry.device, in: zone)
                 ?? entry.allocationBlocker(for: space.promised)

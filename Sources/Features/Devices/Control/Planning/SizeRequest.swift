@@ -10,6 +10,9 @@ struct SizeRequest: Sendable {
     static let brickMin: UInt64 = 300 << 20
     static let sizeMax: UInt64 = 1 << 56
     static let setsMax = 256
+    /// The administration guide's estimate.
+    static let arbiterBytesPerFile: UInt64 = 4_096
+    static let defaultFileBytes: UInt64 = 65_536
 
     let layout: SubvolumeLayout
     let bytes: UInt64
@@ -82,8 +85,9 @@ struct SizeRequest: Sendable {
         try self.init(
             layout, bytes: request.size ?? 0, sets: given(request.distribute),
             brickMax: given(request.maxBrickSize))
-        // The administration guide estimates 4 KiB of arbiter space per file.
-        arbiterShare = 4_096 / Double(given(request.averageFileSize) ?? 65_536)
+        let fileBytes = given(request.averageFileSize).map { Double($0) }
+        arbiterShare =
+            Double(Self.arbiterBytesPerFile) / (fileBytes ?? Double(Self.defaultFileBytes))
         model.tags =
             (request.deviceTags ?? []).isEmpty
             ? nil : try DeviceTags.valid(request.deviceTags ?? [])
@@ -111,6 +115,18 @@ struct SizeRequest: Sendable {
             spaces[spaces.count - 1].bytes = max(Self.brickMin, share.roundedUpToMiB)
         }
         return spaces
+    }
+}
+
+extension Volume {
+    /// Returns the space that the brick has, or that it gets once it is replaced.
+    func plannedSpace(for brick: Brick) -> BrickSpace? {
+        guard var space = modelSpace(for: brick) else { return nil }
+        if brick.space == nil, brick.isArbiter {
+            let share = space.bytes / SizeRequest.defaultFileBytes * SizeRequest.arbiterBytesPerFile
+            space.bytes = max(SizeRequest.brickMin, share.roundedUpToMiB)
+        }
+        return space
     }
 }
 

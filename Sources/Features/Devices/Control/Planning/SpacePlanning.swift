@@ -52,7 +52,7 @@ struct SpacePlanning: Sendable {
     private func grow(_ volume: Volume, _ request: VolExpandReq) async throws(GD2Error) -> SpacePlan
     {
         let old = volume.topology
-        let spaces = old.bricks.compactMap(\.space)
+        let spaces = old.bricks.compactMap(volume.plannedSpace)
         guard let first = spaces.first, spaces.count == old.bricks.count else {
             throw GD2Error(
                 .invalid,
@@ -109,7 +109,7 @@ struct SpacePlanning: Sendable {
         adding: ([Brick], Brick) -> [Brick]
     ) async throws(GD2Error) -> SpacePlan {
         var filter = DeviceFilter()
-        if let space = old.space { filter.follow(space) }
+        if let space = volume.modelSpace(for: old) { filter.follow(space) }
         filter.device = request.newDevice
         try await filter.limit(
             peers: request.newPeer.map { [$0] } ?? request.limitPeers, zones: request.limitZones,
@@ -159,7 +159,7 @@ struct SpacePlanning: Sendable {
             }
             for brick in await former.records.flatMap(\.volume.trash).map(\.brick) {
                 start.inventory.entries[brick.deviceKey ?? ""]?.trashBytes +=
-                    brick.space?.bytes ?? 0
+                    brick.space?.grossBytes ?? 0
             }
         }
         throw GD2Error(
@@ -211,7 +211,8 @@ extension DevicePlacer {
             << 20
         for (place, old) in topology.bricks.enumerated() {
             guard let space = old.space,
-                let data = sets[place / topology.layout.bricksCount].first?.space
+                let data = sets[place / topology.layout.bricksCount].first.flatMap(
+                    volume.modelSpace)
             else { continue }
             // An arbiter keeps its share.
             let share = old.isArbiter ? min(1, Double(space.bytes) / Double(data.bytes)) : 1

@@ -28,7 +28,7 @@ struct DeviceSpace: Hashable, Sendable {
     let kind: Device.Kind
     let device: String
     let brick: String
-    /// Rounded up to whole MiB, which all providers accept.
+    /// Includes the overhead. In whole MiB, which all providers accept.
     let bytes: UInt64
 
     /// Returns nil for a brick whose directory the administrator provided.
@@ -36,7 +36,7 @@ struct DeviceSpace: Hashable, Sendable {
         guard let space = brick.space, let kind = Device.Kind(rawValue: space.provisioner)
         else { return nil }
         (self.kind, device, self.brick) = (kind, space.device, "\(brick.path)")
-        bytes = space.bytes.roundedUpToMiB
+        bytes = space.grossBytes
     }
 
     /// The parent of the brick's directory.
