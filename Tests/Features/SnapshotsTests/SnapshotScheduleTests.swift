@@ -1,5 +1,6 @@
 import Feature
 import FeatureAPI
+import FeatureModel
 import FoundationEssentials
 import GD2Error
 import GlusterModel
@@ -117,5 +118,22 @@ struct SnapshotScheduleTests {
             _ = try await ScheduleChange.deleting("other", of: "gv0", core)
         }
         #expect(try await ScheduleChange.deleting("s", of: "gv0", core).schedules.all.isEmpty)
+    }
+
+    @Test func damagedSchedulesAreDiscardedOnlyOnRequest() async throws {
+        let core = try SnapshotVolumes()
+        let spec = SnapSchedule(volume: "gv0", name: "s", every: "1h", keep: 1)
+        _ = try await ScheduleChange.setting(spec, core)
+        core.change {
+            let task = VolumeTask(id: "1", command: "{", startedMs: 0, for: $0.topology)
+            $0.head.tasks = [SnapshotSchedules.kind: task]
+        }
+        await #expect(throws: GD2Error.self) { _ = try await ScheduleChange.setting(spec, core) }
+        let error = await #expect(throws: GD2Error.self) {
+            _ = try await ScheduleChange.deleting("s", of: "gv0", core)
+        }
+        #expect(error?.code == .conflict)
+        #expect(try await ScheduleChange.deleting("all", of: "gv0", core).schedules.all.isEmpty)
+        #expect(throws: GD2Error.self) { try Snapshot.name("all") }
     }
 }

@@ -72,14 +72,16 @@ struct ScheduleDeleteCommand: AsyncParsableCommand {
         discussion: "Example: glustercli snapshot schedule delete nightly gv0")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The schedule's name.") var name: String
+    @Argument(help: "The schedule's name, or \"all\".") var name: String
     @Argument(help: "The volume's name.", completion: .volumes) var volume: String
 
     func run() async throws {
         try await running {
             try await common.apply(
                 API.snapshotScheduleDelete(volume, name), change,
-                outcome: "schedule \(name) of volume \(volume) deleted; its snapshots were kept")
+                outcome: name == "all"
+                    ? "all schedules of volume \(volume) deleted; their snapshots were kept"
+                    : "schedule \(name) of volume \(volume) deleted; its snapshots were kept")
         }
     }
 }

@@ -12,6 +12,7 @@ enum ScheduleRoutes {
             let volume = call.query["volume"] ?? ""
             let volumes =
                 volume.isEmpty ? try await core.volumes() : [try await core.volume(volume)]
+            if !volume.isEmpty { _ = try SnapshotSchedules(intactIn: volumes[0]) }
             return volumes.flatMap { volume in
                 SnapshotSchedules(of: volume).all.map { $0.shape(of: volume, now: .now) }
             }
@@ -46,7 +47,8 @@ enum ScheduleRoutes {
 /// A change of a volume's schedules.
 struct ScheduleChange {
     let volume: Volume
-    let name: VolumeName
+    /// Nil if the change affects all schedules.
+    let name: VolumeName?
     /// The volume's schedules after the change.
     let schedules: SnapshotSchedules
 
@@ -56,7 +58,7 @@ struct ScheduleChange {
     {
         let volume = try await core.startedVolume(spec.volume)
         let schedule = try SnapshotSchedule(spec, now: .now)
-        var schedules = SnapshotSchedules(of: volume)
+        var schedules = try SnapshotSchedules(intactIn: volume)
         schedules.all.removeAll { $0.name == schedule.name }
         schedules.all.append(schedule)
         let kept = schedules.all.map(\.keep).reduce(0, +)
@@ -87,8 +89,12 @@ struct ScheduleChange {
         async throws(GD2Error) -> ScheduleChange
     {
         let volume = try await core.startedVolume(volume)
+        // The name is reserved, so no schedule has it.
+        if name == "all" {
+            return ScheduleChange(volume: volume, name: nil, schedules: SnapshotSchedules())
+        }
         let valid = try Snapshot.name(name, of: "schedule")
-        var schedules = SnapshotSchedules(of: volume)
+        var schedules = try SnapshotSchedules(intactIn: volume)
         guard schedules.all.contains(where: { "\($0.name)" == name }) else {
             throw GD2Error(
                 .notFound,
@@ -101,10 +107,11 @@ struct ScheduleChange {
     }
 
     func plan(_ kind: PendingChange.Action, _ what: String) -> DryRunInfo {
-        DryRunInfo(changes: [
+        let subject = name.map { "schedule \($0)" } ?? "all schedules"
+        return DryRunInfo(changes: [
             PendingChange(
-                kind, "volume/\(volume.name)/snapshot-schedules/\(name)",
-                "schedule \(name) of volume \(volume.name) \(what)")
+                kind, "volume/\(volume.name)/snapshot-schedules/\(name?.description ?? "all")",
+                "\(subject) of volume \(volume.name) \(what)")
         ])
     }
 

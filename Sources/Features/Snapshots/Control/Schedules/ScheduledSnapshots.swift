@@ -112,8 +112,8 @@ enum ScheduleHealth {
             FeatureFinding(
                 code: "SNAPSHOT_MISSED", isError: true, volume: $0.name,
                 why: "the volume's saved snapshot schedules are corrupt",
-                next: "create the schedules again",
-                command: "glustercli snapshot schedule set --help")
+                next: "delete the schedules, then create them again",
+                command: SnapshotSchedules.discardCommand(for: $0))
         }
         guard !scheduled.isEmpty, let taken = try? await core.takenNames(Snapshot.feature).keys
         else { return damaged }

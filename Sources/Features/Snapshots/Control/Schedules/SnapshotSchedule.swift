@@ -134,6 +134,21 @@ struct SnapshotSchedules: Hashable, Sendable, Codable {
 
     init() {}
 
+    /// Throws if the record is damaged, so that a change does not overwrite it.
+    init(intactIn volume: Volume) throws(GD2Error) {
+        guard !Self.areDamaged(in: volume) else {
+            throw GD2Error(
+                .conflict,
+                "cannot read the snapshot schedules of volume \(volume.name): their record is "
+                    + "damaged; to discard them, run \(Self.discardCommand(for: volume))")
+        }
+        self.init(of: volume)
+    }
+
+    static func discardCommand(for volume: Volume) -> String {
+        "glustercli snapshot schedule delete all \(volume.name)"
+    }
+
     /// True if the record cannot be decoded, in which case no schedule of the volume runs.
     static func areDamaged(in volume: Volume) -> Bool {
         guard let text = volume.head.tasks?[kind]?.command else { return false }
