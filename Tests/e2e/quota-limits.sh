@@ -31,6 +31,16 @@ test_deleted_directory() {
     quota remove /gone
 }
 
+test_recreated_directory() {
+    paths() { equal "paths with a limit" "$1" "$(quota list -o json | jq -r '.[].path' | xargs)"; }
+    with_quota "$H/a"; limit d; limit e
+    eventually 20 is_limited d
+    rmdir "$M/d" && mv "$M/e" "$M/moved" && mkdir "$M"/{d,e} || fail "cannot replace the directories"
+    paths /moved
+    quota limit-usage /d 2MB
+    paths "/d /moved"
+}
+
 test_first_brick_is_behind() {
     with_quota replica 3 "$H"/{a,b,c}
     must volume reset-brick "$V" "$H/a" start

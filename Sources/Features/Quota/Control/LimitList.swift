@@ -34,7 +34,32 @@ struct LimitList {
     /// Returns the directories that have limits, sorted by path.
     func all() async throws(GD2Error) -> [DirectoryUsage] {
         let limits = try await records().filter { !$0.value.isEmpty }
-        return try await usages(of: limits).sorted { $0.path < $1.path }
+        let all = try await usages(of: limits)
+        let gone = try await deleted(among: all.filter { $0.size == nil }.map(\.gfid))
+        return all.filter { !gone.contains($0.gfid) }.sorted { $0.path < $1.path }
+    }
+
+    /// Returns the directories that neither a working quota daemon nor any reachable brick has.
+    /// Their records stay, because restoring a snapshot can bring the directories back.
+    private func deleted(among gfids: [String]) async throws(GD2Error) -> Set<String> {
+        guard !gfids.isEmpty else { return [] }
+        let root = LimitCalls.Directories(volume: volume.id, gfids: [BrickDirectories.root])
+        guard try await !sendToFirst(LimitCalls.usage, root).isEmpty else { return [] }
+        var gone: Set<String> = []
+        for query in queries(for: gfids) {
+            let answers = await core.query(
+                LimitCalls.missing, query, on: QuotaRoutes.peers(of: volume))
+            let missing = answers.values.compactMap { try? $0.get() }
+            gone.formUnion(missing.reduce(missing.first ?? []) { $0.intersection($1) })
+        }
+        return gone
+    }
+
+    private func queries(for gfids: [String]) -> [LimitCalls.Directories] {
+        stride(from: 0, to: gfids.count, by: Self.gfidsAtOnce).map {
+            LimitCalls.Directories(
+                volume: volume.id, gfids: Array(gfids[$0...].prefix(Self.gfidsAtOnce)))
+        }
     }
 
     /// Returns the stored limits, keyed by GFID.
@@ -74,12 +99,9 @@ struct LimitList {
 
     private func usages(of limits: [String: QuotaLimits]) async throws(GD2Error) -> [DirectoryUsage]
     {
-        let gfids = limits.keys.sorted()
         var known: [String: LimitCalls.Usage] = [:]
-        for start in stride(from: 0, to: gfids.count, by: Self.gfidsAtOnce) {
-            let part = gfids[start..<min(start + Self.gfidsAtOnce, gfids.count)]
-            let usageQuery = LimitCalls.Directories(volume: volume.id, gfids: Array(part))
-            let found = try await sendToFirst(LimitCalls.usage, usageQuery)
+        for query in queries(for: limits.keys.sorted()) {
+            let found = try await sendToFirst(LimitCalls.usage, query)
             known.merge(found) { $1 }
         }
         let preset = QuotaOption.softPercent(of: volume)

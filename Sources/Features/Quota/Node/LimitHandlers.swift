@@ -21,6 +21,9 @@ enum LimitHandlers {
             return try await gfid(
                 of: place.path, on: (current.isEmpty ? bricks : current).map(\.path))
         },
+        NodeHandler(LimitCalls.missing) { query, node throws(GD2Error) in
+            try await missing(query.gfids, in: node.knownVolume(query.volume), node)
+        },
         NodeHandler(LimitCalls.apply) { spec, node throws(GD2Error) in
             try await batches.apply(spec.limits, to: spec.volume) { limits throws(GD2Error) in
                 try await apply(limits, to: node.knownVolume(spec.volume), node)
@@ -52,6 +55,21 @@ enum LimitHandlers {
             .unavailable,
             "cannot read the path on any of the bricks that were tried "
                 + "(\(failures.joined(separator: "; ")))")
+    }
+
+    private static func missing(
+        _ gfids: [String], in volume: Volume, _ node: any NodeTools
+    ) async throws(GD2Error) -> Set<String> {
+        let online = await node.onlineBricks(of: volume)
+        let bricks = volume.bricks(of: node.peer).filter { online.contains($0.index) }
+            .map { BrickDirectories($0.path) }
+        let missing = await blocking(within: diskWait) {
+            gfids.filter { gfid in bricks.allSatisfy { $0.path(of: gfid) == nil } }
+        }
+        guard let missing, !bricks.isEmpty else {
+            throw GD2Error(.unavailable, "no brick of volume \(volume.name) is responding")
+        }
+        return Set(missing)
     }
 
     /// A brick that is still being healed may not have a directory yet.
