@@ -23,6 +23,12 @@ extension QuietCore {
     public func check(_ options: [String: String], on volume: Volume) async -> CheckedOptions {
         CheckedOptions()
     }
+    public func addClusterOption(_ key: String, _ value: String, for call: RouteCall?)
+        async throws(GD2Error)
+    {}
+    public func addOptionGroup(_ name: String, _ values: [String: String], for call: RouteCall?)
+        async throws(GD2Error)
+    {}
     public func create(_ request: VolCreateReq, for call: RouteCall) async throws(GD2Error)
         -> Volume
     { throw GD2Error(.unavailable, "this cluster makes no volumes") }

@@ -14,6 +14,8 @@ b=/run/bricks
 g volume create gv0 replica 3 h1:$b/a h2:$b/a h3:$b/a force && g volume start gv0 || fail gv0
 g volume create gv1 h1:$b/b h2:$b/b force || fail gv1
 g volume set gv0 performance.cache-size 64MB || fail "volume set"
+g volume set all cluster.server-quorum-ratio 60 || fail "volume set all"
+on 2 sh -c 'mkdir -p $0 && echo performance.cache-size=48MB >$0/mine' /var/lib/glusterd/groups || fail "no option group"
 check || { check; fail "something is in the way: $(found)"; }
 [ "$(check -o json | jq -r '[.volumes[] | .name, .layout, .state, .ready] | join(" ")')" = \
     "gv0 replica 3 started true gv1 distribute created true" ] || fail "$(check -o json)"
@@ -48,6 +50,8 @@ grep "10.9.0.3:$b/a has no volume ID; check that its disk is mounted" "$E2E_DISK
 on 3 mv $b/away $b/a
 exits 3 gv0 cli_on 1 import volumes --dry-run
 cli_on 1 import volumes || fail import
+cli_on 1 volume get all cluster.server-quorum-ratio | grep -w 60 || fail "the cluster option was not imported"
+cli_on 1 volume group list | grep -w mine || fail "the option group was not imported"
 check
 alike "$(cli_on 1 volume info gv0 -o json | jq -r '.[0].id')" "$(on 1 sed -n 's/^volume-id=//p' /var/lib/glusterd/vols/gv0/info)" ||
     fail "gv0 has another id"

@@ -29,6 +29,8 @@ final class GlusterdNodes: QuietCore {
     /// Nodes where glusterd runs.
     let running = Mutex<Set<PeerID>>([])
     let runningBricks = Mutex<[BrickPath]>([])
+    /// The cluster options and option groups that were stored.
+    let settingsAdded = Mutex<[String]>([])
     let failingQuestion = Mutex("")
 
     /// Returns the glusterd UUID of node `number`.
@@ -230,6 +232,21 @@ final class GlusterdNodes: QuietCore {
         checked.accepted = options.filter { refused[$0.key] == nil }
         checked.refused = refused.filter { options.keys.contains($0.key) }
         return checked
+    }
+
+    func addClusterOption(_ key: String, _ value: String, for call: RouteCall?)
+        async throws(GD2Error)
+    {
+        try await addOptionGroup("all", [key: value], for: call)
+    }
+
+    func addOptionGroup(_ name: String, _ values: [String: String], for call: RouteCall?)
+        async throws(GD2Error)
+    {
+        guard values["unknown"] == nil else { throw GD2Error(.invalid, "no such option") }
+        guard call != nil else { return }
+        let lines = values.map { "\(name) \($0.key)=\($0.value)" }
+        settingsAdded.withLock { $0 += lines }
     }
 
     func adopt(

@@ -46,9 +46,9 @@ import Testing
             ("hooks/1/gsync-create/post/S1", "", "HOOK_LEFT"),
             ("hooks/1/start/post/S1", "cat $D/vols/$V/$V.tcp-fuse.vol", "SCRIPT_BREAKS"),
             ("filter/edit", "", "FILTER_LEFT"),
-            ("groups/mine", "", "GROUP_LEFT"),
+            ("groups/mine", "unknown=1", "GROUP_LEFT"),
             ("options", "nfs-ganesha=enable", "GANESHA"),
-            ("options", "cluster.server-quorum-ratio=60", "CLUSTER_OPTION_LEFT"),
+            ("options", "unknown=60", "CLUSTER_OPTION_LEFT"),
         ]
         for (file, text, code) in cases {
             #expect(try await codes([file: text]) == [code], "\(file)")
@@ -61,6 +61,7 @@ import Testing
             "etc/gd2/gd2-brickd.toml": "port-range = \"50000-60999\"",
             "etc/default/glusterd": "LOG_LEVEL=\"INFO\"\nGLUSTERD_OPTIONS=\"\"",
             "hooks/1/start/post/S1": "grep user.smb $D/vols/$V/info",
+            "groups/mine": "a=1",
             "groups/virt": "", "xlator/nfs/server.so": "", "events/webhooks.json": "{}",
             "options": "global-option-version=2\ncluster.enable-shared-storage=enable",
         ]

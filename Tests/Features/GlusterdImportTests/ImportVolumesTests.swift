@@ -1,6 +1,7 @@
 import BrickFormat
 import Feature
 import FeatureAPI
+import FoundationEssentials
 import GD2Error
 import GlusterModel
 import Synchronization
@@ -40,6 +41,21 @@ import Testing
                     ImportVolumesReq(volumes: ["gv0"]), call, nodes)
             }
             #expect(error?.message.contains("same UUID in glusterd.info as h1") == true)
+        }
+    }
+
+    @Test func importsClusterOptionsAndGroupsOnce() async throws {
+        try await TemporaryFolder.with { path in
+            let nodes = try GlusterdNodes(2, in: path)
+            try FileManager.default.createDirectory(
+                atPath: path + "/h2/groups", withIntermediateDirectories: true)
+            try nodes.write("a=1\nunknown=1\nglobal-option-version=2\n", "options", 0)
+            for name in ["mine", "virt"] { try nodes.write("#c=3\nb=2\n", "groups/" + name, 1) }
+            for _ in 1...2 {
+                _ = try await ImportVolumesRoute.route.answer(
+                    ImportVolumesReq(volumes: ["gv0"]), call, nodes)
+            }
+            #expect(nodes.settingsAdded.withLock { $0 } == ["all a=1", "mine b=2"])
         }
     }
 

@@ -26,7 +26,11 @@ enum ImportVolumesRoute {
             // While glusterd still manages some nodes, importing a volume twice is not an error.
             let isMixed = try await core.peers().values.contains(where: \.isUnderGlusterd)
             let cluster = try await ClusterCheck(core)
-            for found in try await found(body.volumes, cluster) {
+            let all = try await found(body.volumes, cluster)
+            if all.contains(where: { problem(of: $0) == nil }) {
+                try await ClusterSettings.bringOnce(cluster, for: call)
+            }
+            for found in all {
                 var result = ImportResult(name: found.info.name, message: problem(of: found))
                 do throws(GD2Error) {
                     if let volume = found.volume, result.message == nil {

@@ -15,6 +15,8 @@ package struct LegacyNode: Hashable, Sendable, Codable {
     package var snapshots: [String: Int] = [:]
     /// Cluster-wide options.
     package var options: [String: String] = [:]
+    /// The options of each user-defined group. Nil from older nodes.
+    package var groups: [String: [String: String]]?
 
     package init() {}
 }

@@ -48,6 +48,13 @@ public protocol VolumeCore: Sendable {
     ) async throws(GD2Error)
     /// Whether this build would set `options` on `volume` before its first start.
     func check(_ options: [String: String], on volume: Volume) async -> CheckedOptions
+    /// Sets a cluster option that is not set yet. Throws `conflict` if the option has another
+    /// value. If `call` is nil, only validates the change.
+    func addClusterOption(_ key: String, _ value: String, for call: RouteCall?)
+        async throws(GD2Error)
+    /// Creates an option group, like ``addClusterOption(_:_:for:)``.
+    func addOptionGroup(_ name: String, _ values: [String: String], for call: RouteCall?)
+        async throws(GD2Error)
     /// Creates a volume, as the create route does.
     func create(_ request: VolCreateReq, for call: RouteCall) async throws(GD2Error) -> Volume
     /// Stops the volume and deletes it, unless a feature's admission check refuses.

@@ -11,20 +11,8 @@ struct HostCheck {
     let cluster: ClusterCheck
     let volumes: [ClusterCheck.Found]
 
-    /// Cluster options that are imported, have a finding of their own, or only tune glusterd.
-    private static let handled = Set(SnapshotSettings.names).union([
-        "global-option-version", "snap-activate-on-create", SharedStorage.optionKey,
-        "cluster.brick-multiplex", "cluster.op-version", "glusterd.vol_count_per_thread",
-        "cluster.brick-graceful-cleanup",
-    ])
-    /// glusterd-op-sm.c, `valid_all_vol_opts`.
-    private static let defaults = [
-        "cluster.daemon-log-level": "INFO", "cluster.localtime-logging": "disable",
-        "cluster.max-bricks-per-process": "250", "nfs-ganesha": "disable",
-    ]
-
     /// Returns nothing once gd2 has all volumes and has replaced glusterd on every node.
-    func findings() async -> [FindingInfo] {
+    func findings() async throws(GD2Error) -> [FindingInfo] {
         let records = cluster.nodes.records
         let hasVolumesLeft = volumes.contains { !$0.info.imported }
         let waiting = records.keys.sorted().compactMap { cluster.peer($0) }.filter {
@@ -32,11 +20,13 @@ struct HostCheck {
         }
         guard !waiting.isEmpty else { return [] }
         let answers = await cluster.core.query(HostIssue.query, true, on: Set(waiting.map(\.id)))
-        var findings = clusterOptions + serverQuorum
+        var settings = ClusterSettings(cluster)
+        try await settings.bring(for: nil)
+        var findings = clusterOptions(settings) + ganesha + serverQuorum
         for node in waiting {
             switch answers[node.id] ?? .failure(GD2Error(.unavailable, "no response")) {
             case .success(let issues):
-                findings += issues.compactMap { finding(for: $0, on: node.name) }
+                findings += issues.compactMap { finding(for: $0, on: node.name, settings) }
             case .failure(let error):
                 findings.append(
                     .node(
@@ -50,25 +40,23 @@ struct HostCheck {
         return findings
     }
 
-    private var clusterOptions: [FindingInfo] {
-        var options: [String: String] = [:]
-        for (_, record) in cluster.nodes.records.sorted(by: { $0.key < $1.key }) {
-            options.merge(record.options) { first, _ in first }
-        }
-        let left = options.filter {
-            !Self.handled.contains($0.key) && Self.defaults[$0.key] != $0.value
-        }
-        return left.sorted { $0.key < $1.key }.map { key, value in
-            guard key != "nfs-ganesha" else {
-                return Self.warning(
-                    .ganesha, "gd2 will not manage your existing NFS-Ganesha exports or HA cluster",
-                    next: "check the HA cluster, and plan to manage Pacemaker "
-                        + "and the export files manually after the import",
-                    "pcs status")
-            }
-            return Self.warning(
-                .clusterOptionLeft, "cluster option \(key) will not be imported",
-                next: "set it again after the import", "glustercli volume set all \(key) \(value)")
+    private var ganesha: [FindingInfo] {
+        let values = cluster.nodes.records.values.compactMap { $0.options["nfs-ganesha"] }
+        guard values.contains(where: { $0 != "disable" }) else { return [] }
+        return [
+            Self.warning(
+                .ganesha, "gd2 will not manage your existing NFS-Ganesha exports or HA cluster",
+                next: "check the HA cluster, and plan to manage Pacemaker "
+                    + "and the export files manually after the import",
+                "pcs status")
+        ]
+    }
+
+    private func clusterOptions(_ settings: ClusterSettings) -> [FindingInfo] {
+        settings.refusedOptions.sorted { $0.key < $1.key }.map { key, why in
+            Self.warning(
+                .clusterOptionLeft, "cluster option \(key) will not be imported: \(why)",
+                next: "check the cluster options after the import", "glustercli volume get all all")
         }
     }
 
@@ -85,7 +73,9 @@ struct HostCheck {
         ]
     }
 
-    private func finding(for issue: HostIssue, on node: String) -> FindingInfo? {
+    private func finding(for issue: HostIssue, on node: String, _ settings: ClusterSettings)
+        -> FindingInfo?
+    {
         func warning(_ code: ImportCode, _ why: String, _ next: String, _ command: String? = nil)
             -> FindingInfo
         {
@@ -135,9 +125,10 @@ struct HostCheck {
                     + "import"
             )
         case .group:
+            guard let why = settings.refusal(ofGroup: detail, on: node) else { return nil }
             return warning(
-                .groupLeft, "option group \(detail) will not be imported",
-                "create the group in gd2 if it does not exist yet",
+                .groupLeft, "option group \(detail) will not be imported: \(why)",
+                "check the file, then create the group in gd2 under an unused name",
                 "glustercli volume group create \(detail) --file \(path)")
         case .encryption:
             return warning(

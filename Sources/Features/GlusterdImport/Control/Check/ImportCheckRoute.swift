@@ -12,7 +12,7 @@ enum ImportCheckRoute {
             node.waiting = cluster.peer(node.node)?.isUnderGlusterd == true
             return node
         }
-        let ofHosts = await HostCheck(cluster: cluster, volumes: found).findings()
+        let ofHosts = try await HostCheck(cluster: cluster, volumes: found).findings()
         return ImportCheck(
             nodes: nodes, volumes: found.map(\.info),
             findings: cluster.nodes.findings + found.flatMap(\.findings) + ofHosts)

@@ -8,7 +8,11 @@ enum TakeOverRoutes {
     static let all = [
         route(
             API.importBegin, "the import would begin on", check: { try await $0.checkStart() },
-            change: { step, _ in try await step.begin() }),
+            change: { step, call in
+                try await step.begin()
+                // glusterd may have settings but no volumes.
+                try await ClusterSettings.bringOnce(step.cluster, for: call)
+            }),
         route(
             API.importStart, "gd2 would replace glusterd on",
             check: { try await $0.checkStart() },

@@ -3,6 +3,7 @@ import FeatureModel
 import Formats
 import GD2Error
 import HostSystem
+import VolumeOptions
 
 extension LegacyNode {
     init(in directory: GlusterdDirectory) throws(GD2Error) {
@@ -15,6 +16,7 @@ extension LegacyNode {
         options = Dictionary(
             try directory.record("options")?.lines.map { ($0.key, $0.value) } ?? []
         ) { $1 }
+        groups = Self.groups(in: directory)
         for name in try directory.peers() {
             guard let peer = try directory.record("peers/\(name)") else { continue }
             peers.append(
@@ -32,6 +34,21 @@ extension LegacyNode {
                 snapshots[parent, default: 0] += 1
             }
         }
+    }
+
+    private static let groupsMax = 100
+    private static let groupBytesMax = 16 << 10
+
+    /// `HostSurvey` lists all group files, so each group that is skipped here becomes a finding.
+    private static func groups(in directory: GlusterdDirectory) -> [String: [String: String]] {
+        let names = (try? directory.names(in: "groups")) ?? []
+        var groups: [String: [String: String]] = [:]
+        for name in names.filter({ OptionGroup.builtIn(named: $0) == nil }).prefix(groupsMax) {
+            guard let bytes = try? directory.bytes("groups/\(name)"), bytes.count <= groupBytesMax
+            else { continue }
+            groups[name] = GlusterdRecord(parsing: bytes).values.filter { !$0.key.hasPrefix("#") }
+        }
+        return groups
     }
 }
 
