@@ -95,6 +95,35 @@ test_push_pem_without_root() {
     must geo-replication delete "$V" "geo@localhost::$V-copy" --yes
 }
 
+test_directory_attributes() {
+    attributes() { cd "$1" && getfattr -d -m '^user\.|posix_acl' -e hex old new; }
+    are_copied() { equal attributes "$(attributes "$B/a")" "$(attributes "$B/copy/brick")"; }
+    volumes "$H/a"
+    umount "$M" && mount -t glusterfs -o acl "127.0.0.1:/$V" "$M" || fail "cannot mount with ACLs"
+    write old
+    mkdir "$M/new" && setfattr -n user.a -v 1 "$M/old" || fail "cannot set an attribute"
+    session
+    eventually 90 are_copied
+    setfattr -x user.a "$M/old" && setfattr -n user.b -v 2 "$M/new" && setfacl -m u:7:rx "$M/new" ||
+        fail "cannot change the attributes"
+    eventually 90 are_copied
+}
+
+test_failover_with_shared_key() {
+    local key=/var/lib/glusterd/geo-replication/secret.pem
+    log_in() { ssh -i $key -o StrictHostKeyChecking=no localhost gsyncd secondary "$V" "localhost::$1" --help; } # VOLUME
+    volumes "$H/a"
+    gluster system:: execute gsec_create || fail "cannot create the keys"
+    echo "command=\"$(echo /usr/lib/*/glusterfs/gsyncd)\" $(cat $key.pub)" >>/root/.ssh/authorized_keys
+    prints usage: log_in "$V-copy"
+    must geo-replication failover "$V-copy" --yes
+    refused "failover has made it the primary" log_in "$V-copy"
+    prints usage: log_in "$V"
+    curl -sf -X POST --unix-socket /run/gd2/rest.sock "http://localhost/v1/volumes/$V-copy/demote" || fail "cannot demote"
+    prints usage: log_in "$V-copy"
+    sed -i "\|$(cut -d' ' -f2 $key.pub)|d" /root/.ssh/authorized_keys
+}
+
 test_small_secondary() {
     disk ext4 40M "$B/copy"
     volumes "$H/a"

@@ -49,10 +49,4 @@ wait_for 5 failback same || fail "the first site lacks changes: $(head "$E2E_DIS
 on 3 touch /run/mnt/late && fail "the copy takes changes"
 on 1 sh -c 'echo again >/run/mnt/again'
 copied "after the failback"
-# rsync 3.5 sets attributes through open(2), which GlusterFS refuses for a directory below .gfid (gfid-access.c, ga_opendir).
-attribute=$(on 3 getfattr --only-values -n user.b /run/mnt/d1/new 2>/dev/null)
-if dpkg --compare-versions "$(rsync --version | awk 'NR == 1 { print $3 }')" lt 3.5; then
-    [ "$attribute" = 1 ] || fail "an attribute of a directory was not copied"
-else
-    [ -z "$attribute" ] || fail "attributes of directories are copied now: update this check and Limits in geo-replication.md"
-fi
+[ "$(on 3 getfattr --only-values -n user.b /run/mnt/d1/new)" = 1 ] || fail "an attribute of a directory was not copied"

@@ -5,7 +5,7 @@ package import GlusterModel
 package struct AcceptedKeys: Sendable, Codable {
     package enum Change: Sendable, Codable {
         case add(key: String)
-        /// Comments out the keys and terminates the sessions that use them.
+        /// Comments out the keys, denies the volume to all other keys, and ends its sessions.
         case suspend
         case resume
     }

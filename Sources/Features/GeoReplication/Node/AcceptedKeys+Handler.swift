@@ -7,21 +7,32 @@ import GlusterModel
 extension AcceptedKeys {
     static let handler = NodeHandler(GeoCalls.keys) { keys, node throws(GD2Error) in
         let mark = "gd2-copy-\(keys.volume)"
+        // login.py reads this line.
+        let denial = "#gd2-promoted \(keys.volume) "
+        let gsyncd = Gsyncd(directories: node.directories)
+        let command = "command=\"\(gsyncd.forcedCommand)\""
+        // Sends all gsyncd keys through login.py, including those from older versions and from
+        // `gsec_create`.
+        let updating =
+            "/ gd2-copy-/s|command=\"[^\"]*\"|\(command)|; "
+            + "s|command=\"[^\" ]*/gsyncd\"|\(command)|"
         switch keys.change {
         case .add(let key):
             try await prepare(for: keys.user, on: node)
-            let command = "command=\"\(Gsyncd(directories: node.directories).forcedCommand)\""
-            // sshd uses the first line that has the key, which an older version may have written.
-            try await run(
-                editing, ["/ gd2-copy-/s|command=\"[^\"]*\"|\(command)|"], as: keys.user, node)
+            try await run(editing, [updating], as: keys.user, node)
             let line = "\(command),restrict \(key) \(mark)"
             try await run(adding, [line], as: keys.user, node)
         case .suspend:
             try await run(editing, ["s/^command=.* \(mark)$/#&/"], as: keys.user, node)
             let name = try await node.knownVolume(keys.volume).name
+            // Sessions to other volumes share the remaining keys, so those keys must stay valid.
+            try await node.output(of: "/usr/bin/env", gsyncd.installCommand)
+            try await run(editing, [updating], as: keys.user, node)
+            try await run(adding, ["\(denial)\(name)"], as: keys.user, node)
             _ = try await node.runOutside(
                 "/usr/bin/pkill", ["-f", "gsyncd[.]py secondary .*::\(name) "])
-        case .resume: try await run(editing, ["/ \(mark)$/s/^#//"], as: keys.user, node)
+        case .resume:
+            try await run(editing, ["/^\(denial)/d; / \(mark)$/s/^#//"], as: keys.user, node)
         }
         return true
     }

@@ -17,11 +17,14 @@ package struct Gsyncd {
     package var forcedCommand: String { "exec /usr/bin/python3 -I \(scripts)/login.py \(program)" }
 
     /// A command line that installs the workarounds and then runs gsyncd.
-    package var command: [String] {
+    package var command: [String] { installCommand + [program] }
+
+    /// A command line that only installs the workarounds.
+    package var installCommand: [String] {
         [
             "/bin/sh", "-c", Self.installation, scripts,
             String(decoding: PackageResources.sitecustomize_py, as: UTF8.self),
-            String(decoding: PackageResources.login_py, as: UTF8.self), program,
+            String(decoding: PackageResources.login_py, as: UTF8.self),
         ]
     }
 
