@@ -3,7 +3,6 @@
 . Tests/e2e/node.sh
 . Tests/e2e/cases
 . Tests/e2e/backup-tools
-python3 -B Tests/e2e/backup-worker.py || fail "the worker's unit tests"
 node_start
 V=gv0 B=/run/bricks/disk M=/run/mnt/gv0 R=$E2E_DISK/repository
 disk btrfs 1G $B

@@ -1,4 +1,4 @@
-"""Unit tests of the backup worker's logic. backups.sh runs them."""
+"""Unit tests of the backup worker's logic."""
 import calendar
 import errno
 import os
@@ -145,6 +145,3 @@ class Staging(unittest.TestCase):
                 with mock.patch("os.rmdir", wraps=os.rmdir, side_effect=[full] * failures + [mock.DEFAULT]):
                     self.assertIs(restore.remove_tree(root + "/staging"), expected)
                 self.assertEqual(os.listdir(root), ["staging"] if expected else [])
-
-
-unittest.main()
