@@ -43,6 +43,8 @@ case_clone() {
     must snapshot clone part half
     must volume start part
     must volume grow part 100M
+    must volume replace-brick part "$(second_brick part | jq -r '.host + ":" + .path')" --yes
+    must volume grow part 100M
 }
 
 case_copies() {

@@ -61,7 +61,8 @@ struct BrickReplacement: Sendable {
             )
         }
         let refusal = "cannot replace brick \(old.path) of volume \(volume.name)"
-        let isChosen = old.space != nil && request.newPath == nil && request.sourceOnly != true
+        let isOnDevice = volume.modelSpace(for: old) != nil
+        let isChosen = isOnDevice && request.newPath == nil && request.sourceOnly != true
         let spaces =
             isChosen ? try await changes.spaces.plan(.replace(old, volume, request)) : nil
         let planned = request.sourceOnly == true ? volume.topology : spaces?.topology

@@ -33,8 +33,11 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(help: ArgumentHelp("The brick to replace.", valueName: "old HOST:/PATH"))
     var old: String
-    @Argument(help: ArgumentHelp("The new brick.", valueName: "new HOST:/PATH"))
-    var new: String
+    @Argument(
+        help: ArgumentHelp(
+            "The new brick. For a volume by size, omit it to create the brick on a device.",
+            valueName: "new HOST:/PATH"))
+    var new: String?
     @Argument(
         help: ArgumentHelp(
             "The keywords \"force\" and \"commit force\" are equivalent to --force.",
@@ -44,10 +47,14 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
     func run() async throws {
         try await running {
             try checkVolumeName(name)
-            let replacement = try BrickReplacement(
-                old: old, new: new, arguments: arguments, force: forced.force)
-            let (old, new) = (replacement.old, replacement.new)
-            var body = replacement.body(flags: flags.names)
+            let replacement = try self.new.map {
+                try BrickReplacement(
+                    old: self.old, new: $0, arguments: arguments, force: forced.force)
+            }
+            let (old, new) = (try BrickSpec(validating: self.old), replacement?.new)
+            let onDevice = ReplaceBrickReq(
+                oldPeer: old.host, oldPath: "\(old.path)", newPeer: nil, newPath: nil)
+            var body = replacement?.body(flags: flags.names) ?? onDevice
             body.fence = fences.field
             body.discardData = discard.field
             let request = try API.replaceBrick(name, body: body)
@@ -59,16 +66,20 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
             let volume = try await done.volume(common.client)
             try common.report(
                 volume,
-                "updated: replaced brick \(old.host):\(old.path) with \(new.host):\(new.path); "
+                "updated: replaced brick \(old.host):\(old.path) with \(Self.place(new)); "
                     + "the new brick is healing")
         }
     }
 
+    private static func place(_ new: BrickSpec?) -> String {
+        new.map { "\($0.host):\($0.path)" } ?? "a brick on a device"
+    }
+
     static func prompt(
-        _ name: String, _ old: BrickSpec, _ new: BrickSpec, _ fence: [String]
+        _ name: String, _ old: BrickSpec, _ new: BrickSpec?, _ fence: [String]
     ) -> String {
         let prompt =
-            "Replace \(old.host):\(old.path) with \(new.host):\(new.path) in volume \(name)?"
+            "Replace \(old.host):\(old.path) with \(place(new)) in volume \(name)?"
         guard !fence.isEmpty else { return prompt }
         let names = fence.joined(separator: ", ")
         let (they, have) = fence.count == 1 ? ("it", "has") : ("they", "have")
