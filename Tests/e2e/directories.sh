@@ -126,9 +126,28 @@ test_grown_earlier() {
 }
 
 test_sharded() {
-    create "$H"/{a,b}; must volume set "$V" features.shard on; start
-    exits 3 "is sharded" cli volume remove-brick "$V" "$H/b" start --dry-run
+    create disperse 3 redundancy 1 "$H"/a{1,2,3}; must volume set "$V" features.shard on features.shard-block-size 4MB; start
+    head -c 9M /dev/urandom >"$B/file" && dd if="$B/file" of="$M/file" bs=1M conv=fsync && umount "$M" || fail "cannot write"
+    must volume add-brick "$V" "$H"/b{1,2,3} force
+    exits 3 "is sharded" cli volume remove-brick "$V" "$H"/a{1,2,3} start --dry-run
     prints "warning: .* is sharded" cli volume rebalance "$V" start
+    eventually 60 has_state rebalance completed; visited "$B/b1/.shard"
+    remove "$H"/a{1,2,3}; remount
+    cmp "$B/file" "$M/file" || fail "the file differs"
+}
+
+test_split_brain() {
+    create replica 2 "$H"/{a,b}{1,2}; must volume set "$V" cluster.self-heal-daemon off; start
+    write good; mkdir "$M/split" && umount "$M" || fail "cannot create a directory"
+    # The walk reads a directory's ACLs only if its parent has a default ACL.
+    setfacl -m d:u:5:r "$B"/{a,b}{1,2} || fail setfacl
+    local pair
+    for pair in a1:1 a2:0 b1:3 b2:2; do
+        setfattr -n "trusted.afr.$V-client-${pair#*:}" -v 0x000000000000000100000000 "$B/${pair%:*}/split" || fail setfattr
+    done
+    must volume rebalance "$V" start
+    eventually 60 has_state rebalance failed
+    prints '"/split"' cli volume rebalance "$V" status
 }
 
 run_cases

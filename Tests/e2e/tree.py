@@ -38,7 +38,8 @@ def create(root, count):
         if number % 5 == 0:
             os.setxattr(path, ACCESS, acl(3000 + number))
             os.setxattr(path, "user.number", b"%d" % number)
-        if number % 8 == 5:
+            os.setxattr(path, "security.NTACL", b"%d" % number)
+        if number % 8 == 5 or number == 0:
             os.setxattr(path, DEFAULT, acl(4000 + number))
 
 
@@ -54,7 +55,7 @@ def show(root, kind=None):
         status = os.lstat(root + path)
         if kind and not stat.S_ISDIR(status.st_mode):
             continue
-        names = sorted(name for name in os.listxattr(root + path) if name.startswith(("user.", "system.posix")))
+        names = sorted(name for name in os.listxattr(root + path) if name.startswith(("user.", "system.posix", "security.NT")))
         content = open(root + path).read() if stat.S_ISREG(status.st_mode) else ""
         print(ascii(path), status.st_uid, status.st_gid, oct(status.st_mode), content,
               *(f"{name}={os.getxattr(root + path, name).hex()}" for name in names))

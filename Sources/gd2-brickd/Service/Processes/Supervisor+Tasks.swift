@@ -24,11 +24,17 @@ extension Supervisor {
         return finishedTasks.answer(to: task, Self.walk, of: volume)?["key"] != process.key
     }
 
-    func finishWalk(of volume: Volume) throws {
+    func hasRebalanceProcess(_ volume: VolumeID) -> Bool {
+        slots[.daemon(kind: RebalanceDaemon.kind, volume)]?.machine.isDown == false
+    }
+
+    func finishWalk(of volume: Volume, unreadable: String?) throws {
         guard let task = RebalanceDaemon().task(of: volume) else { return }
         defer { update(cluster, changed: [volume.id]) }
+        var result = ["key": ProcessPlan.key(RebalanceDaemon(), volume)]
+        result[DirectoryWalks.unreadableKey] = unreadable
         try finishedTasks.add(
-            ["key": ProcessPlan.key(RebalanceDaemon(), volume)], to: task, Self.walk, of: volume.id,
+            result, to: task, Self.walk, of: volume.id,
             among: cluster.volumes.keys)
     }
 
@@ -45,6 +51,9 @@ extension Supervisor {
         guard let slot = slots[.daemon(kind: kind, volume)], let task = slot.desired.task else {
             return
         }
+        var answer = answer
+        answer[DirectoryWalks.unreadableKey] =
+            finishedTasks.answer(to: task, Self.walk, of: volume)?[DirectoryWalks.unreadableKey]
         try finishedTasks.add(answer, to: task, kind, of: volume, among: cluster.volumes.keys)
         update(cluster, changed: [volume])
     }

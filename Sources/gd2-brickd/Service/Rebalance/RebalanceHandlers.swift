@@ -116,12 +116,7 @@ enum RebalanceHandlers {
 
     private static func report(of volume: Volume, _ node: any NodeTools) async -> RebalanceReport {
         if let answer = await node.finishedTask(RebalanceDaemon.kind, of: volume) {
-            let last = RebalanceReport(answer)
-            guard last.state == .completed, RebalanceDaemon().task(of: volume) != nil,
-                var report = DirectoryWalks.report(of: volume, hasEnded: true, node)
-            else { return last }
-            report.numbers = last.numbers
-            return report
+            return finalReport(answer, of: volume, node)
         }
         guard RebalanceDaemon().task(of: volume) != nil else {
             return RebalanceReport(state: .stopped)
@@ -134,6 +129,24 @@ enum RebalanceHandlers {
         let log =
             "\(node.directories.logs)/\(RebalanceDaemon().logName)-\(volume.head.volfileName).log"
         return EarlierRuns(of: volume).report(with: current, log: log)
+    }
+
+    /// The process reports completion even if it could not read a directory.
+    private static func finalReport(
+        _ answer: [String: String], of volume: Volume, _ node: any NodeTools
+    ) -> RebalanceReport {
+        var report = RebalanceReport(answer)
+        guard report.state == .completed else { return report }
+        let isStopped = RebalanceDaemon().task(of: volume) == nil
+        if !isStopped, let work = DirectoryWalks.report(of: volume, hasEnded: true, node) {
+            (report.state, report.message) = (work.state, work.message)
+        } else if let path = answer[DirectoryWalks.unreadableKey] {
+            report.state = isStopped ? .stopped : .failed
+            report.message =
+                "cannot read directory \(path.debugDescription) (I/O error); check it for "
+                + "split-brain, then start the migration again"
+        }
+        return report
     }
 
     /// Waits briefly for the process to finish the file that it is migrating.

@@ -64,7 +64,7 @@ extension Outage {
                 "--xlator-option=\(name)-client-\(index).\($0)"
             }
         }
-        // `GF_CLIENT_PID_NO_ROOT_SQUASH`.
+        // `GF_CLIENT_PID_NO_ROOT_SQUASH`. A negative PID is also exempt from `features.read-only`.
         return ClientMount(
             volfileID: "\(name)", clientPID: -4, logName: "layout-mount-\(name)", options: options)
     }

@@ -153,6 +153,7 @@ enum RebalanceRoutes {
 
     static func prepareMigration(of volume: Volume, _ core: any VolumeCore) async throws(GD2Error) {
         try await RootTime.repair(in: volume, core)
+        await MDSMarks.shared.begin(volume, core)
         await TopDirectories.spread(in: volume, during: Outage(of: volume, core), core)
         await AddedSets.addLayouts(to: volume, core)
     }
@@ -239,8 +240,8 @@ enum RebalanceRoutes {
                 PendingChange(
                     .start, "volume/\(volume.name)",
                     command == .fixLayout
-                        ? "the directory layout of volume \(volume.name) would be updated so that new "
-                            + "files use all bricks; existing files would not be moved"
+                        ? "the directory layout of volume \(volume.name) would be updated so that "
+                            + "new files use all bricks; existing files would not be moved"
                         : "the files of volume \(volume.name) would be rebalanced across all bricks"
                 )
             ],

@@ -108,6 +108,9 @@ extension SurveyedVolume {
         var task = VolumeTask(id: "1", command: "start", startedMs: 0, for: volume.volume.topology)
         volume.volume.head.tasks = [RebalanceDaemon.kind: task]
         #expect(volume.summary == "healthy 1")
+        volume.hasFailedRebalance = true
+        #expect(volume.summary == "healthy 1 SETS_UNEVEN")
+        volume.hasFailedRebalance = false
         task.indexEnd = 3
         volume.volume.head.tasks = [RebalanceDaemon.kind: task]
         #expect(volume.summary == "healthy 1 SETS_UNEVEN")
@@ -171,6 +174,9 @@ extension SurveyedVolume {
         let info = volume.info(codes: [], now: 5)
         #expect(info.size == SizeInfo(capacity: 100 << 30, used: 10 << 30, free: 90 << 30))
         #expect(info.fullAt == 864_005)
+        volume.bricks[0].vitals?.space = nil
+        volume.bricks[0].vitals?.fileSystem = 0
+        #expect(volume.info(codes: [], now: 5).size == info.size)
         for index in 0..<3 { volume.bricks[index].vitals = nil }
         #expect(volume.info(codes: [], now: 0).size == nil)
     }

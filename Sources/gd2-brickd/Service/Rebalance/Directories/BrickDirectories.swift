@@ -14,6 +14,7 @@ struct BrickDirectories {
         let names: [PinnedFile.Name]
         let file: PinnedFile
 
+        var holdsShards: Bool { names.first == Array(".shard".utf8) }
         var path: String { names.map { "/" + String(decoding: $0, as: UTF8.self) }.joined() }
     }
 
@@ -77,8 +78,7 @@ struct BrickDirectories {
         // A link can be stale, and a user's symbolic link can imitate one.
         guard let top = names.first,
             !BrickPath.isGlusterMetadata(String(decoding: top, as: UTF8.self)),
-            let file = try root.directory(at: names), let gfid = try file.attribute("trusted.gfid"),
-            gfid.map({ Self.hex(Int($0)) }).joined() == id.filter({ $0 != "-" })
+            let file = try root.directory(at: names), try file.gfid() == id
         else { return nil }
         return Directory(id: id, names: names, file: file)
     }
@@ -111,9 +111,16 @@ struct BrickDirectories {
     private static func hex(_ byte: Int) -> String { hexBytes[byte] }
 }
 
-/// DHT's attributes of a directory.
+/// GlusterFS's attributes.
 extension PinnedFile {
     private static let mdsAttribute = "trusted.glusterfs.dht.mds"
+
+    func gfid() throws(FileError) -> String? {
+        guard let bytes = try attribute("trusted.gfid"), bytes.count == 16 else { return nil }
+        let number = { (half: ArraySlice<UInt8>) in half.reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
+        }
+        return "\(VolumeID(high: number(bytes.prefix(8)), low: number(bytes.suffix(8))))"
+    }
 
     func isMDS() throws(FileError) -> Bool { try attribute(Self.mdsAttribute) != nil }
 

@@ -65,7 +65,7 @@ struct DirectoryScan: Sendable {
         let status = try directory.file.status()
         // Clients access shards as root, and cannot change their directory.
         return status.st_mode & 0o7777 == 0 && status.st_uid == 0 && status.st_gid == 0
-            && directory.names.first != Array(".shard".utf8)
+            && !directory.holdsShards
     }
 
     private static func run(on node: any NodeTools) async throws {

@@ -13,6 +13,8 @@ struct DirectoryWalk: Sendable, Codable {
         var brick = 0
         var bucket = 0
         var directories = 0
+        /// A directory that gave an I/O error.
+        var unreadable: String?
         var isFinished = false
     }
 
@@ -25,7 +27,7 @@ struct DirectoryWalk: Sendable, Codable {
     /// By index.
     var bricks: [Int: BrickPath]
     var start: Position
-    /// If false, only the directories whose ACLs need correcting are looked up.
+    /// If false, only the directories whose attributes need correcting are looked up.
     var visitsAll: Bool
     /// Set if files are about to migrate.
     var plainFiles: PlainFiles?
@@ -57,12 +59,16 @@ struct DirectoryWalk: Sendable, Codable {
             let brick = try BrickDirectories(path)
             if index != position.brick { (position.brick, position.bucket) = (index, 0) }
             if position.bucket == 0 {
-                try plainFiles?.record(in: brick.root, at: [], of: path, mounted: mount)
+                try plainFiles?.record(in: brick.root, of: path, mounted: mount)
             }
             position.bucket = try brick.visitBuckets(from: position.bucket) { bucket in
                 MountedVolume.noteProgress()
                 try brick.forEach(in: bucket) { directory in
-                    try visit(directory, of: brick, at: path, on: mount)
+                    do { try visit(directory, of: brick, at: path, on: mount) } catch {
+                        // One split-brain must not keep all other files from migrating.
+                        guard (error as? FileError)?.code == EIO else { throw error }
+                        position.unreadable = String(directory.path.prefix(1_024))
+                    }
                     position.directories += 1
                 }
                 return .now < deadline
@@ -77,22 +83,46 @@ struct DirectoryWalk: Sendable, Codable {
         _ directory: BrickDirectories.Directory, of brick: BrickDirectories, at path: BrickPath,
         on mount: PinnedFile
     ) throws {
-        let losesACLs = try directory.file.isMDS() && Self.losesACLs(directory, below: brick.root)
-        guard visitsAll || losesACLs, let mounted = try mount.directory(at: directory.names)
+        let isMDS = try directory.file.isMDS()
+        let losesACLs = try isMDS && Self.losesACLs(directory, below: brick.root)
+        let others = isMDS ? try directory.file.attributeNames().filter(Self.isForeign) : []
+        guard visitsAll || losesACLs || !others.isEmpty,
+            let mounted = try mount.directory(at: directory.names)
         else { return }
         // The local replica may be stale. DHT reads these attributes from the MDS and writes them
         // to all sets (dht-common.c, `dht_getxattr`).
         for name in losesACLs ? [PosixACL.defaults, PosixACL.access] : [] {
             try mounted.set(name, to: mounted.attribute(name))
         }
-        try plainFiles?.record(in: directory.file, at: directory.names, of: path, mounted: mounted)
+        try spread(others, of: mounted)
+        try plainFiles?.record(in: directory.file, of: path, mounted: mounted)
     }
 
     /// DHT never copies the root's attributes to an added set, but reads them from all sets.
     private func copyAttributes(ofRoot root: PinnedFile) throws {
-        let users = try root.attributeNames().filter { $0.hasPrefix("user.") }
-        for name in [PosixACL.access, PosixACL.defaults] + users {
+        let names = try root.attributeNames()
+        for name in [PosixACL.access, PosixACL.defaults] + names.filter({ $0.hasPrefix("user.") }) {
             if let value = try root.attribute(name) { try root.set(name, to: value) }
         }
+        try spread(names.filter(Self.isForeign), of: root)
+    }
+
+    /// Adds attributes to the sets that do not have them.
+    private func spread(_ names: [String], of directory: PinnedFile) throws {
+        for name in names {
+            guard let value = try directory.attribute(name) else { continue }
+            try directory.set(name, to: value, mode: .create)
+        }
+    }
+
+    /// Whether an attribute belongs to an application, such as Samba's `security.NTACL`, but is not
+    /// among those that DHT copies (common-utils.c, `xattrs_to_heal`).
+    private static func isForeign(_ name: String) -> Bool {
+        if name.hasPrefix("security.") { return name != "security.selinux" }
+        let own = [
+            "gluster", "gfid", "pgfid", "afr.", "ec.", "gfs.", "bit-rot.", "distribute.", "tier",
+            "io-stats", "add-brick", "replace-brick", "gd2.", "SGI_",
+        ]
+        return name.hasPrefix("trusted.") && !own.contains { name.hasPrefix("trusted.\($0)") }
     }
 }

@@ -22,6 +22,8 @@ final class DirectoryWalks: Sendable {
         var failure = ""
     }
 
+    /// In a task's result, the path of a directory that the walk could not read.
+    static let unreadableKey = "unreadable-directory"
     private static let progress = Mutex<[VolumeID: Progress]>([:])
 
     private let node: LocalNode
@@ -119,6 +121,8 @@ final class DirectoryWalks: Sendable {
     }
 
     private func isMigrating(_ volume: Volume) async -> Bool {
+        // A stopped process still finishes the files that it is moving.
+        if await node.supervisor.hasRebalanceProcess(volume.id) { return true }
         guard volume.topology.subvolumes.count > 1,
             RebalanceDaemon().task(of: volume)?.peers(of: volume.topology).contains(node.peer)
                 == true
@@ -137,7 +141,7 @@ final class DirectoryWalks: Sendable {
         defer { recorded.withLock { _ = $0.insert(volume.id) } }
         do {
             let position = try await advance(work, on: volume, from: start)
-            if position.isFinished { try await finish(work, on: volume) }
+            if position.isFinished { try await finish(work, on: volume, position.unreadable) }
             Self.progress.withLock {
                 $0[volume.id] =
                     position.isFinished ? nil : Progress(work: work, key: key, position: position)
@@ -162,6 +166,7 @@ final class DirectoryWalks: Sendable {
         let mounted = MountedVolume(volume)
         let files = PlainFiles(volume: mounted, list: Self.file(.files, volume.id, node))
         guard work != .files else {
+            mount.options.append("--aux-gfid-mount")
             return .init(isFinished: try await node.run(PlainFiles.call, files, on: mount))
         }
         let movesFiles =
@@ -185,10 +190,12 @@ final class DirectoryWalks: Sendable {
         return bricks
     }
 
-    private func finish(_ work: Work, on volume: Volume) async throws {
+    private func finish(_ work: Work, on volume: Volume, _ unreadable: String?) async throws {
         guard await node.volume(volume.id).map(Self.key) == Self.key(volume) else { return }
         unlink(Self.file(work == .files ? .files : .acls, volume.id, node))
-        if work == .walk { try await node.supervisor.finishWalk(of: volume) }
+        if work == .walk {
+            try await node.supervisor.finishWalk(of: volume, unreadable: unreadable)
+        }
     }
 
     /// Returns false if the task is cancelled.

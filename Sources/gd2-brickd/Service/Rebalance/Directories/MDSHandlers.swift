@@ -35,7 +35,9 @@ enum MDSHandlers {
             let brick = try BrickDirectories(marking.brick)
             for id in marking.ids {
                 // With several sets, DHT rejects these attributes, but a lookup sets the mark.
+                // With one set, `NewDirectories` marks `.shard`.
                 guard let local = try brick.directory(id),
+                    marking.volume.sets > 1 || !local.holdsShards,
                     let directory = try root.directory(at: local.names), marking.volume.sets == 1
                 else { continue }
                 do {

@@ -19,9 +19,10 @@ struct MountedVolume: Sendable, Codable {
 
     static func mount(of volume: Volume, during outage: Outage? = nil) -> ClientMount {
         var mount = (outage ?? Outage(volume: volume.id, bricks: [])).mount(of: volume)
-        // `GF_CLIENT_PID_GSYNCD` is exempt from root squashing and `features.read-only`, and may
-        // enter `.shard` (server-helpers.c, read-only-common.c, shard.h).
-        mount.clientPID = -1
+        // This graph has no shard xlator, which denies access to `.shard`.
+        if volume.topology.subvolumes.count > 1 {
+            mount.volfileID = "\(RebalanceDaemon.kind)/\(mount.volfileID)"
+        }
         // Each directory is looked up once, on all sets, and its attributes are never cached.
         mount.options += [
             "--acl", "--entry-timeout=86400", "--attribute-timeout=0", "--lru-limit=0",

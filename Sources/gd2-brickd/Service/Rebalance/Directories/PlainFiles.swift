@@ -15,10 +15,8 @@ struct PlainFiles: Sendable, Codable {
     /// One line of the list.
     private struct Entry: Codable {
         var brick: BrickPath
-        var directory: [Data]
-        var name: Data
-        /// As a client sees it, so it is the same after the migration.
-        var inode: UInt64
+        /// The GFID, which survives a rename.
+        var id: String
         var inherited: Data
     }
 
@@ -32,23 +30,18 @@ struct PlainFiles: Sendable, Codable {
     var list: String
 
     /// Adds the files of one directory, which is `local` on the brick.
-    func record(
-        in local: PinnedFile, at names: [PinnedFile.Name], of brick: BrickPath, mounted: PinnedFile
-    ) throws {
+    func record(in local: PinnedFile, of brick: BrickPath, mounted: PinnedFile) throws {
         guard let defaults = try local.attribute(PosixACL.defaults),
             PosixACL.inherited(from: defaults, mode: 0) != nil
         else { return }
         var lines: [UInt8] = []
         try local.forEachEntry { entry in
             MountedVolume.noteProgress()
-            // A file that the mount cannot read, for example in split-brain, does not migrate.
-            guard try Self.plainFile(entry.name, in: local) != nil,
-                let status = try? Self.plainFile(entry.name, in: mounted),
-                let acl = PosixACL.inherited(from: defaults, mode: status.st_mode)
+            guard let id = try Self.plainFile(entry.name, in: local)?.file.gfid(),
+                let mode = try Self.plainFile(entry.name, in: mounted)?.mode,
+                let acl = PosixACL.inherited(from: defaults, mode: mode)
             else { return }
-            let line = Entry(
-                brick: brick, directory: names.map { Data($0) }, name: Data(entry.name),
-                inode: UInt64(status.st_ino), inherited: Data(acl))
+            let line = Entry(brick: brick, id: id, inherited: Data(acl))
             // The newline comes first, so that it ends a line that a crash has cut short.
             lines.append(UInt8(ascii: "\n"))
             lines += try JSONEncoder().encode(line)
@@ -73,34 +66,43 @@ struct PlainFiles: Sendable, Codable {
             free(line)
             fclose(stream)
         }
+        var failure: (any Error)?
         while case let count = getline(&line, &capacity, stream), count > 0, let line {
             MountedVolume.noteProgress()
             let json = Data(bytes: line, count: count)
             guard let entry = try? JSONDecoder().decode(Entry.self, from: json) else { continue }
-            do { try restore(entry, on: mount) } catch let error as FileError where error.isGone {}
+            do { try restore(entry, on: mount) } catch let error as FileError where error.isGone {
+            } catch { failure = error }
         }
+        if let failure { throw failure }
         guard ferror(stream) == 0 else { throw FileError(list, "read", errno) }
     }
 
-    /// Leaves a file alone if it has not moved, or if a user has replaced it or changed its ACL.
+    /// Leaves a file alone if it has not moved, or if a user has changed its ACL or mode.
     private func restore(_ entry: Entry, on mount: PinnedFile) throws {
-        func open(below root: PinnedFile) throws -> PinnedFile? {
-            try root.directory(at: entry.directory.map { Array($0) })?
-                .child(Array(entry.name), isDirectory: false)
-        }
-        let local = try? open(below: PinnedFile(root: "\(entry.brick)"))?.status()
-        guard local.map(Self.isDataFile) != true, let file = try open(below: mount),
-            try UInt64(file.status().st_ino) == entry.inode,
+        let id = entry.id
+        let handle = "\(entry.brick)/.glusterfs/\(id.prefix(2))/\(id.dropFirst(2).prefix(2))/\(id)"
+        var local = stat()
+        guard lstat(handle, &local) != 0 || !Self.isDataFile(local),
+            let file = try mount.child(Array(".gfid/\(id)".utf8), isDirectory: false),
             try file.attribute(PosixACL.access) == Array(entry.inherited)
         else { return }
         try file.set(PosixACL.access, to: nil)
     }
 
-    private static func plainFile(_ name: PinnedFile.Name, in directory: PinnedFile) throws -> stat?
+    private static func plainFile(_ name: PinnedFile.Name, in directory: PinnedFile) throws
+        -> (file: PinnedFile, mode: UInt32)?
     {
-        guard let file = try directory.child(name, isDirectory: false) else { return nil }
-        let status = try file.status()
-        return try isDataFile(status) && file.attribute(PosixACL.access) == nil ? status : nil
+        do throws(FileError) {
+            guard let file = try directory.child(name, isDirectory: false) else { return nil }
+            let status = try file.status()
+            guard isDataFile(status), try file.attribute(PosixACL.access) == nil else { return nil }
+            return (file, status.st_mode)
+        } catch {
+            // A file in split-brain gives EIO, and does not migrate.
+            guard error.isGone || error.code == EIO else { throw error }
+            return nil
+        }
     }
 
     /// DHT's link to another set has only the sticky bit.

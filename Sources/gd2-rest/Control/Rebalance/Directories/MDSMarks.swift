@@ -59,7 +59,12 @@ final class MDSMarks: Sendable {
         }
     }
 
-    func schedule(_ id: VolumeID) { pending.withLock { _ = $0.insert(id) } }
+    /// Marks a small volume at once, and leaves the rest or a failure to the background task.
+    func begin(_ volume: Volume, _ core: any VolumeCore) async {
+        do { try await prepare(volume, core, for: Self.turn / 4) } catch { schedule(volume.id) }
+    }
+
+    private func schedule(_ id: VolumeID) { pending.withLock { _ = $0.insert(id) } }
 
     /// Returns once the nodes are marking the directories that clients of a single set create.
     static func markNew(
