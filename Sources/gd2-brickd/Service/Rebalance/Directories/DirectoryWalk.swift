@@ -98,7 +98,7 @@ struct DirectoryWalk: Sendable, Codable {
         try plainFiles?.record(in: directory.file, of: path, mounted: mounted)
     }
 
-    /// DHT never copies the root's attributes to an added set, but reads them from all sets.
+    /// DHT never copies the root's attributes to an added set. The root's MDS is the first set.
     private func copyAttributes(ofRoot root: PinnedFile) throws {
         let names = try root.attributeNames()
         for name in [PosixACL.access, PosixACL.defaults] + names.filter({ $0.hasPrefix("user.") }) {
