@@ -150,7 +150,7 @@ on h1 glustercli cluster snapshot list -o json | jq -e 'length >= 1 and all(.[];
 name=$(on h1 glustercli cluster snapshot list -o name | head -n 1)
 on h1 glustercli volume set gv0 performance.cache-size 36MB || fail "a change after the snapshot"
 on h1 glustercli cluster snapshot restore "$name" --yes 2>"$LABDIR/said" && fail "a snapshot is restored over a quorum"
-grep -q 'systemctl stop gd2-etcd on each voter' "$LABDIR/said" || fail "it is not said how to restore: $(cat "$LABDIR/said")"
+grep -q 'systemctl stop gd2-etcd on each etcd voter' "$LABDIR/said" || fail "it is not said how to restore: $(cat "$LABDIR/said")"
 for i in 1 2 3; do on h$i systemctl stop gd2-etcd; done
 back() { on h1 glustercli cluster snapshot restore "$name" --yes; }
 wait_for 40 back || fail "the snapshot is not restored"

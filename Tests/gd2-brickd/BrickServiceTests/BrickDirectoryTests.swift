@@ -305,6 +305,15 @@ struct BrickDirectoryTests {
         }
     }
 
+    @Test func unmarkLeavesTheBrickOfAnotherVolumeAlone() throws {
+        try withFolder { dir in
+            let directory = try directory(dir)
+            try directory.mark(Self.volume)
+            directory.unmark(VolumeID(high: 99, low: 99))
+            #expect(FileManager.default.fileExists(atPath: dir + "/.glusterfs"))
+        }
+    }
+
     @Test func unmarkKeepsTheMetadataOfANonEmptyBrickAndDoesNotFollowLinks() throws {
         try withFolder { dir in
             let (brick, outside) = (dir + "/b", dir + "/outside")

@@ -113,6 +113,17 @@ private struct Core: QuietCore {
         #expect(error?.message.contains(cause) == true, "\(error?.message ?? "")")
     }
 
+    @Test func aRemainingFileBlocksTheCommit() async throws {
+        var (core, left) = (try Core(hasTask: true, leaving: [1]), LeftFiles())
+        left.first = "/late"
+        (core.report, core.left) = (RebalanceReport(["status": "3"]), [left])
+        let error = await #expect(throws: GD2Error.self) {
+            try await ShrinkRoutes.requireEmpty(
+                [core.known.topology.bricks[1]], of: core.known, core)
+        }
+        #expect(error?.message.contains("/late") == true)
+    }
+
     @Test(arguments: ["VolumeShrinkStatus", "VolumeShrinkStop"], [0, 1])
     func onlyTheLeavingBrickCanBeNamed(name: String, leaving: Int) async throws {
         let route = try #require(ShrinkRoutes.all.first { $0.description.name == name })

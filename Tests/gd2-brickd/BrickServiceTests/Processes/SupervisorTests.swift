@@ -184,6 +184,8 @@ import Volgen
                     id: "a", command: "start", startedMs: 1, for: volume.topology)
             ]
             await supervisor.update(state([volume]))
+            #expect(await supervisor.heldMigrations == [volume.id])
+            try await supervisor.finishWalk(of: volume, unreadable: nil)
             try await expect("it starts") { host.running(unit).count == 1 }
             let first = try #require(host.running(unit).first)
             host.end(first.pid)
@@ -197,6 +199,8 @@ import Volgen
             #expect(await supervisor.finishedTask("rebalance", of: volume) == ["files": "3"])
             volume.head.tasks?["rebalance"]?.id = "b"
             await supervisor.update(state([volume]))
+            #expect(await supervisor.heldMigrations == [volume.id])
+            try await supervisor.finishWalk(of: volume, unreadable: nil)
             try await expect("the next one starts") { host.running(unit).count == 1 }
             #expect(host.launches.count == launches + 1)
             #expect(await supervisor.finishedTask("rebalance", of: volume) == nil)

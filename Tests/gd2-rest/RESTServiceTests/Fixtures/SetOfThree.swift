@@ -74,6 +74,9 @@ enum SetOfThree {
                 await rest.cluster.set(
                     reply: #"{"0":\#(json),"1":\#(json),"2":\#(json)}"#, to: query)
             }
+            await rest.cluster.set(
+                reply: #"{"0":{"end":65536,"isMarked":{}}}"#, to: "layout.survey-directories")
+            await rest.cluster.set(reply: "65536", to: "layout.mark-new")
             try await body(rest)
         }
     }

@@ -43,8 +43,9 @@ import Testing
             "gv0", "h3:/a", "h4:/a", "commit", "force", "--fence", "h3", "--fence", "h5", "--yes",
         ])
         #expect(command.fences.fence == ["h3", "h5"] && command.arguments == ["commit", "force"])
+        #expect(try await VolumeReplaceBrick.asyncParse(["gv0", "h3:/a"]).new == nil)
         await #expect(throws: (any Error).self) {
-            try await VolumeReplaceBrick.asyncParse(["gv0", "h3:/a"])
+            try await VolumeReplaceBrick.asyncParse(["gv0"])
         }
     }
 }
