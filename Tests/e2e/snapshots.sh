@@ -125,9 +125,9 @@ wait $writer || fail "the writer got an error: $(cat "$E2E_DISK/writer")"
 last=$(on 2 python3 "$E2E_DISK/check" /run/mnt) || fail "the writer's files do not agree"
 exits 2 "Add --yes" snapshot restore s3
 exits 6 "stop it first" snapshot restore s3 --yes
-exits 6 "has snapshot" cli_on 1 volume delete gv0 --yes
 for n in 3 1; do
     cli_on 1 volume stop gv0 --yes || fail stop
+    exits 6 "has snapshot" cli_on 1 volume delete gv0 --yes
     snapshot restore s$n --dry-run; [ $? = 3 ] || fail "restore --dry-run"
     snapshot restore s$n --yes || fail restore
     cli_on 1 volume start gv0 || fail start

@@ -48,8 +48,11 @@ bricks() { on "$1" pgrep -x glusterfsd | sort | tr '\n' ' '; }
 # An older release may not report what `settle` reads, or accept the key that `retry` passes. So changes are retried while they
 # fail as unavailable (exit status 7), and each failure is printed.
 [ -z "${RELEASED:-}" ] || settle() { :; }
+has_keys=$("$programs/glustercli" --help | grep -e --idempotency-key)
 change() { # HOST ARGS...
     local host=$1 status; shift
+    # Without a key, the retry of a change that has finished in the meantime fails.
+    [ -z "$has_keys" ] || set -- "$@" --idempotency-key "$(cat /proc/sys/kernel/random/uuid)"
     decided() { on "$host" glustercli "$@" >>"$LABDIR/change" 2>&1; status=$?; [ $status != 7 ]; }
     wait_for 20 decided "$@" # unchecked: the last status is returned
     cat "$LABDIR/change"; rm "$LABDIR/change"
