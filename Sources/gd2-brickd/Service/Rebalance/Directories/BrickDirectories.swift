@@ -32,7 +32,7 @@ struct BrickDirectories {
         }
     }
 
-    /// Runs `body` off the event loops, and gives up on a disk that hangs.
+    /// Runs `body` off the event loops, with a timeout for a disk that hangs.
     static func with<Value: Sendable>(
         _ brick: BrickPath, _ body: @escaping @Sendable (BrickDirectories) throws -> Value
     ) async throws(GD2Error) -> Value {

@@ -8,7 +8,7 @@ import HostSystem
 
 /// A list of the files that have no ACL although their directory has a default ACL.
 ///
-/// A migration creates each file anew, so the file inherits the default ACL. DHT overwrites that
+/// A migration creates a new file, which inherits the default ACL. DHT overwrites that
 /// only if the original has an ACL (dht-rebalance.c, `dht_migrate_file`). The list is written
 /// before the migration, and is used afterwards to remove the inherited ACLs.
 struct PlainFiles: Sendable, Codable {

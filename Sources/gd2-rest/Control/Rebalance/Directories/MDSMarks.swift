@@ -25,7 +25,7 @@ final class MDSMarks: Sendable {
 
     /// The passes that are unfinished, or whose request has not been repeated yet.
     private let passes = Mutex<[VolumeID: Pass]>([:])
-    /// The volumes that the background task has to finish.
+    /// The volumes that the background task must finish.
     private let pending = Mutex<Set<VolumeID>>([])
 
     var reconciler: ControlReconciler {
@@ -34,7 +34,7 @@ final class MDSMarks: Sendable {
         }
     }
 
-    /// Throws an error with ``preparationField`` if the request has to be repeated.
+    /// Throws an error with ``preparationField`` if the request must be repeated.
     func prepare(_ volume: Volume, _ core: any VolumeCore, for time: Duration = MDSMarks.turn)
         async throws(GD2Error)
     {
