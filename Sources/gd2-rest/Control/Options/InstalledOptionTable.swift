@@ -84,7 +84,7 @@ final class InstalledOptionTable: Service {
             use(table, stamp, from: "xlators")
             // Do not cache an incomplete table, because the next attempt may succeed.
             if table.failures.isEmpty { try cache.save(table, for: stamp) }
-            return true
+            return table.failures.isEmpty
         } catch is CancellationError {
             return false
         } catch {
