@@ -54,7 +54,7 @@ test_join_token_revoked_by_token() {
     local token; token=$(must peer token create -o json | jq -r .token)
     cli peer token revoke "$token" --dry-run -o json >"$B/plan"; equal "exit status of the dry run" 3 $?
     omits "$token" cli peer token revoke "$token"
-    equal tokens "" "$(cli peer token list -o name)"
+    no_output cli peer token list -o name || fail "the token is still listed"
     exits 5 "does not exist" cli peer token revoke "$token"
     is_hidden "$token" JoinTokenRevoke
 }
