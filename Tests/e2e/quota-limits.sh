@@ -46,6 +46,9 @@ test_first_brick_is_behind() {
     must volume reset-brick "$V" "$H/a" start
     limit d
     eventually 20 is_limited d
+    # A directory counts as deleted only if every brick confirms that.
+    rmdir "$M/d" || fail "cannot delete the directory"
+    prints '^/d ' quota list
 }
 
 test_removed_limit_after_restore() {

@@ -39,7 +39,7 @@ struct LimitList {
         return all.filter { !gone.contains($0.gfid) }.sorted { $0.path < $1.path }
     }
 
-    /// Returns the directories that neither a working quota daemon nor any reachable brick has.
+    /// Returns the directories that neither a working quota daemon nor any brick has.
     /// Their records stay, because restoring a snapshot can bring the directories back.
     private func deleted(among gfids: [String]) async throws(GD2Error) -> Set<String> {
         guard !gfids.isEmpty else { return [] }
@@ -49,7 +49,8 @@ struct LimitList {
         for query in queries(for: gfids) {
             let answers = await core.query(
                 LimitCalls.missing, query, on: QuotaRoutes.peers(of: volume))
-            let missing = answers.values.compactMap { try? $0.get() }
+            // An offline brick may have the only copy of a directory.
+            let missing = answers.values.map { (try? $0.get()) ?? [] }
             gone.formUnion(missing.reduce(missing.first ?? []) { $0.intersection($1) })
         }
         return gone

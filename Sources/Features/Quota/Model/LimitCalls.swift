@@ -53,7 +53,7 @@ package enum LimitCalls {
 
     /// Returns a directory's GFID, or "" if the directory does not exist.
     package static let find = NodeQuery<Place, String>("quota.find")
-    /// Returns the GFIDs that none of the node's online bricks has.
+    /// Returns the GFIDs that none of the node's bricks has. Fails if a brick is offline.
     package static let missing = NodeQuery<Directories, Set<String>>("quota.missing")
     /// Returns the GFIDs that failed, each with the reason.
     package static let apply = NodeAction<Spec, [String: String]>("quota.apply")

@@ -61,13 +61,13 @@ enum LimitHandlers {
         _ gfids: [String], in volume: Volume, _ node: any NodeTools
     ) async throws(GD2Error) -> Set<String> {
         let online = await node.onlineBricks(of: volume)
-        let bricks = volume.bricks(of: node.peer).filter { online.contains($0.index) }
-            .map { BrickDirectories($0.path) }
+        let own = volume.bricks(of: node.peer)
+        let bricks = own.filter { online.contains($0.index) }.map { BrickDirectories($0.path) }
         let missing = await blocking(within: diskWait) {
             gfids.filter { gfid in bricks.allSatisfy { $0.path(of: gfid) == nil } }
         }
-        guard let missing, !bricks.isEmpty else {
-            throw GD2Error(.unavailable, "no brick of volume \(volume.name) is responding")
+        guard let missing, !own.isEmpty, bricks.count == own.count else {
+            throw GD2Error(.unavailable, "a brick of volume \(volume.name) is not responding")
         }
         return Set(missing)
     }
