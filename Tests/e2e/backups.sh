@@ -14,6 +14,9 @@ mounted gv0
 files make $M
 must volume quota gv0 enable
 must volume quota gv0 limit-usage /home/ann 1GB
+mkdir $M/recreated
+must volume quota gv0 limit-usage /recreated 1GB
+rmdir $M/recreated && mkdir $M/recreated || fail "cannot recreate the directory"
 files describe $M >/run/expected
 
 say "backup"
@@ -28,6 +31,7 @@ files describe /run/mnt/gv1 | diff /run/expected - || fail "the restored volume 
 [ "$(du -k $B/gv1/sparse | cut -f 1)" -lt 10000 ] || fail "the holes are filled: $(du -k $B/gv1/sparse)"
 prints 48MB cli volume get gv1 performance.cache-size
 prints "^/home/ann .*1.0 \?G" cli volume quota gv1 list
+omits /recreated cli volume quota gv1 list
 umount /run/mnt/gv1; must volume stop gv1 --yes
 
 say "restore beside and over the existing files"

@@ -99,6 +99,9 @@ extension BackupStep {
         var problem: String?
         do throws(GD2Error) {
             let usages = try await list.all()
+            // A restore would apply the limit of a deleted directory to a new one with its path.
+            let existing = Set(usages.map(\.gfid))
+            limits = limits.filter { existing.contains($0.key) }
             for usage in usages { limits[usage.gfid]?.path = usage.path }
             // While it starts, the daemon responds as if every directory had been deleted.
             if !usages.isEmpty, usages.allSatisfy({ $0.size == nil }) {
