@@ -22,11 +22,20 @@ struct BrickTrash: Sendable {
         let candidates = await former.summaries.flatMap(\.trash)
             .filter { $0.brick.space?.device == brick.space?.device }.sorted { $0.since < $1.since }
         guard !candidates.isEmpty else { return }
-        var missing = await storage.shortage(for: brick, on: node)
-        for old in candidates.map(\.brick) where missing > 0 {
+        let missing = await storage.shortage(for: brick, on: node)
+        for old in Self.first(of: candidates.map(\.brick), freeing: missing) {
             await attempt("delete", "\(old.path)") { try await purge([old.id], on: node) }
-            missing -= min(missing, old.space?.bytes ?? 0)
         }
+    }
+
+    /// Returns the shortest prefix of `bricks` that takes up `bytes`, including overhead.
+    static func first(of bricks: [Brick], freeing bytes: UInt64) -> [Brick] {
+        var (missing, chosen) = (bytes, [Brick]())
+        for brick in bricks where missing > 0 {
+            chosen.append(brick)
+            missing -= min(missing, brick.space?.grossBytes ?? 0)
+        }
+        return chosen
     }
 
     func purge(_ bricks: [BrickID], on node: any NodeTools) async throws(GD2Error) {

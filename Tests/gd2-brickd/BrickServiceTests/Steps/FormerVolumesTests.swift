@@ -134,6 +134,14 @@ import Transaction
         }
     }
 
+    @Test func aNewBrickEvictsOnlyOneBrickOfItsSizeFromTheTrash() throws {
+        let bricks = try volume([0, 1, 2]).topology.bricks
+        let bytes = try #require(bricks[0].space).grossBytes
+        #expect(BrickTrash.first(of: bricks, freeing: 0).isEmpty)
+        #expect(BrickTrash.first(of: bricks, freeing: bytes) == [bricks[0]])
+        #expect(BrickTrash.first(of: bricks, freeing: bytes + 1).count == 2)
+    }
+
     @Test func abandonedBricksGoToTheTrash() async throws {
         try await TemporaryFolder.with { directory in
             let new = try volume([0, 1], generation: 2)
