@@ -47,6 +47,7 @@ import Testing
             ("hooks/1/start/post/S1", "cat $D/vols/$V/$V.tcp-fuse.vol", "SCRIPT_BREAKS"),
             ("filter/edit", "", "FILTER_LEFT"),
             ("groups/mine", "unknown=1", "GROUP_LEFT"),
+            ("groups/virt", "features.shard=off", "GROUP_LEFT"),
             ("options", "nfs-ganesha=enable", "GANESHA"),
             ("options", "unknown=60", "CLUSTER_OPTION_LEFT"),
         ]
@@ -61,7 +62,7 @@ import Testing
             "etc/gd2/gd2-brickd.toml": "port-range = \"50000-60999\"",
             "etc/default/glusterd": "LOG_LEVEL=\"INFO\"\nGLUSTERD_OPTIONS=\"\"",
             "hooks/1/start/post/S1": "grep user.smb $D/vols/$V/info",
-            "groups/mine": "a=1",
+            "groups/mine": "a=1", "groups/tls": "# a=1\nserver.ssl=on\nclient.ssl=on\n",
             "groups/virt": "", "xlator/nfs/server.so": "", "events/webhooks.json": "{}",
             "options": "global-option-version=2\ncluster.enable-shared-storage=enable",
         ]

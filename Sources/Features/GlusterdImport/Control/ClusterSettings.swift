@@ -4,6 +4,7 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 import RESTAPI
+import VolumeOptions
 
 /// glusterd's cluster options and option groups. If the nodes differ, the first node by name wins.
 struct ClusterSettings {
@@ -63,6 +64,9 @@ struct ClusterSettings {
 
     /// Returns why a node's group file is not imported, or nil if it is imported.
     func refusal(ofGroup name: String, on node: String) -> String? {
+        guard OptionGroup.builtIn(named: name) == nil else {
+            return "the file differs from gd2's built-in group with this name"
+        }
         guard let own = cluster.nodes.records[node]?.groups?[name] else {
             return "the file is unreadable or too large, or the node runs an older version of gd2"
         }

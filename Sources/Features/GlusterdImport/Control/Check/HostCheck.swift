@@ -129,7 +129,7 @@ struct HostCheck {
             return warning(
                 .groupLeft, "option group \(detail) will not be imported: \(why)",
                 "check the file, then create the group in gd2 under an unused name",
-                "glustercli volume group create \(detail) --file \(path)")
+                "glustercli volume group create \(detail)-imported --file \(path)")
         case .encryption:
             return warning(
                 .settingLeft,

@@ -135,9 +135,14 @@ struct HostSurvey {
     }
 
     private mutating func readExtensions() {
-        let builtIn = Set(OptionGroup.builtIn.map(\.name))
-        for name in names(in: directory + "/groups") where !builtIn.contains(name) {
-            issues.append(HostIssue(.group, "\(directory)/groups/\(name)", name))
+        for name in names(in: directory + "/groups") {
+            let path = "\(directory)/groups/\(name)"
+            if let builtIn = OptionGroup.builtIn(named: name) {
+                let text = lines(of: path).joined(separator: "\n")
+                let options = GlusterdRecord(parsing: Array(text.utf8)).values
+                if options.isEmpty || options == builtIn.options { continue }
+            }
+            issues.append(HostIssue(.group, path, name))
         }
         guard let modules else { return }
         // glusterd-volgen.c, `volgen_apply_filters`.
