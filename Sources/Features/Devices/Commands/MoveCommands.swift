@@ -19,7 +19,12 @@ struct Moving {
     }
 
     func plan() async throws { try await common.plan(API.deviceMoveStart(body: request)) }
-    func confirm(_ prompt: String) throws { try common.confirm("\(prompt) \(Self.caveat)") }
+
+    func confirm(_ prompt: String) async throws {
+        for warning in try await warnings() { writeError("warning: \(warning)") }
+        try common.confirm("\(prompt) \(Self.caveat)")
+    }
+
     func start(step: String? = nil) async throws {
         try await common.change(API.deviceMoveStart(body: request), step: step)
     }
@@ -35,6 +40,20 @@ struct Moving {
             reported = line
             try await Task.sleep(for: Self.pause)
         }
+    }
+
+    /// A dry run cannot provide these, because the target device may not have been added yet.
+    private func warnings() async throws -> [String] {
+        // Nil means any volume. The device is gone if a finished removal is repeated.
+        var names: Set<String>?
+        if let node = request.peer,
+            let devices = try? await common.client.get(DeviceCommand.list(node, request.device))
+        {
+            names = Set(devices.flatMap(\.bricks).map(\.volume))
+        }
+        return try await common.client.volumes()
+            .filter { names?.contains($0.name) != false && $0.type == .distribute }
+            .flatMap { migrationWarnings(for: $0.name, options: $0.options) }
     }
 
     private func left() async throws -> [DeviceMove] {
@@ -104,7 +123,7 @@ struct DeviceEvacuate: AsyncParsableCommand {
             moving.request.fence = fences.field
             if change.dryRun { return try await moving.plan() }
             let name = device.map { "\(node):\($0)" } ?? "the devices of \(node)"
-            try moving.confirm("Move all bricks off \(name)?")
+            try await moving.confirm("Move all bricks off \(name)?")
             if disk.failed {
                 for found in try await common.client.get(DeviceCommand.list(node, device)) {
                     try await moving.markFailed(
@@ -143,7 +162,7 @@ struct DeviceRemove: AsyncParsableCommand {
                 }
                 return try await moving.plan()
             }
-            try moving.confirm(
+            try await moving.confirm(
                 "Move all bricks off \(named.node):\(named.device) and remove the device?")
             try await moving.remove(named, isFailed: disk.failed)
         }
@@ -186,7 +205,7 @@ struct DeviceReplace: AsyncParsableCommand {
             if change.dryRun {
                 return try await isNew ? common.plan(request) : moving.plan()
             }
-            try moving.confirm(
+            try await moving.confirm(
                 "Move all bricks from \(named.node):\(named.device) to \(new) and remove the old "
                     + "device?"
             )
@@ -212,7 +231,7 @@ struct DeviceBalance: AsyncParsableCommand {
         try await running {
             let moving = Moving(common)
             if change.dryRun { return try await moving.plan() }
-            try moving.confirm("Move bricks to balance usage across devices?")
+            try await moving.confirm("Move bricks to balance usage across devices?")
             try await moving.start()
             try await moving.wait()
             try common.printOutcome(

@@ -125,13 +125,16 @@ enum MoveRoutes {
                 "a \(ByteSize.text(move.size)) brick of volume \(move.volume) would move from "
                     + "\(move.from) to \(move.to ?? "")", from: move.from, to: move.to)
         }
+        let warnings = start.moves.map(\.volume).filter { $0.topology.layout == .distribute }
+            .flatMap { migrationWarnings(for: "\($0.name)", options: $0.options) }
         return DryRunInfo(
             changes: disabled.map {
                 PendingChange(.set, "device/\($0.name)", "device \($0.name) would be disabled")
             }
                 + changes,
             notes: changes.isEmpty
-                ? [] : ["existing snapshots would remain on the old device"])
+                ? []
+                : ["existing snapshots would remain on the old device"] + Set(warnings).sorted())
     }
 
     private static func planStop(_: RouteCall, _ core: any VolumeCore) async throws -> DryRunInfo {
