@@ -3,7 +3,7 @@
 . Tests/e2e/node.sh
 . Tests/e2e/cases
 node_start
-! short || : "${CASES:=^(replica|dispersed|hidden|restored)$}"
+! short || : "${CASES:=^(replica|dispersed|two_clients|saved_mode|hidden|restored)$}"
 
 tree() { python3 Tests/e2e/tree.py "$@"; }
 # The damage needs two lookups of a directory, so this client caches none.
@@ -63,6 +63,38 @@ test_without_rebalance() {
     ls -lR "$M" "$M" >/dev/null || fail "cannot read the tree"
     eventually 30 matches "$B/b" d
     unchanged
+}
+
+# With a slow setattr, the second client finds the first client's unfinished copy.
+test_two_clients() {
+    create "$H/a"; DIRECTORIES=12 populate; mount_at "$M.second"
+    local root name
+    for root in "$M" "$B/model"; do
+        mkdir -p "$root"/new/shared/{0..9} && chgrp 9 "$root/new/shared" && chmod 2777 "$root"/new/shared{,/[0-4]} || fail "cannot create directories"
+    done
+    must volume stop "$V" --yes
+    must volume set "$V" debug.delay-gen posix delay-gen.delay-percentage 100 delay-gen.enable setattr
+    must volume start "$V"
+    eventually 30 connected_to_all "$M"; eventually 30 connected_to_all "$M.second"
+    must volume add-brick "$V" "$H/b" force & user=$!
+    eventually 30 has_clients 2; M=$M.second eventually 30 has_clients 2
+    for name in . {0..9}; do
+        ls -d "$M/new/shared/$name" & ls -d "$M.second/new/shared/$name" && wait $! || fail "cannot look up $name"
+    done
+    wait "$user" && umount "$M.second" || fail "add-brick"
+    eventually 60 omits gd2.mode find "$B"/{a,b}/.glusterfs -type l -exec getfattr -hm - {} +
+    chmod g-s {"$M","$B/model"}/new/shared/0 || fail chmod
+    rebalance; unchanged
+}
+
+# A chmod on the brick imitates that race, and the start searches the directories again before the walk.
+test_saved_mode() {
+    create "$H/a"; start
+    mkdir "$M"/{lost,changed} && chmod 2775 "$M"/{lost,changed} && umount "$M" || fail "cannot create directories"
+    must volume stop "$V" --yes; must volume add-brick "$V" "$H/b" force
+    chmod g-s "$B/a/lost" && chmod 2700 "$B/a/changed" || fail chmod
+    must volume start "$V"; rebalance
+    equal modes "2775 2700 2775 2700" "$(stat -c %a "$B"/{a,b}/{lost,changed} | xargs)"
 }
 
 # The marks of some directories leave with a brick, and no client is mounted to set them again.

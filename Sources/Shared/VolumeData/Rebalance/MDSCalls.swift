@@ -47,8 +47,9 @@ package enum MDSCalls {
         }
     }
 
-    /// Returns a batch for each brick that is readable and writable, by index.
-    package static let survey = NodeQuery<Start, [Int: Batch]>("layout.survey-directories")
+    /// Returns a batch for each brick that is readable and writable, by index. The node also saves
+    /// the modes that DHT may damage.
+    package static let survey = NodeAction<Start, [Int: Batch]>("layout.survey-directories")
     package static let mark = NodeAction<Directories, Bool>("layout.mark")
     /// Marks through a client, which locks a dispersed set and records heals for missing bricks.
     package static let markMounted = NodeAction<Directories, Bool>(

@@ -29,7 +29,7 @@ struct BackgroundTasks: Sendable {
         }
         sampler = Sampler(node.supervisor)
         supervisor = node.supervisor
-        walks = DirectoryWalks(node)
+        walks = DirectoryWalks(node, log: log)
         let own = [
             task("brick-certificate", "Renews the bricks' TLS certificate.") {
                 try await certificate.renew(node.supervisor.cluster)

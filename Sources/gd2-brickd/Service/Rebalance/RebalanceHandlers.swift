@@ -1,3 +1,4 @@
+import CoreFoundation
 import EventLoops
 import Feature
 import GD2Error

@@ -31,5 +31,10 @@ enum RebalanceLimits {
     static let stalledSeconds: UInt32 = 300
     /// How long add-brick waits for ACLs to be copied.
     static let aclWait = Duration.seconds(5)
+    static let checkDelay = Duration.seconds(1)
+    /// How long a saved mode is restored although a user may have changed it. The shorter limit
+    /// applies if that adds permissions.
+    static let restoringSeconds = 24 * 3_600
+    static let wideningSeconds = 120
     static let listBufferBytes = 1 << 20
 }

@@ -1,3 +1,4 @@
+import CoreFoundation
 import GD2Error
 import Glibc
 import GlusterModel
@@ -83,9 +84,24 @@ struct BrickDirectories {
         return Directory(id: id, names: names, file: file)
     }
 
+    /// The attributes of the directory's link, not of the directory.
+    func attributes(of directory: Directory) -> Xattrs {
+        Xattrs(handle(of: directory.id), followsLinks: false)
+    }
+
+    /// Whether the directory was created or renamed on this brick since a Unix time.
+    func isLinked(_ directory: Directory, since seconds: Int) -> Bool {
+        var status = stat()
+        return lstat(handle(of: directory.id), &status) == 0 && status.st_mtim.tv_sec >= seconds
+    }
+
+    private func handle(of id: String) -> String {
+        "\(root.path)/.glusterfs/\(id.prefix(2))/\(id.dropFirst(2).prefix(2))/\(id)"
+    }
+
     private func link(of id: String) throws(FileError) -> (parent: String, name: PinnedFile.Name)? {
-        guard VolumeID(id) != nil, let bucket = Int(id.prefix(4), radix: 16) else { return nil }
-        let handle = "\(path(ofBucket: bucket))/\(id)"
+        guard VolumeID(id) != nil else { return nil }
+        let handle = handle(of: id)
         var target = [UInt8](repeating: 0, count: 512)
         let count = readlink(handle, &target, target.count)
         guard count >= 0 || errno == ENOENT || errno == EINVAL else {

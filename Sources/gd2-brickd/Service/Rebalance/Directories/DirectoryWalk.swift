@@ -7,7 +7,7 @@ import HostSystem
 import VolumeData
 
 /// Looks up the directories of this node's bricks on a mount, which creates them on every set, and
-/// corrects the ACLs of the new copies (docs/internals/growth.md).
+/// corrects their ACLs and modes (docs/internals/growth.md).
 struct DirectoryWalk: Sendable, Codable {
     struct Position: Hashable, Sendable, Codable {
         var brick = 0
@@ -15,6 +15,13 @@ struct DirectoryWalk: Sendable, Codable {
         var directories = 0
         /// A directory that gave an I/O error.
         var unreadable: String?
+        /// Descriptions of some directories whose mode may still be damaged.
+        var doubtful: [String] = []
+        /// Unix time.
+        var beganSeconds = 0
+        var needsCheck = false
+        /// True in the second pass, which covers what other clients have done during the first.
+        var isChecking = false
         var isFinished = false
     }
 
@@ -29,6 +36,8 @@ struct DirectoryWalk: Sendable, Codable {
     var start: Position
     /// If false, only the directories whose attributes need correcting are looked up.
     var visitsAll: Bool
+    /// Nil if an earlier walk has already copied the directories whose modes were at risk.
+    var modes: SavedModes?
     /// Set if files are about to migrate.
     var plainFiles: PlainFiles?
 
@@ -38,10 +47,9 @@ struct DirectoryWalk: Sendable, Codable {
     static func losesACLs(_ directory: BrickDirectories.Directory, below root: PinnedFile) throws
         -> Bool
     {
-        var (ancestor, inheritable) = (PinnedFile?.some(root), Set<[UInt8]>())
-        for name in directory.names {
-            if let acl = try ancestor?.attribute(PosixACL.defaults) { inheritable.insert(acl) }
-            ancestor = try ancestor?.child(name)
+        var inheritable = Set<[UInt8]>()
+        try root.forEachAncestor(of: directory.names) { ancestor in
+            if let acl = try ancestor.attribute(PosixACL.defaults) { inheritable.insert(acl) }
         }
         let file = directory.file
         return try inheritable.contains { acl in
@@ -54,41 +62,76 @@ struct DirectoryWalk: Sendable, Codable {
     private func advance(on mount: PinnedFile) throws -> Position {
         let deadline = ContinuousClock.now + RebalanceLimits.walkTurn
         var position = start
-        if start == Position() { try copyAttributes(ofRoot: mount) }
+        if start == Position() {
+            position.beganSeconds = time(nil)
+            try copyAttributes(ofRoot: mount)
+        }
         for (index, path) in bricks.sorted(by: { $0.key < $1.key }) where index >= start.brick {
             let brick = try BrickDirectories(path)
+            let earlier = try bricks.filter { $0.key < index }.map {
+                try BrickDirectories($0.value)
+            }
             if index != position.brick { (position.brick, position.bucket) = (index, 0) }
-            if position.bucket == 0 {
+            if position.bucket == 0, !start.isChecking {
                 try plainFiles?.record(in: brick.root, of: path, mounted: mount)
             }
             position.bucket = try brick.visitBuckets(from: position.bucket) { bucket in
                 MountedVolume.noteProgress()
                 try brick.forEach(in: bucket) { directory in
-                    do { try visit(directory, of: brick, at: path, on: mount) } catch {
+                    do {
+                        if !start.isChecking || brick.isLinked(directory, since: start.beganSeconds)
+                        {
+                            position.directories += 1
+                            try visit(directory, of: brick, at: path, after: earlier, on: mount)
+                        }
+                        if start.isChecking {
+                            try check(directory, of: brick, on: mount, &position)
+                        } else if !position.needsCheck {
+                            position.needsCheck =
+                                try ModeRecord(storedIn: brick.attributes(of: directory)) != nil
+                                || Self.losesACLs(directory, below: brick.root)
+                        }
+                    } catch {
                         // One split-brain must not keep all other files from migrating.
                         guard (error as? FileError)?.code == EIO else { throw error }
                         position.unreadable = String(directory.path.prefix(1_024))
                     }
-                    position.directories += 1
                 }
                 return .now < deadline
             }
             guard position.bucket == MDSCalls.buckets else { return position }
         }
-        position.isFinished = true
+        position.isFinished = start.isChecking || !position.needsCheck
+        (position.brick, position.bucket, position.isChecking) = (0, 0, true)
         return position
     }
 
     private func visit(
         _ directory: BrickDirectories.Directory, of brick: BrickDirectories, at path: BrickPath,
-        on mount: PinnedFile
+        after earlier: [BrickDirectories], on mount: PinnedFile
     ) throws {
-        let isMDS = try directory.file.isMDS()
+        // A node with several bricks has several copies of each directory.
+        let isNew = try !earlier.contains { try $0.directory(directory.id) != nil }
+        let isMDS =
+            try directory.file.isMDS()
+            && !earlier.contains { try $0.directory(directory.id)?.file.isMDS() == true }
+        let isSaved = isMDS && ModeRecord(storedIn: brick.attributes(of: directory)) != nil
+        let hasPlainFiles =
+            try plainFiles != nil && directory.file.attribute(PosixACL.defaults) != nil
         let losesACLs = try isMDS && Self.losesACLs(directory, below: brick.root)
         let others = isMDS ? try directory.file.attributeNames().filter(Self.isForeign) : []
-        guard visitsAll || losesACLs || !others.isEmpty,
+        guard visitsAll && isNew || isSaved || hasPlainFiles || losesACLs || !others.isEmpty,
             let mounted = try mount.directory(at: directory.names)
         else { return }
+        // The lookup has also copied the ancestors, perhaps at the same time as another node.
+        var depth = 0
+        try brick.root.forEachAncestor(of: directory.names) { file in
+            defer { depth += 1 }
+            guard depth > 0, let id = try file.gfid() else { return }
+            let names = Array(directory.names.prefix(depth))
+            try modes?.restore(.init(id: id, names: names, file: file), of: brick, on: mount)
+        }
+        try modes?.restore(directory, of: brick, on: mount)
         // The local replica may be stale. DHT reads these attributes from the MDS and writes them
         // to all sets (dht-common.c, `dht_getxattr`).
         for name in losesACLs ? [PosixACL.defaults, PosixACL.access] : [] {
@@ -96,6 +139,25 @@ struct DirectoryWalk: Sendable, Codable {
         }
         try spread(others, of: mounted)
         try plainFiles?.record(in: directory.file, of: path, mounted: mounted)
+    }
+
+    private func check(
+        _ directory: BrickDirectories.Directory, of brick: BrickDirectories, on mount: PinnedFile,
+        _ position: inout Position
+    ) throws {
+        let link = brick.attributes(of: directory)
+        guard let saved = ModeRecord(storedIn: link) else { return }
+        try modes?.restore(directory, of: brick, on: mount)
+        let verdict = try modes?.verdict(on: directory, of: brick) ?? .intact
+        if verdict != .intact, position.doubtful.count < RebalanceLimits.resetSample {
+            position.doubtful.append(
+                "\(directory.path.prefix(256)) had mode \(String(saved.mode, radix: 8)) "
+                    + "and group \(saved.group)")
+        }
+        // A newer record belongs to the next walk.
+        if verdict != .damaged, saved.takenSeconds <= start.beganSeconds {
+            ModeRecord.remove(from: link)
+        }
     }
 
     /// DHT never copies the root's attributes to an added set. The root's MDS is the first set.

@@ -3,6 +3,7 @@ import GD2Error
 import Glibc
 import GlusterModel
 import HostSystem
+import Logging
 import StoreMirror
 import Synchronization
 import VolumeData
@@ -29,8 +30,12 @@ final class DirectoryWalks: Sendable {
     private let node: LocalNode
     /// The volumes that may have files in the state directory.
     private let recorded: Mutex<Set<VolumeID>>
+    /// The bricks that each volume had when its last walk finished.
+    private let walked = Mutex<[VolumeID: Set<BrickID>]>([:])
+    private let log: Logger
 
-    init(_ node: LocalNode) {
+    init(_ node: LocalNode, log: Logger) {
+        self.log = log
         self.node = node
         let directory = Self.directory(node)
         let names = logged("opendir", directory, DirectoryReader(directory))?.map(\.text) ?? []
@@ -141,7 +146,11 @@ final class DirectoryWalks: Sendable {
         defer { recorded.withLock { _ = $0.insert(volume.id) } }
         do {
             let position = try await advance(work, on: volume, from: start)
-            if position.isFinished { try await finish(work, on: volume, position.unreadable) }
+            if position.isFinished { try await finish(work, on: volume, position) }
+            // Another client's setattr may still be on its way.
+            if position.isChecking, !start.isChecking, !position.isFinished {
+                await pause(RebalanceLimits.checkDelay)
+            }
             Self.progress.withLock {
                 $0[volume.id] =
                     position.isFinished ? nil : Progress(work: work, key: key, position: position)
@@ -172,9 +181,14 @@ final class DirectoryWalks: Sendable {
         let movesFiles =
             work == .walk
             && RebalanceDaemon().task(of: volume)?.command != RebalanceCommand.fixLayout.rawValue
+        let isCopied =
+            !Self.has(.acls, volume.id, node)
+            && walked.withLock { $0[volume.id] }?.isSuperset(of: volume.topology.bricks.map(\.id))
+                == true
         let walk = DirectoryWalk(
             volume: mounted, bricks: try await readableBricks(of: volume), start: start,
-            visitsAll: work == .walk, plainFiles: movesFiles ? files : nil)
+            visitsAll: work == .walk, modes: isCopied ? nil : SavedModes { volume.options[$0] },
+            plainFiles: movesFiles ? files : nil)
         return try await node.run(DirectoryWalk.call, walk, on: mount)
     }
 
@@ -190,11 +204,21 @@ final class DirectoryWalks: Sendable {
         return bricks
     }
 
-    private func finish(_ work: Work, on volume: Volume, _ unreadable: String?) async throws {
+    private func finish(_ work: Work, on volume: Volume, _ position: DirectoryWalk.Position)
+        async throws
+    {
         guard await node.volume(volume.id).map(Self.key) == Self.key(volume) else { return }
         unlink(Self.file(work == .files ? .files : .acls, volume.id, node))
+        if work != .files {
+            walked.withLock { $0[volume.id] = Set(volume.topology.bricks.map(\.id)) }
+        }
+        for directory in position.doubtful {
+            log.warning(
+                "directory mode changed while the volume grew",
+                metadata: ["volume": "\(volume.name)", "directory": "\(directory)"])
+        }
         if work == .walk {
-            try await node.supervisor.finishWalk(of: volume, unreadable: unreadable)
+            try await node.supervisor.finishWalk(of: volume, unreadable: position.unreadable)
         }
     }
 

@@ -52,7 +52,9 @@ enum MDSHandlers {
     private static func survey(_ volume: Volume, from start: Int, on peer: PeerID) async
         -> [Int: MDSCalls.Batch]
     {
-        let (bricks, hasOneSet) = (volume.bricks(of: peer), volume.topology.subvolumes.count == 1)
+        let bricks = volume.bricks(of: peer)
+        let hasOneSet = volume.topology.subvolumes.count == 1
+        let modes = SavedModes { volume.options[$0] }
         var batches: [Int: MDSCalls.Batch] = [:]
         for brick in bricks {
             // gd2-rest treats a brick without a batch as unavailable.
@@ -66,6 +68,10 @@ enum MDSHandlers {
                     try directories.forEach(in: bucket) {
                         isMarked[$0.id] =
                             try $0.file.isMDS() && (!hasOneSet || $0.file.hasWholeRange())
+                        if try !hasOneSet && modes.verdict(on: $0, of: directories) == .damaged {
+                            return
+                        }
+                        try modes.save($0, of: directories)
                     }
                     return isMarked.count * bricks.count < RebalanceLimits.surveyedAtOnce
                         && ContinuousClock.now < deadline

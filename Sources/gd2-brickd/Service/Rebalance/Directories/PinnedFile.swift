@@ -48,6 +48,25 @@ final class PinnedFile {
         return directory
     }
 
+    /// Visits this directory and those below it that lead to `names`.
+    func forEachAncestor(of names: [Name], _ body: (PinnedFile) throws -> Void) throws {
+        var ancestor = self
+        try body(ancestor)
+        for name in names.dropLast() {
+            guard let child = try ancestor.child(name) else { return }
+            ancestor = child
+            try body(ancestor)
+        }
+    }
+
+    func set(group: gid_t) throws(FileError) {
+        try check("chown") { _ in chown(link, .max, group) == 0 }
+    }
+
+    func set(mode: mode_t) throws(FileError) {
+        try check("chmod") { _ in chmod(link, mode) == 0 }
+    }
+
     func status() throws(FileError) -> stat {
         var status = stat()
         try check("stat") { _ in fstat(descriptor, &status) == 0 }

@@ -12,7 +12,7 @@ struct MDSBatch {
 
     static func survey(_ volume: Volume, from bucket: Int, _ core: any VolumeCore) async -> Self {
         var batch = MDSBatch(volume: volume)
-        let answers = await core.query(
+        let answers = await core.perform(
             MDSCalls.survey, MDSCalls.Start(volume, bucket: bucket),
             on: Set(volume.topology.bricks.map(\.peer)))
         for (peer, answer) in answers {

@@ -1,0 +1,119 @@
+import CoreFoundation
+import Glibc
+import GlusterModel
+import HostSystem
+import VolumeOptions
+
+/// Saves the modes and groups that can change when DHT copies a directory to an added set.
+///
+/// DHT creates the copy, releases its lock, and only then sets the owner and mode. A second client
+/// that was waiting for the lock reads the unfinished copy, and writes its mode and group to all
+/// sets (dht-selfheal.c, `dht_selfheal_dir_mkdir_cbk` and `dht_selfheal_dir_mkdir_lookup_cbk`;
+/// GlusterFS 10.3 and 11.1).
+struct SavedModes: Sendable, Codable {
+    enum Verdict {
+        case intact, damaged
+        /// DHT's fault explains the difference, but so does a change by a user.
+        case doubtful
+    }
+
+    /// What mkdir can take from the ancestors, whose own copies may still be unfinished.
+    struct Inheritance {
+        /// The groups of the setgid ancestors.
+        var groups: Set<UInt32> = []
+        /// The permissions that each default ACL allows.
+        var masks: Set<UInt32> = [0o777]
+    }
+
+    private var hasTimes: Bool
+    private var createMask: UInt32
+    private var forcedMode: UInt32
+
+    init(option: (String) -> String?) {
+        let number = { (text: String?) in text.map { UInt32(strtoul($0, nil, 0) & 0o777) } }
+        hasTimes = option("features.ctime").flatMap(OptionKind.bool) ?? true
+        createMask = number(option("storage.create-directory-mask")) ?? 0o777
+        forcedMode = number(option("storage.force-directory-mode")) ?? 0
+    }
+
+    func verdict(on now: ModeRecord, saved: ModeRecord, _ inherited: Inheritance) -> Verdict {
+        let isGroupLost = now.group > saved.group && inherited.groups.contains(now.group)
+        let isModeLost =
+            now.mode != saved.mode && unfinishedModes(of: saved.mode, inherited).contains(now.mode)
+        guard isGroupLost || isModeLost, isGroupLost || now.group == saved.group,
+            isModeLost || now.mode == saved.mode, now.acl == saved.acl
+        else { return .intact }
+        // DHT keeps the ctime. chmod sets only the ctime, and a new entry sets both times.
+        if hasTimes, now.changed != 0 {
+            if now.changed == saved.changed { return .damaged }
+            if now.changed != now.modified { return .doubtful }
+        }
+        let widens = saved.mode & ~now.mode & 0o777 != 0
+        let limit = widens ? RebalanceLimits.wideningSeconds : RebalanceLimits.restoringSeconds
+        return (0...limit).contains(now.takenSeconds - saved.takenSeconds) ? .damaged : .doubtful
+    }
+
+    /// Judges only the MDS, from which DHT itself repairs the other copies.
+    func verdict(on directory: BrickDirectories.Directory, of brick: BrickDirectories) throws
+        -> Verdict
+    {
+        guard let saved = ModeRecord(storedIn: brick.attributes(of: directory)),
+            try directory.file.isMDS(), case let now = try ModeRecord(of: directory.file),
+            (now.mode, now.group) != (saved.mode, saved.group)
+        else { return .intact }
+        return try verdict(
+            on: now, saved: saved, Self.inheritance(of: directory, below: brick.root))
+    }
+
+    /// Saves nothing for a directory whose copy would be correct from the start.
+    func save(_ directory: BrickDirectories.Directory, of brick: BrickDirectories) throws {
+        let (record, link) = (try ModeRecord(of: directory.file), brick.attributes(of: directory))
+        let inherited = try Self.inheritance(of: directory, below: brick.root)
+        guard unfinishedModes(of: record.mode, inherited) != [record.mode] else {
+            return ModeRecord.remove(from: link)
+        }
+        record.store(in: link)
+    }
+
+    func restore(
+        _ directory: BrickDirectories.Directory, of brick: BrickDirectories, on mount: PinnedFile
+    ) throws {
+        guard try verdict(on: directory, of: brick) == .damaged,
+            let saved = ModeRecord(storedIn: brick.attributes(of: directory)),
+            let mounted = try mount.directory(at: directory.names)
+        else { return }
+        // The name may now lead elsewhere, and the local replica may have missed a chmod. The inode
+        // number is the end of the GFID (common-utils.c, `gfid_to_ino`).
+        let (seen, local) = try (mounted.status(), directory.file.status())
+        guard UInt(directory.id.suffix(12), radix: 16) == seen.st_ino & 0xffff_ffff_ffff,
+            [local.st_mode, S_IFDIR | saved.mode].contains(seen.st_mode),
+            try verdict(on: directory, of: brick) == .damaged
+        else { return }
+        if local.st_gid != saved.group { try mounted.set(group: saved.group) }
+        if local.st_mode & 0o7777 != saved.mode { try mounted.set(mode: saved.mode) }
+    }
+
+    /// mkdir(2) ignores setuid and setgid, and inherits setgid. The brick also applies the default
+    /// ACL and its own options (posix-acl.c, `posix_acl_inherit_mode`; `posix_mkdir`).
+    private func unfinishedModes(of mode: UInt32, _ inherited: Inheritance) -> Set<UInt32> {
+        let masked = inherited.masks.map { mode & ($0 | S_ISVTX) }
+        let modes = masked + masked.map { $0 & (createMask | S_ISVTX) | forcedMode }
+        return Set(modes + (inherited.groups.isEmpty ? [] : modes.map { $0 | S_ISGID }))
+    }
+
+    private static func inheritance(
+        of directory: BrickDirectories.Directory, below root: PinnedFile
+    )
+        throws -> Inheritance
+    {
+        var inherited = Inheritance()
+        try root.forEachAncestor(of: directory.names) { ancestor in
+            let status = try ancestor.status()
+            if status.st_mode & S_ISGID != 0 { inherited.groups.insert(status.st_gid) }
+            if let acl = try ancestor.attribute(PosixACL.defaults) {
+                inherited.masks.insert(PosixACL.permissions(of: acl))
+            }
+        }
+        return inherited
+    }
+}
