@@ -4,6 +4,7 @@ import signal
 import subprocess
 import time
 from dataclasses import dataclass, field
+from pathlib import Path
 
 from results import Results
 from suites import Step
@@ -11,6 +12,8 @@ from suites import Step
 LOG_LINES = 400
 # The exit status of a step that cannot run on this machine. Its last line gives the reason.
 SKIPPED = 77
+IDLE_SECONDS = 4
+IDLE_SHARE = 0.25
 
 
 @dataclass
@@ -46,15 +49,42 @@ def report(step: Step, status: int, seconds: float, lines: list[str], summary: S
     return "passed"
 
 
-def run(steps: list[Step], results: Results, fingerprints: dict[str, str], jobs: int, limit_seconds: float) -> Summary:
-    """Runs the steps in order. No step starts after the limit."""
+class IdleMeter:
+    """Detects that the running steps are waiting for timeouts rather than for a CPU."""
+
+    def __init__(self) -> None:
+        self.restart()
+
+    def restart(self) -> None:
+        self.began, self.ticks = time.monotonic(), self.read()
+
+    @staticmethod
+    def read() -> tuple[int, int]:
+        """Returns the idle and total time of all CPUs (proc_stat(5))."""
+        fields = [int(field) for field in Path("/proc/stat").read_text().split()[1:9]]
+        return fields[3], sum(fields)
+
+    def has_room(self) -> bool:
+        if time.monotonic() < self.began + IDLE_SECONDS:
+            return False
+        idle, total = self.ticks
+        self.restart()
+        return self.ticks[0] - idle > IDLE_SHARE * (self.ticks[1] - total)
+
+
+def run(
+    steps: list[Step], results: Results, fingerprints: dict[str, str], jobs: int, limit_seconds: float, extra_jobs: int = 0
+) -> Summary:
+    """Runs the steps in order. No step starts after the limit. An extra job starts only on an idle machine."""
+    meter = IdleMeter()
     waiting, summary, end = list(steps), Summary(), time.monotonic() + limit_seconds
     running: dict[int, tuple[Step, subprocess.Popen[bytes], float]] = {}
     try:
         while True:
-            while waiting and len(running) < jobs and time.monotonic() < end and not (
+            while waiting and time.monotonic() < end and not (
                 running and (waiting[0].alone or any(step.alone for step, _, _ in running.values()))
-            ):
+            ) and (len(running) < jobs or meter.has_room() and len(running) < jobs + extra_jobs):
+                meter.restart()
                 step = waiting.pop(0)
                 with results.file(step, ".log").open("wb") as output:
                     child = subprocess.Popen(
@@ -64,8 +94,10 @@ def run(steps: list[Step], results: Results, fingerprints: dict[str, str], jobs:
             if not running:
                 summary.not_started = len(waiting)
                 return summary
-            ended = os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOWAIT)
-            assert ended is not None
+            ended = os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOWAIT | os.WNOHANG)
+            if ended is None:
+                time.sleep(0.1)
+                continue
             step, child, began = running.pop(ended.si_pid)
             log, seconds = results.file(step, ".log"), time.monotonic() - began
             outcome = report(step, child.wait(), seconds, log.read_text(errors="replace").splitlines(), summary)
