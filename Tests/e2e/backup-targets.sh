@@ -18,7 +18,10 @@ slow_backup() {
     JOB=$(backup --async --limit "${1:-2M}") || fail "the backup does not start"
     eventually 30 prints "reading" cli job show "$JOB"
 }
-ended() { eventually 150 prints "\"state\" : \"$1\"" cli job show "$JOB" -o json; prints "${2:-}" cli job show "$JOB"; }
+ended() { # STATE [PATTERN]
+    eventually 150 prints '^  "ended"' cli job show "$JOB" -o json
+    prints "^  \"state\" : \"$1\"" cli job show "$JOB" -o json; prints "${2:-}" cli job show "$JOB"
+}
 nothing_left() {
     no_output restic -r "$R" list locks --no-lock -q || fail "the repository is locked or unreadable"
     equal "snapshots" 0 "$(cli snapshot list -o json | jq length)"
@@ -106,10 +109,10 @@ test_unreadable() {
 test_busy() {
     volume; on_disk
     python3 -c '
-import itertools, os, sys
+import itertools, os, sys, time
 os.chdir(sys.argv[1])
 for n in itertools.count():
-    open(f"a/1", "w").write(str(n)); open(f"t{n}", "w").close()
+    open(f"a/1", "w").write(str(n)); open(f"t{n}", "w").close(); time.sleep(0.02)
     if n >= 30: os.unlink(f"t{n - 30}")' "$M" &
     local writer=$! output
     output=$(backup 2>&1 && backup && drill); local status=$?

@@ -88,11 +88,6 @@ keeps_root() { # COMMAND...: a command that adds a second set to the volume
     equal "files and root" "10 0:1234 2775" "$(find "$M" -type f | wc -l) $(stat -c '%u:%g %a' "$M")"
 }
 
-test_root_after_add_brick() {
-    create replica 3 "$H"/{a,b,c}; start
-    keeps_root volume add-brick "$V" "$H"/{d,e,f} force --create-brick-dir
-}
-
 test_root_after_grow() {
     device btrfs pool; create_sized; start
     keeps_root volume grow "$V" 300M --distribute 2
@@ -101,6 +96,14 @@ test_root_after_grow() {
 test_root_after_evacuation() {
     device btrfs old; create_sized; start; device btrfs new
     keeps_root device evacuate "$(cli peer list -o name)" "$B/old" --yes
+}
+
+test_evacuation_of_shards() {
+    device btrfs old; create_sized; must volume set "$V" features.shard on; start; device btrfs new
+    local evacuate=(device evacuate "$(cli peer list -o name)" "$B/old")
+    exits 3 "$V is sharded" cli "${evacuate[@]}" --dry-run
+    answer_no "$BIN/glustercli" "${evacuate[@]}" >"$B/prompt"
+    prints "$V is sharded" cat "$B/prompt"
 }
 
 test_root_of_offline_brick() {

@@ -54,7 +54,7 @@ until [ -e end ]; do
         echo $n >"$f" && [ "$(cat "$f")" = $n ] && ls /run/$v >/dev/null || { echo "$(date +%T) $f: round $n"; exit 1; }
     done
     echo $n >"rounds.$1"
-    [ -z "${SHORT:-}" ] || sleep 0.5
+    if [ -n "${SHORT:-}" ]; then sleep 0.5; else sleep 0.05; fi
 done
 W
 for i in 2 3; do

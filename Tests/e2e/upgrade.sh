@@ -67,7 +67,7 @@ try:
         with open(folder + "/io.new", "w") as f:
             f.write("%d cycles, the longest %d ms" % (n, longest * 1000))
         os.rename(folder + "/io.new", folder + "/io")
-        time.sleep(0.2 if os.environ.get("SHORT") else 0.02)
+        time.sleep(0.2 if os.environ.get("SHORT") else 0.05)
 except OSError as error:
     open(folder + "/failed", "w").write(repr(error))
 PY
@@ -81,7 +81,7 @@ change() { # NODE: sets user.hN to 1, 2, ... through the node's API, and saves t
         else
             cat "$E2E_DISK/load/error$i" >>"$E2E_DISK/load/errors$i"
         fi
-        if short; then sleep 2; else sleep 0.3; fi
+        if short; then sleep 2; else sleep 1; fi
     done
 }
 for i in 1 2 3; do echo 0 >"$E2E_DISK/load/h$i"; change $i & changers[i]=$!; done

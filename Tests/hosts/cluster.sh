@@ -170,7 +170,7 @@ wait_for 60 online gv0 3 || fail "the bricks are not back"
 say "peers leave"
 settle
 said=$(on h1 glustercli peer remove h3 --yes 2>&1)
-grep -q 'bricks of volume gv0' <<<"$said" || fail "a peer with bricks leaves: $said"
+grep -q 'hosts bricks for volume gv0' <<<"$said" || fail "a peer with bricks leaves: $said"
 on h1 umount /mnt/gv0
 on h1 glustercli volume stop gv0 --yes && on h1 glustercli volume delete gv0 --yes || fail delete
 # Simulates a copy of h3's disk that was taken before the removal.

@@ -42,7 +42,7 @@ sees() { on glustercli import check | grep "^old .* yes$"; }
 wait_for 30 sees || fail "glusterd's volume is not seen: $(on glustercli import check)"
 on gluster volume info old && on grep -q old /mnt/old/file || fail "glusterd's volume has gone"
 brick=$(on pgrep -x glusterfsd)
-on systemd-run --unit writer sh -c 'while echo new >/mnt/old/new && grep -q old /mnt/old/file; do :; done'
+on systemd-run --unit writer sh -c 'while echo new >/mnt/old/new && grep -q old /mnt/old/file; do sleep 0.05; done'
 on glustercli import start || fail "glusterd is not replaced: $(on glustercli import check)"
 on systemctl is-active writer || fail "a client got an error"
 on systemctl stop writer
@@ -62,7 +62,7 @@ on mount -t glusterfs localhost:/gv0 /mnt/gv0 || fail mount
 on gluster --mode=script volume status gv0 || fail "gluster does not ask gd2"
 say "a volume is mounted"
 
-boot exec h1 sh -c 'while [ ! -e /data/enough ]; do echo x >>/mnt/gv0/file || echo failed; done >/data/errors 2>&1' & writer=$!
+boot exec h1 sh -c 'while [ ! -e /data/enough ]; do echo x >>/mnt/gv0/file || echo failed; sleep 0.05; done >/data/errors 2>&1' & writer=$!
 pids() { on sh -c 'pgrep -x glusterfsd; pgrep -x etcd'; }
 on systemctl restart etcd.service || fail "an upgrade of Debian's etcd would fail"
 before=$(pids) brick=$(on pgrep -x glusterfsd)

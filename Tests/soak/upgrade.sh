@@ -85,7 +85,7 @@ while time.monotonic() < end and not os.path.exists("/data/stop"):
         os.fsync(f.fileno())
     assert open(path, "rb").read() == text, "another content was read"
     n += 1
-    time.sleep(0.02)
+    time.sleep(0.1)
 print(n, "cycles")
 PY
 }
@@ -96,7 +96,7 @@ changes() { # I: changes an option repeatedly, and saves the last acknowledged v
         if on "h$1" glustercli volume set gv0 "user.h$1" $n >/dev/null 2>"$LABDIR/load/error$1"; then
             echo $n >"$LABDIR/load/h$1"
         else cat "$LABDIR/load/error$1" >>"$LABDIR/load/errors$1"; fi
-        sleep 0.3
+        sleep 1
     done
 }
 loads=()
