@@ -91,7 +91,8 @@ before=$(daemons)
 on systemctl enable --now glusterd && on systemctl restart glusterd && stands_in || fail "restart of glusterd.service"
 restarted() { [ "$(daemons | grep -cvxF "$before")" = 5 ] && answers; }
 wait_for 30 restarted && serves || fail "a restart of glusterd.service does not restart gd2"
-on systemctl stop gd2-pmap && wait_for 20 is_down && answers || fail "a stop of gd2-pmap must affect only glusterd.service"
+# With its sockets open, the client's next reconnection would start gd2-pmap again.
+on systemctl stop gd2-pmap 'gd2-pmap*.socket' && wait_for 20 is_down && answers || fail "a stop of gd2-pmap must affect only glusterd.service"
 on systemctl stop glusterd && wait_for 20 stopped && serves || fail "a stop of glusterd.service does not stop gd2: $(active)"
 on systemctl start glusterd && stands_in && wait_for 30 answers && serves || fail "glusterd.service does not start gd2"
 on systemctl disable glusterd
