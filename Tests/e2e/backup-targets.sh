@@ -250,8 +250,9 @@ test_sftp() {
 
 test_s3() {
     [ -n "$WEED" ] || skip "needs WEED"
+    at_exit 'kill -9 ${S3_PID:-}'
     volume; s3_start 127.0.0.1; R=s3:http://127.0.0.1:8333/backups
-    refused "rejected the credentials" cli backup target add "$V" $R --credentials <(sed 's/access-key$/wrong/' "$CREDENTIALS")
+    refused "rejected the credentials" cli backup target add "$V" $R --credentials <(sed 's/s3-key$/wrong/' "$CREDENTIALS")
     refused "unreachable" cli backup target add "$V" s3:http://127.0.0.1:8334/backups --credentials "$CREDENTIALS"
     target $R; backup && drill || fail "backup and drill"
     slow_backup 500K
@@ -264,7 +265,6 @@ test_s3() {
     must backup target set "$V" --credentials <(echo AWS_SECRET_ACCESS_KEY=rotated)
     backup || fail "no backup with the new key"
     AWS_SECRET_ACCESS_KEY=rotated nothing_left
-    kill -9 $S3_PID
 }
 
 test_tls() {
