@@ -6,15 +6,16 @@ node_start
 ! short || : "${CASES:=^(replica|dispersed|two_clients|saved_mode|hidden|restored)$}"
 
 tree() { python3 Tests/e2e/tree.py "$@"; }
-# The damage needs two lookups of a directory, so this client caches none.
-mount_at() {
-    mkdir -p "$1" && glusterfs -s 127.0.0.1 --volfile-id "$V" --acl --entry-timeout=0 --xlator-option='*-md-cache.md-cache-timeout=0' "$1" ||
-        fail "cannot mount $V"
+# The damage needs two lookups of a directory, so by default a client caches none.
+mount_at() { # DIRECTORY [CACHE-SECONDS]
+    mkdir -p "$1" && glusterfs -s 127.0.0.1 --volfile-id "$V" --acl --entry-timeout="${2:-0}" \
+        --xlator-option="*-md-cache.md-cache-timeout=${2:-0}" "$1" || fail "cannot mount $V"
 }
 populate() {
     must volume start "$V"
-    mount_at "$M"; eventually 30 connected_to_all "$M"
+    mount_at "$M" 60; eventually 30 connected_to_all "$M"
     mkdir "$B/model" && tree create "$B/model" "${DIRECTORIES:-40}" && tree create "$M" "${DIRECTORIES:-40}" || fail "cannot create the tree"
+    umount "$M"; mount_at "$M"; eventually 30 connected_to_all "$M"
 }
 begin_use() { rm -f "$B/model.stop"; tree use "$M" "$B/model" & user=$!; }
 end_use() { touch "$B/model.stop"; wait "$user" || fail "the client had an error"; }
@@ -38,7 +39,7 @@ matches() { # ROOT [d]
 unchanged() {
     local brick
     for brick in $(bricks); do matches "${brick#*:}" d; done
-    mount_at "$M.new"; matches "$M.new"; umount "$M.new"
+    mount_at "$M.new" 60; matches "$M.new"; umount "$M.new"
 }
 # Every directory has a hash range on the brick.
 visited() {
