@@ -83,7 +83,7 @@ test_two_clients() {
         ls -d "$M/new/shared/$name" & ls -d "$M.second/new/shared/$name" && wait $! || fail "cannot look up $name"
     done
     wait "$user" && umount "$M.second" || fail "add-brick"
-    eventually 60 omits gd2.mode find "$B"/{a,b}/.glusterfs -type l -exec getfattr -hm - {} +
+    eventually 60 omits acls ls /var/lib/gd2/brickd/migrations
     chmod g-s {"$M","$B/model"}/new/shared/0 || fail chmod
     rebalance; unchanged
 }
@@ -96,6 +96,20 @@ test_saved_mode() {
     chmod g-s "$B/a/lost" && chmod 2700 "$B/a/changed" || fail chmod
     must volume start "$V"; rebalance
     equal modes "2775 2700 2775 2700" "$(stat -c %a "$B"/{a,b}/{lost,changed} | xargs)"
+}
+
+# The old set fails when a rebalance has fixed the layout of a directory, but not yet those of its children.
+test_outage() {
+    create "$H/a"; must volume start "$V"; mount_at "$M"
+    mkdir -p "$M"/top/{1..8} && chown 5:6 "$M"/top/* || fail "cannot create directories"
+    add "$H/b"
+    ls -d "$M"/top/{1..8} && setfattr -n distribute.fix.layout -v 1 "$M/top" || fail "cannot fix the layout"
+    node_hold gd2-brickd; kill -9 "$(pgrep -f -- "[-]-brick-name $B/a ")"
+    is_reset() { ls -d "$M"/top/{1..8}; prints '^0$' stat -c %a "$B"/b/top/*; }
+    at_exit 'node_release gd2-brickd'; eventually 10 is_reset; node_release gd2-brickd
+    eventually 30 connected_to_all "$M"
+    is_restored() { ls -d "$M"/top/{1..8}; equal "owners and modes" "5:6 755" "$(stat -c '%u:%g %a' "$B"/{a,b}/top/* | sort -u)"; }
+    eventually 20 after_task directory-scan is_restored
 }
 
 # The marks of some directories leave with a brick, and no client is mounted to set them again.

@@ -15,7 +15,6 @@ extension NodePart {
             handlers: RebalanceHandlers.all + RootHandlers.all + RootMountHandlers.all
                 + MDSHandlers.all + [DirectoryScan.handler],
             mounted: RootMountHandlers.work
-                + [MDSHandlers.work, DirectoryWalk.work, PlainFiles.work],
-            reconcilers: [DirectoryScan.reconciler]),
+                + [MDSHandlers.work, DirectoryWalk.work, PlainFiles.work]),
     ]
 }

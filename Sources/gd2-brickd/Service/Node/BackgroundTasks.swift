@@ -13,6 +13,7 @@ struct BackgroundTasks: Sendable {
     private let supervisor: Supervisor
     private let newDirectories = NewDirectories()
     private let walks: DirectoryWalks
+    private let walkRequests = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
     private let restSocket: String
 
     init(
@@ -38,6 +39,10 @@ struct BackgroundTasks: Sendable {
                 try await firewall.check()
             },
             sampler.reconciler, newDirectories.reconciler, walks.reconciler,
+            DirectoryScan.reconciler { [walks, requests = walkRequests.continuation] id in
+                try walks.requestWalk(of: id)
+                requests.yield()
+            },
         ]
         driver = ReconcilerDriver(
             own + NodePart.all.flatMap(\.reconcilers), program: "gd2-brickd", log: log
@@ -48,6 +53,7 @@ struct BackgroundTasks: Sendable {
     func run() async {
         await withDiscardingTaskGroup { group in
             group.addTask { await driver.run() }
+            group.addTask { for await _ in walkRequests.stream { driver.noteChange() } }
             for await _ in await supervisor.changes() where await walks.hasWork() {
                 driver.noteChange()
             }

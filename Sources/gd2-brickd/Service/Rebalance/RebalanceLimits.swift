@@ -22,6 +22,7 @@ enum RebalanceLimits {
     static let watchTime = Duration.seconds(120)
     /// Repeated scans take at most one part in this many of a node's time.
     static let scanRestFactor = 1_000
+    static let recentScanRestFactor = 50
     static let resetSample = 32
     /// A walk uses a new mount after this long, which limits the client's memory.
     static let walkTurn = Duration.seconds(20)

@@ -11,7 +11,7 @@ import Testing
             mode: mode, group: group, changed: times.0, modified: times.1, acl: acl,
             takenSeconds: age)
         return SavedModes { options[$0] }.verdict(
-            on: now, saved: ModeRecord(mode: 0o2777, group: 5, changed: 10),
+            on: now, saved: ModeRecord(mode: 0o2777, group: 5, changed: 10, isAtRisk: true),
             SavedModes.Inheritance(groups: [3, 9], masks: [0o777, 0o750]))
     }
 
@@ -30,6 +30,13 @@ import Testing
         #expect(verdict(0o2777, group: 3) == .intact)
         #expect(verdict(0o2750, acl: 1) == .intact)
         #expect(verdict(0o777, times: (20, 1)) == .doubtful)
+    }
+
+    @Test func aResetIsDamageUnlessTheCtimeShowsAChmod() {
+        #expect(verdict(0, group: 0, age: 1_000_000) == .damaged)
+        #expect(verdict(0, group: 0, times: (20, 20), age: 600) == .damaged)
+        #expect(verdict(0, group: 0, times: (20, 1)) == .doubtful)
+        #expect(verdict(0) == .intact)
     }
 
     @Test func anOldRecordAddsNoPermissionsWithoutProof() {

@@ -11,18 +11,28 @@ struct DirectoryScan: Sendable {
     private static let scans = Mutex<[BrickID: DirectoryScan]>([:])
     private static let unmarked = Mutex<Set<VolumeID>>([])
 
-    private var generation = 0
+    /// A new migration or topology starts the scan again.
+    private var key = ""
     private var next = 0
     private var spent = Duration.zero
     private var due = ContinuousClock.now
     /// The GFIDs of some directories that DHT has reset.
     private(set) var reset: Set<String> = []
     private(set) var hasUnmarked = false
+    /// Whether a walk can restore a directory that the last turn has found.
+    private var canRestore = false
+    /// Whether the volume has grown or migrated recently, which is when DHT resets directories.
+    private var hasNewRecords = false
 
-    static let reconciler = NodeReconciler(
-        "directory-scan", summary: "Searches for directories that have lost their owner and mode.",
-        schedule: .every(.seconds(30)), deadline: Limits.taskDeadline
-    ) { node in [ReconcilerRun { try await run(on: node) }] }
+    static func reconciler(startWalk: @escaping @Sendable (VolumeID) throws -> Void)
+        -> NodeReconciler
+    {
+        NodeReconciler(
+            "directory-scan",
+            summary: "Searches for directories that have lost their owner and mode.",
+            schedule: .every(.seconds(30)), deadline: Limits.taskDeadline
+        ) { node in [ReconcilerRun { try await run(on: node, startWalk) }] }
+    }
 
     static let handler = NodeHandler(MDSCalls.takeUnmarked) { _, _ in
         unmarked.withLock { ids in
@@ -44,15 +54,26 @@ struct DirectoryScan: Sendable {
         return nil
     }
 
-    mutating func advance(on directories: BrickDirectories, until end: ContinuousClock.Instant)
+    mutating func advance(
+        on directories: BrickDirectories, _ modes: SavedModes, until end: ContinuousClock.Instant
+    )
         throws
     {
         let start = ContinuousClock.now
-        hasUnmarked = false
+        (hasUnmarked, canRestore) = (false, false)
         next = try directories.visitBuckets(from: next) { bucket in
             try directories.forEach(in: bucket) { directory in
-                if reset.count < RebalanceLimits.resetSample, try Self.isReset(directory) {
-                    reset.insert(directory.id)
+                if try Self.isReset(directory) {
+                    if reset.count < RebalanceLimits.resetSample { reset.insert(directory.id) }
+                    if try modes.verdict(on: directory, of: directories) == .damaged {
+                        canRestore = true
+                    }
+                }
+                if !hasNewRecords,
+                    let saved = ModeRecord(storedIn: directories.attributes(of: directory))
+                {
+                    hasNewRecords =
+                        abs(time(nil) - saved.takenSeconds) < RebalanceLimits.restoringSeconds
                 }
                 if try directory.file.needsMark() { hasUnmarked = true }
             }
@@ -68,7 +89,9 @@ struct DirectoryScan: Sendable {
             && !directory.holdsShards
     }
 
-    private static func run(on node: any NodeTools) async throws {
+    private static func run(
+        on node: any NodeTools, _ startWalk: @Sendable (VolumeID) throws -> Void
+    ) async throws {
         var bricks: [(volume: Volume, brick: Brick)] = []
         for volume in await node.managedVolumes()
         where volume.head.state == .started && volume.head.snapshot == nil {
@@ -83,25 +106,30 @@ struct DirectoryScan: Sendable {
         let end = ContinuousClock.now + RebalanceLimits.diskTurn
         try await bricks.shuffled().tryEach { volume, brick in
             var scan = scans.withLock { $0[brick.id] } ?? DirectoryScan()
-            if scan.generation != volume.head.generation {
-                (scan.generation, scan.next, scan.due) = (volume.head.generation, 0, .now)
+            let key = "\(volume.head.generation) \(ProcessPlan.key(RebalanceDaemon(), volume))"
+            if scan.key != key {
+                (scan.key, scan.next, scan.due) = (key, 0, .now)
             }
             guard .now < end, scan.due <= .now,
                 await node.onlineBricks(of: volume).contains(brick.index)
             else { return }
             scan = try await BrickDirectories.with(brick.path) { [scan] directories in
                 var scan = scan
-                try scan.advance(on: directories, until: end)
+                try scan.advance(on: directories, SavedModes { volume.options[$0] }, until: end)
                 return scan
             }
             if scan.hasUnmarked, volume.topology.subvolumes.count > 1 {
                 unmarked.withLock { _ = $0.insert(volume.id) }
             }
             if scan.next == MDSCalls.buckets {
-                scan.due = .now + scan.spent * (RebalanceLimits.scanRestFactor * ids.count)
-                (scan.next, scan.spent) = (0, .zero)
+                let rest =
+                    scan.hasNewRecords
+                    ? RebalanceLimits.recentScanRestFactor : RebalanceLimits.scanRestFactor
+                scan.due = .now + scan.spent * (rest * ids.count)
+                (scan.next, scan.spent, scan.hasNewRecords) = (0, .zero, false)
             }
             scans.withLock { $0[brick.id] = scan }
+            if scan.canRestore { try startWalk(volume.id) }
         }
     }
 }

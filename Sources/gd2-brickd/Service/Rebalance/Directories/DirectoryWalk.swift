@@ -88,7 +88,8 @@ struct DirectoryWalk: Sendable, Codable {
                             try check(directory, of: brick, on: mount, &position)
                         } else if !position.needsCheck {
                             position.needsCheck =
-                                try ModeRecord(storedIn: brick.attributes(of: directory)) != nil
+                                try ModeRecord(storedIn: brick.attributes(of: directory))?.isAtRisk
+                                == true
                                 || Self.losesACLs(directory, below: brick.root)
                         }
                     } catch {
@@ -110,17 +111,19 @@ struct DirectoryWalk: Sendable, Codable {
         _ directory: BrickDirectories.Directory, of brick: BrickDirectories, at path: BrickPath,
         after earlier: [BrickDirectories], on mount: PinnedFile
     ) throws {
+        try modes?.restore(directory, of: brick, on: mount)
         // A node with several bricks has several copies of each directory.
         let isNew = try !earlier.contains { try $0.directory(directory.id) != nil }
         let isMDS =
             try directory.file.isMDS()
             && !earlier.contains { try $0.directory(directory.id)?.file.isMDS() == true }
-        let isSaved = isMDS && ModeRecord(storedIn: brick.attributes(of: directory)) != nil
+        let isAtRisk =
+            isMDS && ModeRecord(storedIn: brick.attributes(of: directory))?.isAtRisk == true
         let hasPlainFiles =
             try plainFiles != nil && directory.file.attribute(PosixACL.defaults) != nil
         let losesACLs = try isMDS && Self.losesACLs(directory, below: brick.root)
         let others = isMDS ? try directory.file.attributeNames().filter(Self.isForeign) : []
-        guard visitsAll && isNew || isSaved || hasPlainFiles || losesACLs || !others.isEmpty,
+        guard visitsAll && isNew || isAtRisk || hasPlainFiles || losesACLs || !others.isEmpty,
             let mounted = try mount.directory(at: directory.names)
         else { return }
         // The lookup has also copied the ancestors, perhaps at the same time as another node.
@@ -146,7 +149,7 @@ struct DirectoryWalk: Sendable, Codable {
         _ position: inout Position
     ) throws {
         let link = brick.attributes(of: directory)
-        guard let saved = ModeRecord(storedIn: link) else { return }
+        guard var saved = ModeRecord(storedIn: link), saved.isAtRisk else { return }
         try modes?.restore(directory, of: brick, on: mount)
         let verdict = try modes?.verdict(on: directory, of: brick) ?? .intact
         if verdict != .intact, position.doubtful.count < RebalanceLimits.resetSample {
@@ -156,7 +159,8 @@ struct DirectoryWalk: Sendable, Codable {
         }
         // A newer record belongs to the next walk.
         if verdict != .damaged, saved.takenSeconds <= start.beganSeconds {
-            ModeRecord.remove(from: link)
+            saved.isAtRisk = false
+            saved.store(in: link)
         }
     }
 

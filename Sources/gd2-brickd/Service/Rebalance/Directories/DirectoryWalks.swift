@@ -60,14 +60,19 @@ final class DirectoryWalks: Sendable {
 
     func hasWork() async -> Bool { await !due().isEmpty }
 
-    /// Implements ``MDSCalls/copyACLs``. `wake` starts the reconciler.
-    func copyACLs(in id: VolumeID, wake: () -> Void) async throws(GD2Error) -> Bool {
-        _ = try await node.knownVolume(id)
+    /// Records that the ACLs and modes of a volume need correcting.
+    func requestWalk(of id: VolumeID) throws(GD2Error) {
         mkdir(Self.directory(node), 0o700)
         do { try DurableFile.replace(Self.file(.acls, id, node), with: []) } catch {
             throw GD2Error(.unavailable, "\(error)")
         }
         recorded.withLock { _ = $0.insert(id) }
+    }
+
+    /// Implements ``MDSCalls/copyACLs``. `wake` starts the reconciler.
+    func copyACLs(in id: VolumeID, wake: () -> Void) async throws(GD2Error) -> Bool {
+        _ = try await node.knownVolume(id)
+        try requestWalk(of: id)
         wake()
         let end = ContinuousClock.now + RebalanceLimits.aclWait
         while Self.has(.acls, id, node) {

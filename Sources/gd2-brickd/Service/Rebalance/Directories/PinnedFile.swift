@@ -59,8 +59,8 @@ final class PinnedFile {
         }
     }
 
-    func set(group: gid_t) throws(FileError) {
-        try check("chown") { _ in chown(link, .max, group) == 0 }
+    func set(owner: uid_t, group: gid_t) throws(FileError) {
+        try check("chown") { _ in chown(link, owner, group) == 0 }
     }
 
     func set(mode: mode_t) throws(FileError) {

@@ -4,12 +4,16 @@ import GlusterModel
 import HostSystem
 import VolumeOptions
 
-/// Saves the modes and groups that can change when DHT copies a directory to an added set.
+/// Saves the modes and owners that can change when DHT copies a directory to an added set.
 ///
 /// DHT creates the copy, releases its lock, and only then sets the owner and mode. A second client
 /// that was waiting for the lock reads the unfinished copy, and writes its mode and group to all
 /// sets (dht-selfheal.c, `dht_selfheal_dir_mkdir_cbk` and `dht_selfheal_dir_mkdir_lookup_cbk`;
 /// GlusterFS 10.3 and 11.1).
+///
+/// If the MDS goes down afterwards, the client that created the copy resets it to root:root and mode
+/// 000. If the name now hashes to that set, the client also marks the copy as a second MDS, so the
+/// damage can spread when the first returns (dht-common.c, `dht_revalidate_cbk`).
 struct SavedModes: Sendable, Codable {
     enum Verdict {
         case intact, damaged
@@ -37,42 +41,38 @@ struct SavedModes: Sendable, Codable {
     }
 
     func verdict(on now: ModeRecord, saved: ModeRecord, _ inherited: Inheritance) -> Verdict {
-        let isGroupLost = now.group > saved.group && inherited.groups.contains(now.group)
-        let isModeLost =
-            now.mode != saved.mode && unfinishedModes(of: saved.mode, inherited).contains(now.mode)
-        guard isGroupLost || isModeLost, isGroupLost || now.group == saved.group,
-            isModeLost || now.mode == saved.mode, now.acl == saved.acl
-        else { return .intact }
+        let isReset = now.isReset && !saved.isReset
+        guard isReset || saved.isAtRisk && isUnfinished(now, saved: saved, inherited) else {
+            return .intact
+        }
         // DHT keeps the ctime. chmod sets only the ctime, and a new entry sets both times.
         if hasTimes, now.changed != 0 {
             if now.changed == saved.changed { return .damaged }
             if now.changed != now.modified { return .doubtful }
         }
-        let widens = saved.mode & ~now.mode & 0o777 != 0
+        let widens = !isReset && saved.mode & ~now.mode & 0o777 != 0
         let limit = widens ? RebalanceLimits.wideningSeconds : RebalanceLimits.restoringSeconds
         return (0...limit).contains(now.takenSeconds - saved.takenSeconds) ? .damaged : .doubtful
     }
 
-    /// Judges only the MDS, from which DHT itself repairs the other copies.
+    /// Unless a copy is reset, judges only the MDS, from which DHT itself repairs the others.
     func verdict(on directory: BrickDirectories.Directory, of brick: BrickDirectories) throws
         -> Verdict
     {
         guard let saved = ModeRecord(storedIn: brick.attributes(of: directory)),
-            try directory.file.isMDS(), case let now = try ModeRecord(of: directory.file),
-            (now.mode, now.group) != (saved.mode, saved.group)
+            case let now = try ModeRecord(of: directory.file),
+            (now.mode, now.group, now.owner) != (saved.mode, saved.group, saved.owner),
+            try now.isReset || directory.file.isMDS()
         else { return .intact }
         return try verdict(
             on: now, saved: saved, Self.inheritance(of: directory, below: brick.root))
     }
 
-    /// Saves nothing for a directory whose copy would be correct from the start.
     func save(_ directory: BrickDirectories.Directory, of brick: BrickDirectories) throws {
-        let (record, link) = (try ModeRecord(of: directory.file), brick.attributes(of: directory))
+        var record = try ModeRecord(of: directory.file)
         let inherited = try Self.inheritance(of: directory, below: brick.root)
-        guard unfinishedModes(of: record.mode, inherited) != [record.mode] else {
-            return ModeRecord.remove(from: link)
-        }
-        record.store(in: link)
+        record.isAtRisk = unfinishedModes(of: record.mode, inherited) != [record.mode]
+        record.store(in: brick.attributes(of: directory))
     }
 
     func restore(
@@ -89,8 +89,20 @@ struct SavedModes: Sendable, Codable {
             [local.st_mode, S_IFDIR | saved.mode].contains(seen.st_mode),
             try verdict(on: directory, of: brick) == .damaged
         else { return }
-        if local.st_gid != saved.group { try mounted.set(group: saved.group) }
+        if (local.st_uid, local.st_gid) != (saved.owner, saved.group) {
+            try mounted.set(owner: saved.owner, group: saved.group)
+        }
         if local.st_mode & 0o7777 != saved.mode { try mounted.set(mode: saved.mode) }
+    }
+
+    private func isUnfinished(_ now: ModeRecord, saved: ModeRecord, _ inherited: Inheritance)
+        -> Bool
+    {
+        let isGroupLost = now.group > saved.group && inherited.groups.contains(now.group)
+        guard now.acl == saved.acl, now.owner == saved.owner else { return false }
+        guard now.mode != saved.mode else { return isGroupLost }
+        return (isGroupLost || now.group == saved.group)
+            && unfinishedModes(of: saved.mode, inherited).contains(now.mode)
     }
 
     /// mkdir(2) ignores setuid and setgid, and inherits setgid. The brick also applies the default
