@@ -4,6 +4,7 @@ restic overwrites files and follows symbolic links in its target, so it only eve
 """
 import contextlib
 import ctypes
+import datetime
 import errno
 import json
 import os
@@ -197,7 +198,10 @@ def extract(job: Job, restic: Restic, mount: Mount, staging: str, source: str, s
         restic.run(command + ["--no-lock"], None, on_error, on_tick)
     if restic.version < (0, 18):
         job.progress("finalizing the restored files", 95)
-        finish_tree(job, staging + "/files", punches=restic.version < (0, 15))
+        punched: set[str] = set()
+        finish_tree(job, staging + "/files", punched if restic.version < (0, 15) else None)
+        if punched:
+            restore_times(restic, staging, source, punched)
     if job.spec["mount"]["layout"] == "disperse":
         job.progress("flushing the restored files", 95)
         flush_shards(job, staging + "/files")
@@ -219,8 +223,11 @@ def flush_shards(job: Job, directory: str) -> None:
                 os.fsync(file)
 
 
-def finish_tree(job: Job, path: str, punches: bool) -> None:
-    """Does what older versions of restic cannot: omits GlusterFS's namespaces of attributes, and keeps holes."""
+def finish_tree(job: Job, path: str, punched: Optional[set[str]]) -> None:
+    """Does what older versions of restic cannot: omits GlusterFS's namespaces of attributes, and keeps holes.
+
+    `punched` receives the files that get holes. With None, restic has already made them.
+    """
     job.check()
     status = os.lstat(path)
     if not (stat.S_ISDIR(status.st_mode) or stat.S_ISREG(status.st_mode)):
@@ -230,10 +237,29 @@ def finish_tree(job: Job, path: str, punches: bool) -> None:
             os.removexattr(path, name)
     if stat.S_ISDIR(status.st_mode):
         for name in os.listdir(path):
-            finish_tree(job, f"{path}/{name}", punches)
-    elif punches and status.st_size >= BLOCK_BYTES and punch_holes(job, path):
+            finish_tree(job, f"{path}/{name}", punched)
+    elif punched is not None and status.st_size >= BLOCK_BYTES and punch_holes(job, path):
         os.chmod(path, stat.S_IMODE(status.st_mode))
         os.utime(path, ns=(status.st_atime_ns, status.st_mtime_ns))
+        punched.add(path)
+
+
+def restore_times(restic: Restic, staging: str, source: str, paths: set[str]) -> None:
+    """Takes the times from the backup. On a sharded volume, the client that wrote a file never reports an earlier
+    time than that of the write (shard.h, `SHARD_TIME_UPDATE`)."""
+    def on_node(node: Json) -> None:
+        restic.note_activity()
+        if node.get("type") == "file" and staging + node["path"] in paths:
+            os.utime(staging + node["path"], ns=(nanoseconds(node["atime"]), nanoseconds(node["mtime"])))
+
+    restic.messages(["ls", "--no-lock", "--recursive", restic.job.spec["backup"], source], on_node)
+
+
+def nanoseconds(text: str) -> int:
+    """Parses RFC 3339. datetime would keep only microseconds."""
+    moment = datetime.datetime.strptime(re.sub(r"\.\d+", "", text), "%Y-%m-%dT%H:%M:%S%z")
+    fraction = re.search(r"\.(\d+)", text)
+    return int(moment.timestamp()) * 10**9 + (int(fraction[1].ljust(9, "0")) if fraction else 0)
 
 
 def punch_holes(job: Job, path: str) -> bool:
