@@ -82,7 +82,8 @@ must volume start ec
 must volume bitrot ec enable
 must volume bitrot ec signing-time 2
 must volume bitrot ec scrub-throttle aggressive
-on 1 sh -c 'mount -t glusterfs h1:/ec /run/mnt && head -c 5M /dev/urandom >/run/mnt/big && umount /run/mnt' || fail write
+# Without an fsync, the unmount would leave the shard's size unrecorded.
+on 1 sh -c 'mount -t glusterfs h1:/ec /run/mnt && dd if=/dev/urandom of=/run/mnt/big bs=1M count=5 conv=fsync && umount /run/mnt' || fail write
 shard=$(on 2 sh -c 'echo /run/bricks/e/.shard/*.1')
 wait_for 200 "the shard's signature" on 2 getfattr -n trusted.bit-rot.signature "$shard" || fail "the shard is not signed"
 sum=$(on 2 sha256sum "$shard")
@@ -90,7 +91,7 @@ on 2 dd if=/dev/zero of="$shard" bs=512 count=1 conv=notrunc status=none || fail
 listed() { cli_on 1 volume bitrot ec scrub status -o name | grep -x "h2:$shard"; }
 must volume bitrot ec scrub ondemand
 wait_for 90 "the corrupted shard" listed || fail "the shard is not found"
-must volume bitrot ec repair
+cli_on 1 volume bitrot ec repair || fail "repair: $(on 2 grep " [WE] " /var/log/glusterfs/repair-mount-ec.log)"
 rebuilt() { [ "$(on 2 sha256sum "$shard")" = "$sum" ]; }
 wait_for 60 "the fragment" rebuilt || fail "the fragment is not rebuilt"
 must volume bitrot ec disable

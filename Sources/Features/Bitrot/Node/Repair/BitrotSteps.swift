@@ -51,6 +51,8 @@ struct SetAsideCorrupted: StepAction {
 
 /// Makes a client create the missing copies, which also adds the file to the heal index.
 struct RecreateCorrupted: StepAction {
+    private static let attempts = 3
+
     let name = StepName.recreateCorrupted
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
@@ -58,18 +60,25 @@ struct RecreateCorrupted: StepAction {
         let volume = try await node.volume(of: step)
         var lookup = FileLookup(names: input.names, bricks: step.arguments.bricks.map(\.path))
         if case .disperse = volume.topology.layout { lookup.healsFragments = true }
-        // Names that a client has deleted meanwhile are not expected on the bricks.
-        do throws(GD2Error) { lookup.names = try await lookup.run(in: volume, on: node) } catch {
-            // The self-heal daemon finishes the heal of a large dispersed file.
-            guard error.code == .timedOut else { throw error }
+        // A client makes one attempt, and only on the bricks that it has connected to by then
+        // (ec-heal.c, `ec_heal_do`).
+        for _ in 0..<Self.attempts {
+            var hasTimedOut = false
+            // Names that a client has deleted meanwhile are not expected on the bricks.
+            do throws(GD2Error) { lookup.names = try await lookup.run(in: volume, on: node) } catch
+            {
+                // The self-heal daemon finishes the heal of a large dispersed file.
+                guard error.code == .timedOut else { throw error }
+                hasTimedOut = true
+            }
+            let expected = lookup
+            if try await onDisk({ () throws(GD2Error) in expected.isOnBricks }) { return }
+            if hasTimedOut { break }
         }
-        let expected = lookup
-        guard try await onDisk({ () throws(GD2Error) in expected.isOnBricks }) else {
-            throw GD2Error(
-                .unavailable,
-                "GlusterFS did not rebuild the file from the healthy bricks; "
-                    + "see repair-mount-\(volume.name).log in the GlusterFS log directory")
-        }
+        throw GD2Error(
+            .unavailable,
+            "GlusterFS did not rebuild the file from the healthy bricks; "
+                + "see repair-mount-\(volume.name).log in the GlusterFS log directory")
     }
 
     /// The new copy stays, because it heals from the good copies.
