@@ -1,5 +1,6 @@
 # One command replaces a dead node, first with another node of the cluster and then with a new machine of the same name.
 # A client writes to a replicated and a dispersed volume throughout, and both heal completely on the new node.
+# Needs bricks on the root file system.
 . Tests/e2e/nodes.sh
 export REST_FLAGS="--set convergence-seconds=40"
 cluster_start 4

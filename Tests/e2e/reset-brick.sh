@@ -1,5 +1,6 @@
 # Resets bricks of a three-node replicated volume while a client writes continuously. One brick is stopped, wiped and
 # healed, another loses its disk without warning, and one returns with its files. Rejected requests change nothing.
+# Needs bricks on the root file system.
 . Tests/e2e/nodes.sh
 export REST_FLAGS="--set convergence-seconds=40"
 cluster_start 3
@@ -41,13 +42,7 @@ cli_on 1 volume start gv0 force || fail "start force"
 runs 3 $B/a && fail "a restart and start force started it"
 exits 2 "check that the brick's disk is mounted" cli_on 1 volume reset-brick gv0 h3:$B/a commit force
 on 3 mkdir $B/a
-# SCRATCH may be another file system.
-on_root_file_system() {
-    empty=$(mktemp -d /var/tmp/gd2-root.XXXXXX) && on 3 mount --bind "$empty" $B/a || fail "cannot mount a directory"
-    at_exit 'on 3 umount $B/a; rm -r "$empty"'
-    "$@"
-}
-exits 2 "is on the root file system; check that its disk is mounted" on_root_file_system cli_on 1 volume reset-brick gv0 h3:$B/a commit force
+exits 2 "is on the root file system; check that its disk is mounted" cli_on 1 volume reset-brick gv0 h3:$B/a commit force
 reset gv0 h3:$B/a h3:$B/a commit force --allow-root-dir
 healed 3
 filled 3
