@@ -51,8 +51,6 @@ struct SetAsideCorrupted: StepAction {
 
 /// Makes a client create the missing copies, which also adds the file to the heal index.
 struct RecreateCorrupted: StepAction {
-    private static let attempts = 3
-
     let name = StepName.recreateCorrupted
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
@@ -60,25 +58,18 @@ struct RecreateCorrupted: StepAction {
         let volume = try await node.volume(of: step)
         var lookup = FileLookup(names: input.names, bricks: step.arguments.bricks.map(\.path))
         if case .disperse = volume.topology.layout { lookup.healsFragments = true }
-        // A client makes one attempt, and only on the bricks that it has connected to by then
-        // (ec-heal.c, `ec_heal_do`).
-        for _ in 0..<Self.attempts {
-            var hasTimedOut = false
-            // Names that a client has deleted meanwhile are not expected on the bricks.
-            do throws(GD2Error) { lookup.names = try await lookup.run(in: volume, on: node) } catch
-            {
-                // The self-heal daemon finishes the heal of a large dispersed file.
-                guard error.code == .timedOut else { throw error }
-                hasTimedOut = true
-            }
-            let expected = lookup
-            if try await onDisk({ () throws(GD2Error) in expected.isOnBricks }) { return }
-            if hasTimedOut { break }
+        // Names that a client has deleted meanwhile are not expected on the bricks.
+        do throws(GD2Error) { lookup.names = try await lookup.run(in: volume, on: node) } catch {
+            // The self-heal daemon finishes the heal of a large dispersed file.
+            guard error.code == .timedOut else { throw error }
         }
-        throw GD2Error(
-            .unavailable,
-            "GlusterFS did not rebuild the file from the healthy bricks; "
-                + "see repair-mount-\(volume.name).log in the GlusterFS log directory")
+        let expected = lookup
+        guard try await onDisk({ () throws(GD2Error) in expected.isOnBricks }) else {
+            throw GD2Error(
+                .unavailable,
+                "GlusterFS did not rebuild the file from the healthy bricks; "
+                    + "see repair-mount-\(volume.name).log in the GlusterFS log directory")
+        }
     }
 
     /// The new copy stays, because it heals from the good copies.
@@ -112,6 +103,7 @@ struct FileLookup: Sendable, Codable {
         var mount = ClientMount(
             volfileID: "\(volume.head.volfileName)", clientPID: isShard ? Self.shardClient : 0,
             logName: "repair-mount-\(volume.name)")
+        mount.options += ["--entry-timeout=0", "--xlator-option=*-md-cache.md-cache-timeout=0"]
         mount.timeout = .seconds(20)
         return try await node.run(Self.call, self, on: mount)
     }
@@ -128,11 +120,14 @@ struct FileLookup: Sendable, Codable {
                 guard error.code == .notFound else { throw error }
             }
         }
-        // A replicated file is recreated during the lookup. For a dispersed file, the lookup only
-        // starts a heal in the background, which the unmount would abort (ec-heal.c, `ec_heal`).
+        // A replicated file is recreated during the lookup. For a dispersed file, only a repeated
+        // lookup starts a heal, and the unmount would abort it (ec-heal.c, `ec_heal`).
         guard healsFragments, let place = places.first else { return found.names }
+        for _ in 0..<100 where !found.isOnBricks {
+            for place in places { _ = FileStatus(place, followsLinks: false) }
+            usleep(100_000)
+        }
         _ = Xattrs(place, followsLinks: false).read("trusted.ec.heal", atMost: 1_024)
-        for _ in 0..<50 where !found.isOnBricks { usleep(100_000) }
         return found.names
     }
 }
