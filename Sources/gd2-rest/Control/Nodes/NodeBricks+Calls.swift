@@ -1,4 +1,5 @@
 import BrickAPI
+import EventLoops
 import Feature
 import FoundationEssentials
 import GD2Error
@@ -36,11 +37,19 @@ extension NodeBricks {
                 let isUnresponsive =
                     seen[peer].map { !$0.isReachable && $0.seenAgo != nil } ?? false
                 group.addTask {
+                    if let error = SilentNodes.current?[peer] { return (peer, .failure(error)) }
+                    let start = local.clock.now()
                     do throws(GD2Error) {
                         if isUnresponsive, !isOwn(peer) { throw noAnswer(of: peer) }
                         let answer = try await send(call, argument, to: peer, within: limit)
                         return (peer, .success(answer))
-                    } catch { return (peer, .failure(error)) }
+                    } catch {
+                        // The error code of a timeout depends on where the call was waiting.
+                        if local.clock.now() - start > limit * 0.8 {
+                            SilentNodes.current?[peer] = GD2Error(.unavailable, error.message)
+                        }
+                        return (peer, .failure(error))
+                    }
                 }
             }
             return await group.reduce(into: [:]) { $0[$1.0] = $1.1 }

@@ -152,10 +152,12 @@ enum RebalanceRoutes {
     }
 
     static func prepareMigration(of volume: Volume, _ core: any VolumeCore) async throws(GD2Error) {
-        try await RootTime.repair(in: volume, core)
-        await MDSMarks.shared.begin(volume, core)
-        await TopDirectories.spread(in: volume, during: Outage(of: volume, core), core)
-        await AddedSets.addLayouts(to: volume, core)
+        try await SilentNodes.waitOnce { () async throws(GD2Error) in
+            try await RootTime.repair(in: volume, core)
+            await MDSMarks.shared.begin(volume, core)
+            await TopDirectories.spread(in: volume, during: Outage(of: volume, core), core)
+            await AddedSets.addLayouts(to: volume, core)
+        }
     }
 
     static func requireSafeMigration(of volume: Volume, _ core: any VolumeCore)
