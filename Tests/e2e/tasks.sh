@@ -25,7 +25,7 @@ on 2 node_release gd2-rest
 settle
 end_if_short
 on 2 node_hold gd2-brickd
-exits 7 "on h2: gd2-brickd" cli_on 1 task list
+exits 7 "on h2: the request to gd2-brickd timed out" cli_on 1 task list
 on 2 node_release gd2-brickd
 settle
 
