@@ -37,7 +37,7 @@ extension NodeBricks {
                 let isUnresponsive =
                     seen[peer].map { !$0.isReachable && $0.seenAgo != nil } ?? false
                 group.addTask {
-                    if let error = SilentNodes.current?[peer] { return (peer, .failure(error)) }
+                    if let error = TimedOutNodes.current?[peer] { return (peer, .failure(error)) }
                     let start = local.clock.now()
                     do throws(GD2Error) {
                         if isUnresponsive, !isOwn(peer) { throw noAnswer(of: peer) }
@@ -46,7 +46,7 @@ extension NodeBricks {
                     } catch {
                         // The error code of a timeout depends on where the call was waiting.
                         if local.clock.now() - start > limit * 0.8 {
-                            SilentNodes.current?[peer] = GD2Error(.unavailable, error.message)
+                            TimedOutNodes.current?[peer] = GD2Error(.unavailable, error.message)
                         }
                         return (peer, .failure(error))
                     }

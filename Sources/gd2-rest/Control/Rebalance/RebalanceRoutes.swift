@@ -152,7 +152,7 @@ enum RebalanceRoutes {
     }
 
     static func prepareMigration(of volume: Volume, _ core: any VolumeCore) async throws(GD2Error) {
-        try await SilentNodes.waitOnce { () async throws(GD2Error) in
+        try await TimedOutNodes.waitOnce { () async throws(GD2Error) in
             try await RootTime.repair(in: volume, core)
             await MDSMarks.shared.begin(volume, core)
             await TopDirectories.spread(in: volume, during: Outage(of: volume, core), core)

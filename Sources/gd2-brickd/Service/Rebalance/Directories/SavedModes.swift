@@ -11,7 +11,7 @@ import VolumeOptions
 /// sets (dht-selfheal.c, `dht_selfheal_dir_mkdir_cbk` and `dht_selfheal_dir_mkdir_lookup_cbk`;
 /// GlusterFS 10.3 and 11.1).
 ///
-/// If the MDS goes down afterwards, the client that created the copy resets it to root:root and mode
+/// If the MDS goes down later, the client that created the copy resets it to root:root and mode
 /// 000. If the name now hashes to that set, the client also marks the copy as a second MDS, so the
 /// damage can spread when the first returns (dht-common.c, `dht_revalidate_cbk`).
 struct SavedModes: Sendable, Codable {
