@@ -160,10 +160,10 @@ inject_inodes() {
     local brick
     create --size 300M --tags images; serve
     brick=$(brick_on h1 .info.path) || fail "h1 has no brick"
-    # 1% of the image holds 6,144 inodes. Creating the files beside the brick is much faster than through a mount. A brick
+    # 1% of the image holds about 8,500 inodes. Creating the files beside the brick is much faster than through a mount. A brick
     # exits if it cannot create the file for its first health check (posix-helpers.c, posix_fs_health_check).
     check "cannot use up the inodes" "touch $brick/.glusterfs/health_check && cd ${brick%/*} && mkdir ballast &&
-        touch ballast/{1..6200} && xfs_growfs -m 1 ${brick%/*} >/dev/null && ! touch ballast/{6201..6500} 2>/dev/null"
+        touch ballast/{1..8600} && xfs_growfs -m 1 ${brick%/*} >/dev/null && ! touch ballast/{8601..8900} 2>/dev/null"
 }
 
 fault corrupted corrupted FILES_CORRUPTED error GlusterError degraded "corrupted file"
@@ -207,7 +207,7 @@ inject_paused() {
     HOST=h2 check sshd 'ln -sf /usr/lib/gd2/gluster /usr/sbin/gluster && mkdir -p /run/sshd && ssh-keygen -q -t ed25519 -N "" -f /run/sshd/key &&
         systemd-run -q /usr/sbin/sshd -D -f /dev/null -h /run/sshd/key -o PermitRootLogin=prohibit-password'
     add_disk h1 "$v"
-    create "h1:/mnt/disk-$v/brick"; serve
+    create "h1:/mnt/disk-$v/brick" --create-brick-dir; serve
     gd2 volume create secondary "h2:/data/$v" force
     gd2 volume start secondary
     key=$(on h1 glustercli geo-replication key "$v" -o name) || fail "cannot create a key"
