@@ -64,7 +64,7 @@ enum LimitHandlers {
         let own = volume.bricks(of: node.peer)
         let bricks = own.filter { online.contains($0.index) }.map { BrickDirectories($0.path) }
         let missing = await blocking(within: diskWait) {
-            gfids.filter { gfid in bricks.allSatisfy { $0.path(of: gfid) == nil } }
+            gfids.filter { gfid in bricks.allSatisfy { $0.isMissing(gfid) } }
         }
         guard let missing, !own.isEmpty, bricks.count == own.count else {
             throw GD2Error(.unavailable, "a brick of volume \(volume.name) is not responding")

@@ -58,10 +58,21 @@ public struct BrickDirectories: Sendable {
         return "/" + names.reversed().joined(separator: "/")
     }
 
+    /// True only if the disk confirms that the brick has no such directory.
+    public func isMissing(_ gfid: String) -> Bool {
+        var byte: CChar = 0
+        guard readlink(handle(of: gfid), &byte, 1) < 0, errno == ENOENT else { return false }
+        // An unmounted disk has no link for the root either.
+        return link(of: Self.root) != nil
+    }
+
+    private func handle(of gfid: String) -> String {
+        "\(brick)/.glusterfs/\(gfid.prefix(2))/\(gfid.dropFirst(2).prefix(2))/\(gfid)"
+    }
+
     private func link(of gfid: String) -> String? {
-        let name = "\(gfid.prefix(2))/\(gfid.dropFirst(2).prefix(2))/\(gfid)"
         var buffer = [UInt8](repeating: 0, count: Int(PATH_MAX))
-        let link = "\(brick)/.glusterfs/\(name)"
+        let link = handle(of: gfid)
         let count = logged("readlink", link, readlink(link, &buffer, buffer.count))
         return count > 0 ? String(decoding: buffer.prefix(count), as: UTF8.self) : nil
     }

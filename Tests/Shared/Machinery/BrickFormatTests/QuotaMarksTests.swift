@@ -57,6 +57,21 @@ struct QuotaMarksTests {
         }
     }
 
+    @Test func aReadErrorIsNotAMissingDirectory() throws {
+        try TemporaryFolder.with { directory in
+            let brick = BrickDirectories(try BrickPath(validating: directory))
+            let (gfid, links) = ("ab12cd34-0000-0000-0000-000000000001", "\(directory)/.glusterfs")
+            #expect(!brick.isMissing(gfid))
+            try FileManager.default.createDirectory(
+                atPath: "\(links)/00/00", withIntermediateDirectories: true)
+            symlink("../../..", "\(links)/00/00/\(BrickDirectories.root)")
+            #expect(brick.isMissing(gfid))
+            #expect(!brick.isMissing(BrickDirectories.root))
+            symlink("ab", "\(links)/ab")
+            #expect(!brick.isMissing(gfid))
+        }
+    }
+
     @Test func aDirectoryIsFoundByItsGfid() throws {
         try TemporaryFolder.with { directory in
             let (home, ann) = (
