@@ -100,6 +100,7 @@ extension QuietCore {
     {}
     public func departedBricks() async -> [DepartedBrick] { [] }
     public func settings(_ feature: String) async throws(GD2Error) -> [String: String] { [:] }
+    public func restoredSettings(_ feature: String) async throws(GD2Error) -> Set<String> { [] }
     public func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error)
     {}
 }

@@ -29,7 +29,7 @@ public protocol VolumeCore: Sendable {
     /// started.
     func setMaintenance(_ isOn: Bool, of peer: Peer) async throws(GD2Error)
     /// Runs `body` under the feature's cluster-wide lock. Throws `conflict` if waiting for the lock
-    /// times out.
+    /// times out. Once the lock has expired, `body` can no longer write settings or records.
     func exclusively<Value: Sendable>(_ feature: String, _ body: () async throws -> Value)
         async throws(GD2Error) -> Value
     /// The name of a peer for messages, or its ID if the name is unknown.
@@ -89,6 +89,9 @@ public protocol VolumeCore: Sendable {
     func departedBricks() async -> [DepartedBrick]
     /// The feature's cluster-wide settings.
     func settings(_ feature: String) async throws(GD2Error) -> [String: String]
+    /// The keys of the settings that were last written in an earlier epoch of the store. Work that
+    /// they describe may have finished or been cancelled since, and must not resume by itself.
+    func restoredSettings(_ feature: String) async throws(GD2Error) -> Set<String>
     /// Changes several settings at once. Nil removes a setting.
     func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error)
     /// Gives the daemons of a kind a new task, or changes the current one, and waits for the

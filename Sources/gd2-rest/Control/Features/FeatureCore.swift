@@ -255,6 +255,10 @@ struct FeatureCore: VolumeCore {
         try await Self.failing { try await records.settings(feature) }
     }
 
+    func restoredSettings(_ feature: String) async throws(GD2Error) -> Set<String> {
+        try await Self.failing { try await records.restoredSettings(feature) }
+    }
+
     func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error) {
         try await Self.failing { try await records.setSettings(changes, feature) }
     }

@@ -3,6 +3,18 @@ import GlusterModel
 import StoreAPI
 import StoreMirror
 
+/// The locks that the running task holds through `ObjectLock.holding`.
+enum HeldLocks {
+    /// ``FeatureRecords`` adds these to its writes, so that a feature cannot omit them.
+    @TaskLocal static var conditions: [Compare] = []
+
+    static func adding<Value>(_ condition: Compare, _ body: () async throws -> Value)
+        async throws -> Value
+    {
+        try await Self.$conditions.withValue(conditions + [condition], operation: body)
+    }
+}
+
 extension ObjectLock {
     /// Runs `body` under a lock that belongs to no job, with a view that includes all earlier
     /// changes. `waiting` is how long to wait for another holder.
@@ -15,7 +27,10 @@ extension ObjectLock {
         do {
             _ = try await runner.mirror.wait(
                 for: lock.fence.token, timeout: Limits.mirrorWait)
-            result = .success(try await runner.session.keeping(body))
+            let value = try await runner.session.keeping {
+                try await HeldLocks.adding(lock.condition, body)
+            }
+            result = .success(value)
         } catch { result = .failure(error) }
         await release(lock, runner.store)
         return try result.get()

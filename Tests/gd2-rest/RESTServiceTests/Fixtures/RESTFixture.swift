@@ -42,6 +42,7 @@ struct RESTFixture {
     /// Writes entries only if the test runs it.
     var audit: AuditLog { services.audit }
     var session: Session { services.session }
+    var runner: TransactionRunner { services.runner }
     /// All listed routes, in order.
     let routes: [RouteDescription]
     private let responder: Responder
