@@ -2,6 +2,11 @@
 enum Limits {
     /// The maximum number of unknown host names that one request resolves.
     static let hostsLookedUp = 64
+    /// How many values of a request body are searched for unknown fields, and how many levels deep.
+    static let comparedValues = 4_096
+    static let comparedDepth = 5
+    /// The maximum number of ignored fields that a response lists.
+    static let ignoredFieldsListed = 16
     /// The TTL of a session's lease, and so the time for which a dead gd2-rest's locks remain.
     static let sessionTTL: Duration = .seconds(8)
     /// How long an idle session is kept. In a large cluster, `sessionsStanding` never expire.

@@ -21,7 +21,7 @@ package struct RouteResponse: Sendable {
 
     package let status: Int
     package let body: Body
-    package let headers: [String: String]
+    package internal(set) var headers: [String: String]
     /// The `continue` parameter of the next page of a list.
     package internal(set) var nextPage: String?
     package internal(set) var entityTag: String?

@@ -51,6 +51,15 @@ package struct RouteRunner: Sendable {
     /// Makes the change, or returns its plan if `call` is a dry run.
     package func change(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
         if route.plan != nil { try Self.checkQuery(of: call, route.description) }
+        let ignored = try UnknownFields.check(call, of: route.description)
+        var response = try await runOrPlan(route, call)
+        if !ignored.isEmpty {
+            response.headers[UnknownFields.header] = ignored.joined(separator: ", ")
+        }
+        return response
+    }
+
+    private func runOrPlan(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
         await waitForJoinedCluster()
         try route.description.checkNotFrozen(cluster.reader.current)
         try await cluster.checkServerQuorum(route.description, call)
@@ -69,7 +78,7 @@ package struct RouteRunner: Sendable {
             call.body.readableBytes == 0 && route.defaultBody != nil
             && (route.method == .delete || route.name == API.trashEmpty.description.name)
         for name in call.query.keys.sorted() where !name.isEmpty && !known.contains(name) {
-            let isDryRun = name.lowercased().filter(\.isLetter) == "dryrun"
+            let isDryRun = UnknownFields.isDryRun(name)
             guard isDryRun || affectsAll else { continue }
             let advice = isDryRun ? "use \(dryRunParameter)" : "send it in the JSON body"
             throw GD2Error(
