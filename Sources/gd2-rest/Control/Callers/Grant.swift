@@ -18,6 +18,13 @@ package struct Grant: Hashable, Sendable, Codable {
             ?? true
     }
 
+    /// Whether this grant allows everything that `other` allows.
+    func includes(_ other: Grant) -> Bool {
+        guard role.includes(other.role) else { return false }
+        guard let patterns = other.volumes else { return volumes == nil }
+        return patterns.allSatisfy { (pattern: String) in covers(pattern) }
+    }
+
     /// `object` has the form used in jobs, such as `volume/gv0`.
     func covers(object: String) -> Bool {
         volumes == nil

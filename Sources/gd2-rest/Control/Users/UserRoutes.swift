@@ -27,9 +27,7 @@ struct UserRoutes: Sendable {
             .change(API.userSet, .around) { body, call in
                 let (old, new) = try await set(body, call, isDryRun: true)
                 guard new != old else { return DryRunInfo(changes: []) }
-                return Self.plan(
-                    .set, call,
-                    "would have the \(new.grant.role.rawValue) role for \(new.grant.scope)")
+                return Self.grantPlan(from: old?.grant, to: new.grant, call)
             } answer: { body, call in
                 try await set(body, call, isDryRun: false).new.info
             },
@@ -72,6 +70,18 @@ struct UserRoutes: Sendable {
     {
         let name = name(call)
         return DryRunInfo(changes: [PendingChange(action, "user/\(name)", "user \(name) \(text)")])
+    }
+
+    private static func grantPlan(from old: Grant?, to new: Grant, _ call: APICall) -> DryRunInfo {
+        var info = plan(.set, call, "would have the \(new.role.rawValue) role for \(new.scope)")
+        if let old, !old.includes(new) {
+            let user = name(call)
+            let text =
+                "user \(user) and their existing tokens would gain access beyond the "
+                + "\(old.role.rawValue) role for \(old.scope)"
+            info.changes.append(PendingChange(.set, "access/\(user)", text))
+        }
+        return info
     }
 
     private func set(_ body: UserReq, _ call: APICall, isDryRun: Bool) async throws -> (

@@ -10,8 +10,8 @@ struct UserSet: AsyncParsableCommand {
               glustercli user set ann --role operator --volume 'web-*' --volume logs
             A viewer has read-only access. An operator can also start, stop, tune and heal \
             volumes. An admin has full access. The provisioner role is for Docker and Kubernetes \
-            plugins. For an existing user, this command replaces both the role and the list of \
-            allowed volumes.
+            plugins. An existing user keeps their list of volumes, unless you replace it with \
+            --volume or remove it with --all-volumes.
             """)
     @OptionGroup var user: UserOptions
 

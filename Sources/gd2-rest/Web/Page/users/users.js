@@ -87,7 +87,7 @@ function setRole(verb, name, { role, volumes }) {
     method: "PUT",
     path: at`users/${name}`,
     body: { role, volumes: volume.length ? volume : undefined },
-    command: command(`user ${verb}`, [name], { role, volume }),
+    command: command(`user ${verb}`, [name], { role, volume, "all-volumes": verb === "set" && !volume.length }),
     done: `User ${name} was saved.`,
   };
 }
