@@ -73,7 +73,7 @@ struct BackupTargetFlags: ParsableArguments {
             options.secrets?.sshKey = try Self.read(sshKey, "--ssh-key")
         }
         if let caCert { options.caCertificates = try Self.read(caCert, "--ca-cert") }
-        options.nodes = nodes.map { GatewayCommand.items([$0]) }
+        options.nodes = nodes?.split { $0 == "," || $0.isWhitespace }.map(String.init)
         return options
     }
 

@@ -3,11 +3,7 @@ import GlusterModel
 /// An operation and the arguments that glusterd passes to its scripts (GlusterFS 10.3,
 /// glusterd-hooks.c, `glusterd_hooks_add_op_args`).
 struct HookCall: Hashable, Sendable {
-    static let operations = [
-        "create", "start", "stop", "set", "reset", "add-brick", "remove-brick", "delete",
-    ]
-
-    /// Also the name of the scripts' directory.
+    /// Also the name of the scripts' directory, which ``NodeFiles`` creates.
     var operation: String
     var arguments: [String]
 

@@ -5,6 +5,4 @@ enum HookLimits {
     /// How long scripts wait for this node's bricks to start or stop.
     static let brickPolls = 200
     static let brickPoll = Duration.milliseconds(50)
-    /// The maximum size of a volume's state file.
-    static let fileBytes = 4 << 20
 }

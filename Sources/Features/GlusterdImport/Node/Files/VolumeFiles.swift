@@ -10,6 +10,8 @@ import HostSystem
 /// `vols/NAME` is a symbolic link. glusterd skips those (GlusterFS 10.3, glusterd-store.c,
 /// `glusterd_store_retrieve_volumes`), so it can still start with its own volumes.
 struct VolumeFiles: Sendable {
+    /// The maximum size of a volume's state file.
+    private static let fileBytes = 4 << 20
     let directories: NodeDirectories
     let peers: [PeerID: Peer]
     let makesLinks: Bool
@@ -122,7 +124,7 @@ struct VolumeFiles: Sendable {
     /// Skips fsync, which would take seconds for a thousand volumes.
     static func put(_ lines: [String], _ path: String, via next: String) {
         let bytes = Array(lines.map { $0.filter { !$0.isNewline } + "\n" }.joined().utf8)
-        guard (try? DurableFile.read(path, atMost: HookLimits.fileBytes)) != bytes else { return }
+        guard (try? DurableFile.read(path, atMost: Self.fileBytes)) != bytes else { return }
         let written: Void? = attempt("write", next) {
             try Data(bytes).write(to: URL(filePath: next))
         }

@@ -15,6 +15,9 @@ struct NodeFiles: Sendable {
 
     static let directoryName = ".node"
     private static let info = "glusterd.info"
+    private static let hookOperations = [
+        "create", "start", "stop", "set", "reset", "add-brick", "remove-brick", "delete",
+    ]
 
     let directories: NodeDirectories
     var isGlusterdRunning: @Sendable () -> Bool = { GlusterdProcess.isRunning() }
@@ -51,7 +54,7 @@ struct NodeFiles: Sendable {
         guard access("\(own)/\(Self.info)", F_OK) == 0, !glusterdHasState else { return }
         makeDirectory(directories.gluster + "/peers")
         // Packages copy their scripts into these directories, which glusterd creates at startup.
-        for operation in HookCall.operations {
+        for operation in Self.hookOperations {
             for phase in ["pre", "post"] { makeDirectory(place("hooks/1/\(operation)/\(phase)")) }
         }
         archiveUnusedID()
