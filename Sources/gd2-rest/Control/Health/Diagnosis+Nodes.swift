@@ -230,16 +230,22 @@ extension Diagnosis {
 
     private func left(_ node: HealthFacts.Node) -> Finding? {
         guard !node.left.isEmpty else { return nil }
-        let text = node.left.map { "\($0.bricks.joined(separator: ", ")) of volume \($0.volume)" }
-            .joined(separator: "; ")
-        return Finding(
+        // A deferred step can also concern a brick that is in use, such as one with a snapshot.
+        let volumes = Set(node.left.map(\.volume)).sorted().map { "volume \($0)" }
+        var finding = Finding(
             code: .leftToClean, severity: .warning, object: .node(node.name),
-            why: "the node was down when a volume was created or deleted, and will clean up "
-                + "these leftover bricks when it is back online: \(text)",
-            next:
+            why: "the node has not finished cleaning up after jobs on "
+                + volumes.joined(separator: ", "),
+            next: "if the problem persists, check the disks and gd2-brickd's log on \(node.name); "
+                + "to list the jobs, run",
+            command: "glustercli peer show \(node.name)")
+        if node.outage != nil {
+            finding.next =
                 "start the node or, if it is permanently lost, remove it from the cluster; "
-                + "to check the node's status, run",
-            command: "glustercli peer status")
+                + "to check the node's status, run"
+            finding.command = "glustercli peer status"
+        }
+        return finding
     }
 
     private func unkept(_ name: String) -> Finding {

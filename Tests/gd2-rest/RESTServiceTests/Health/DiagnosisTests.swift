@@ -213,6 +213,15 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         #expect(Diagnosis(of: facts).findings.map(\.code) == [.storeUnresponsive])
     }
 
+    @Test(arguments: [false, true]) func aPendingCleanupBlamesOnlyAKnownOutage(isDown: Bool) {
+        var facts = Self.well
+        facts.nodes[2].left = [.init(volume: "gv0", bricks: ["/b"])]
+        if isDown { facts.nodes[2].outage = .init(seconds: 9, why: "") }
+        let found = Diagnosis(of: facts).findings.first { $0.code == .leftToClean }
+        #expect(found?.why.contains("/b") == false)
+        #expect(found?.next.contains("start the node") == isDown)
+    }
+
     @Test func aNewNodeIsNotBlamedForItsMissingSnapshot() {
         var facts = Self.well
         for index in facts.nodes.indices { facts.nodes[index].report?.snapshotTaken = nil }
