@@ -16,6 +16,15 @@ import Testing
         #expect(Set(explained) == Set(known + features))
     }
 
+    /// A problem with an undeclared code would count as resolved whenever its check fails.
+    @Test func theChecksOfFeaturesDeclareEveryCode() throws {
+        let lines = try SourceTree.files(below: "Sources/Features").flatMap(\.lines)
+        let used = lines.compactMap { $0.firstMatch(of: /code: "([A-Z_]+)"/).map { String($0.1) } }
+        let declared = lines.filter { $0.contains("codes: [") }
+            .flatMap { $0.matches(of: /"([A-Z_]+)"/).map { String($0.1) } }
+        #expect(Set(used) == Set(declared))
+    }
+
     @Test func theImportPageExplainsEveryCodeAndNoOther() throws {
         let page = try SourceTree.text("docs/operators/import.md")
         let source = try SourceTree.text(

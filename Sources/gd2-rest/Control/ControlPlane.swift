@@ -74,8 +74,8 @@ package struct ControlPlane {
         routes = Routes(
             core: core, pmap: pmap, events: events, audit: audit,
             programs: [
-                LocalDaemon(name: "gd2-pmap") { try await pmap.ping() },
-                LocalDaemon(name: "gd2-brickd") { try await bricks.ping() },
+                LocalDaemon(name: "gd2-pmap") { try await pmap.ping(timeout: $0) },
+                LocalDaemon(name: "gd2-brickd") { try await bricks.ping(timeout: $0) },
             ],
             metrics: MetricsRoute(
                 cluster: cluster, directory: configuration.metricsFolder, programs: programs),

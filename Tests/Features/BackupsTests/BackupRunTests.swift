@@ -169,7 +169,7 @@ import Testing
             $0.report.command = "unschedule"
         }
         _ = await site.runner().advance(try await site.begin(), site)
-        #expect(await BackupHealth.examine(site).map(\.command) == ["unschedule"])
+        #expect(try await BackupHealth.examine(site).map(\.command) == ["unschedule"])
     }
 
     @Test func deletingTheVolumeStopsItsBackup() async throws {

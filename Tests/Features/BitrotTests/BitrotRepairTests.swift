@@ -213,30 +213,31 @@ import Transaction
     @Test func doctorNamesTheFilesAndTheRepairCommand() async throws {
         let core = try await Cluster()
         core.state.withLock { $0.corrupted = ["a", "b\n", "c", "d"] }
-        let finding = try #require(await BitrotHealth.examine(core).first)
+        let finding = try #require(try await BitrotHealth.examine(core).first)
         let names = #"4 corrupted files: h2:/b/a, "h2:/b/b\n", h2:/b/c and 1 more"#
         #expect(finding.why.hasSuffix(names))
         #expect(finding.command == "glustercli volume bitrot gv0 repair")
         core.state.withLock { $0.volume.topology.layout = .distribute }
-        #expect(await BitrotHealth.examine(core).first?.next.contains("backup") == true)
+        #expect(try await BitrotHealth.examine(core).first?.next.contains("backup") == true)
     }
 
     @Test func doctorReportsWhatItCannotCheck() async throws {
         let core = try await Cluster()
         core.state.withLock { $0.corrupted = [] }
-        #expect(await BitrotHealth.examine(core).isEmpty)
+        #expect(try await BitrotHealth.examine(core).isEmpty)
         core.state.withLock { $0.failure = GD2Error(.timedOut, "timed out") }
-        #expect(await BitrotHealth.examine(core).map(\.code) == ["SCRUB_UNKNOWN"])
+        #expect(try await BitrotHealth.examine(core).map(\.code) == ["SCRUB_UNKNOWN"])
+        #expect(try await BitrotHealth.examine(core).first?.isCheckIncomplete == true)
         core.state.withLock { $0.isThirdOnline = false }
-        #expect(await BitrotHealth.examine(core).isEmpty)
+        #expect(try await BitrotHealth.examine(core).isEmpty)
         core.state.withLock { $0.fault = .disconnected }
-        let commands = await BitrotHealth.examine(core).map(\.command)
+        let commands = try await BitrotHealth.examine(core).map(\.command)
         #expect(commands == ["glustercli volume bitrot gv0 scrub ondemand"])
     }
 
     @Test func doctorUsesTheScrubberOfAnOlderNode() async throws {
         let core = try await Cluster()
         core.state.withLock { ($0.corrupted, $0.failure) = ([], GD2Error(.conflict, "upgrade")) }
-        #expect(await BitrotHealth.examine(core).first?.why.hasSuffix("h3:/b/old") == true)
+        #expect(try await BitrotHealth.examine(core).first?.why.hasSuffix("h3:/b/old") == true)
     }
 }

@@ -16,43 +16,46 @@ import Testing
         volume = try await site.create("v", 9 * gib)
     }
 
-    private func findings(withFirst usage: DeviceUsage) async -> [FeatureFinding] {
+    private func findings(withFirst usage: DeviceUsage) async throws -> [FeatureFinding] {
         site.state.withLock { $0.usages[Device.key(DeviceSite.id(1), "/d1")] = usage }
-        return await DeviceHealth.examine(site)
+        return try await DeviceHealth.examine(site)
     }
 
     @Test func aFailedDeviceIsRemovedOnlyIfItsBricksCanBeRebuilt() async throws {
         let failed = DeviceUsage(problem: "the disk is not responding")
-        let first = try #require(await findings(withFirst: failed).first)
+        let first = try #require(try await findings(withFirst: failed).first)
         #expect(first.code == "DEVICE_FAILED" && first.next.contains("cannot be rebuilt"))
         #expect(first.command == "glustercli device show n1 /d1")
         #expect(first.bricks == Set(volume.bricks(of: DeviceSite.id(1)).map(\.id)))
         try await site.add(1, "/d2", 10 * gib)
-        let commands = await findings(withFirst: failed).map(\.command)
+        let commands = try await findings(withFirst: failed).map(\.command)
         #expect(commands == ["glustercli device remove n1 /d1 --failed"])
         site.state.withLock { $0.offline = [DeviceSite.id(2)] }
-        #expect(await findings(withFirst: failed).map(\.command) == [first.command])
+        #expect(try await findings(withFirst: failed).map(\.command) == [first.command])
     }
 
     @Test func theAdviceForAFullDeviceDependsOnTheCause() async throws {
-        #expect(await findings(withFirst: DeviceUsage(free: gib, percent: 79)).isEmpty)
+        #expect(try await findings(withFirst: DeviceUsage(free: gib, percent: 79)).isEmpty)
         let full = DeviceUsage(free: gib, percent: 80)
         try await site.add(1, "/d2", 10 * gib)
-        #expect(await findings(withFirst: full).map(\.command) == ["glustercli device show n1 /d1"])
+        #expect(
+            try await findings(withFirst: full).map(\.command) == ["glustercli device show n1 /d1"])
         try await site.add(1, "/d3", 100 * gib)
-        let moving = await findings(withFirst: full).map(\.command)
+        let moving = try await findings(withFirst: full).map(\.command)
         #expect(moving == ["glustercli device evacuate n1 /d1"])
         var old = FormerVolume(id: VolumeID(high: 0, low: 7), name: volume.name)
         old.trash = volume.bricks(of: DeviceSite.id(1)).map { .init($0, since: 0) }
         site.state.withLock { [old] in $0.former = [old] }
-        let emptying = await findings(withFirst: full).map(\.command)
+        let emptying = try await findings(withFirst: full).map(\.command)
         #expect(emptying == ["glustercli trash empty \(old.id)"])
     }
 
-    @Test func aTimeoutIsReportedUnlessTheNodeIsDown() async {
+    @Test func aTimeoutIsReportedUnlessTheNodeIsDown() async throws {
         let unknown = DeviceUsage(problem: "timed out", isKnown: false)
-        #expect(await findings(withFirst: unknown).first?.why.hasPrefix("cannot check") == true)
+        let finding = try #require(try await findings(withFirst: unknown).first)
+        #expect(finding.code == "NOT_CHECKED" && finding.node == "n1")
+        #expect(finding.why == "cannot check the usage of device /d1 on n1: timed out")
         site.state.withLock { $0.offline = [DeviceSite.id(1)] }
-        #expect(await findings(withFirst: unknown).isEmpty)
+        #expect(try await findings(withFirst: unknown).isEmpty)
     }
 }

@@ -133,7 +133,7 @@ import Testing
         let device = Device(peer: DeviceSite.id(1), path: "/d1", kind: .lvm, bytes: 1, group: "g")
         let usages = await DeviceHandlers.usage(of: [device], Node(["lvs": (5, "")]))
         site.state.withLock { $0.usages[device.key] = usages[device.key] }
-        #expect(await DeviceHealth.examine(site).first?.why.contains("lvs exited") == true)
+        #expect(try await DeviceHealth.examine(site).first?.why.contains("lvs exited") == true)
     }
 
     @Test func eachWholeDiskInADirectoryIsListedOnce() {

@@ -51,34 +51,35 @@ import Testing
         let site = try await ExportSite.withGateway()
         try await site.setSettings(["export/a": "{"], "exports")
         #expect(await isRefused(.stop(try await site.volume("gv0")), site))
-        #expect(await ExportHealth.examine(site).map(\.code) == ["EXPORT_FAILED"])
+        #expect(try await ExportHealth.examine(site).map(\.code) == ["EXPORT_FAILED"])
     }
 
     @Test func aClusterWithoutSharedStorageReadsNothing() async throws {
         let site = ExportSite()
         site.state.withLock { $0.volumes.removeLast(1) }
         #expect(await !isRefused(.stop(try await site.volume("gv0")), site))
-        #expect(await ExportHealth.examine(site).isEmpty)
+        #expect(try await ExportHealth.examine(site).isEmpty)
         #expect(site.state.withLock { $0.reads == 0 && $0.calls.isEmpty })
     }
 
     @Test func doctorDistinguishesDownFromUnknown() async throws {
         let site = try await ExportSite.withGateway()
         try await site.add(ExportSite.share("/a"))
-        func codes(down: Set<UInt64> = [], _ reports: [UInt64: GatewayReport] = [:]) async
+        func codes(down: Set<UInt64> = [], _ reports: [UInt64: GatewayReport] = [:]) async throws
             -> [String]
         {
             site.state.withLock { ($0.down, $0.reports) = (down, reports) }
-            return await ExportHealth.examine(site).map { "\($0.code) \($0.volume)" }
+            return try await ExportHealth.examine(site).map { "\($0.code) \($0.volume)" }
         }
         var failing = GatewayReport(.active)
         failing.failedExports = ["a": "no directory"]
         let unready = GatewayReport(.unready, problem: "no link")
-        #expect(await codes().isEmpty)
-        #expect(await codes([2: GatewayReport(.maintenance)]).isEmpty)
-        #expect(await codes(down: [1]) == ["GATEWAY_DEGRADED gv0"])
-        #expect(await codes([2: unready]) == ["GATEWAY_DEGRADED gv0"])
-        #expect(await codes([1: failing]) == ["EXPORT_FAILED gv0"])
-        #expect(await codes(down: [1], [2: unready, 3: unready]) == ["GATEWAY_DOWN gv0"])
+        #expect(try await codes().isEmpty)
+        #expect(try await codes([2: GatewayReport(.maintenance)]).isEmpty)
+        #expect(try await codes(down: [1]) == ["GATEWAY_DEGRADED gv0"])
+        #expect(try await ExportHealth.examine(site).first?.node != nil)
+        #expect(try await codes([2: unready]) == ["GATEWAY_DEGRADED gv0"])
+        #expect(try await codes([1: failing]) == ["EXPORT_FAILED gv0"])
+        #expect(try await codes(down: [1], [2: unready, 3: unready]) == ["GATEWAY_DOWN gv0"])
     }
 }

@@ -111,7 +111,7 @@ import VolumeOptions
         let volume = try await site.volume("gv0")
         #expect(FailoverOptions.slow(in: volume) == ["client.tcp-user-timeout"])
         #expect(volume.options["features.uss"] == "on")
-        #expect(await ExportHealth.examine(site).map(\.code) == ["FAILOVER_SLOW"])
+        #expect(try await ExportHealth.examine(site).map(\.code) == ["FAILOVER_SLOW"])
     }
 
     @Test func exportIDsAreNotReusedAndRevisionsGrow() async throws {

@@ -89,17 +89,17 @@ struct SessionRoutesTests {
 
     @Test func doctorReportsFaultyWorkers() async throws {
         let core = try GeoVolumes([GeoVolumes.session()])
-        #expect(await SessionHealth.examine(core).isEmpty)
+        #expect(try await SessionHealth.examine(core).isEmpty)
         let lines = ["Faulty", "Active", "Passive", "Faulty"].enumerated().map { index, status in
             GeoCalls.WorkerLine(
                 remote: GeoVolumes.remoteID, brick: index,
                 worker: GeorepWorker(host: "", peerID: "", brick: "/d", status: status))
         }
         core.state.withLock { $0.workers = lines }
-        let finding = try #require(await SessionHealth.examine(core).first)
+        let finding = try #require(try await SessionHealth.examine(core).first)
         #expect(!finding.isError && finding.why.contains("h1:/d/1 and 1 more"))
         core.state.withLock { $0.workers = [lines[0]] }
-        #expect(await SessionHealth.examine(core).first?.isError == true)
+        #expect(try await SessionHealth.examine(core).first?.isError == true)
     }
 
     @Test func aVolumeKeepsItsKey() async throws {

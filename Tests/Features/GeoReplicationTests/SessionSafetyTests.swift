@@ -191,6 +191,6 @@ import Testing
         await #expect(throws: GD2Error.self) { try await create(core) }
         #expect(core.current.queries.isEmpty)
         #expect(GeoSessions.requiredOptions(volume)["changelog.changelog"] != nil)
-        #expect(await SessionHealth.examine(core).map(\.code) == ["RECORD_UNREADABLE"])
+        #expect(try await SessionHealth.examine(core).map(\.code) == ["RECORD_UNREADABLE"])
     }
 }

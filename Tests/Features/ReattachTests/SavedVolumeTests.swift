@@ -92,7 +92,7 @@ private final class Core: QuietCore {
         let core = Core(
             [1: record(try gv0(bricks: 4, generation: 2), on: 1), 2: record(newest, on: 2)],
             stored: [try gv0()])
-        let finding = try #require(await UnownedBricks.examine(core).first)
+        let finding = try #require(try await UnownedBricks.examine(core).first)
         #expect(finding.why.hasSuffix("not part of any volume: h1:/b2, h2:/b3, h2:/b5"))
         #expect(try await core.attach() == newest)
     }

@@ -206,13 +206,13 @@ import Testing
         #expect(status.state == .stopped && status.reason?.contains(reason) == true, "\(status)")
         #expect(site.events == ["repair.stopped"])
         #expect(site.requests.count <= (cause == "refusal" ? 7 : 0))
-        let findings = await RepairHealth.examine(site)
+        let findings = try await RepairHealth.examine(site)
         #expect(findings.map(\.code) == ["REPAIR_STOPPED"])
         #expect(findings.first?.command == "glustercli " + command)
         try await set(false)
         try await site.pass(315, runners)
         #expect(try await site.nodes(of: "v") == ["n1", "n2", "n4"])
-        #expect(await RepairHealth.examine(site).isEmpty)
+        #expect(try await RepairHealth.examine(site).isEmpty)
     }
 
     @Test func tooManyFailuresStopEveryRebuild() async throws {

@@ -65,21 +65,21 @@ struct IncompleteSnapshotTests {
 
     @Test func doctorAndListReportMissingCopies() async throws {
         _ = try await take()
-        #expect(await SnapshotHealth.examine(core).isEmpty)
+        #expect(try await SnapshotHealth.examine(core).isEmpty)
         core.state.withLock { $0.goneCopies = [1] }
         let listed = try await SnapshotCatalog(core: core).all(of: nil).flatMap(\.snapshots)
         #expect(listed.map(\.warning) == ["the snapshot data of brick h2:/d/gv0 is missing"])
-        #expect(await SnapshotHealth.examine(core).map(\.isError) == [false])
+        #expect(try await SnapshotHealth.examine(core).map(\.isError) == [false])
         core.state.withLock { $0.goneCopies = [0, 1] }
-        #expect(await SnapshotHealth.examine(core).map(\.isError) == [true])
+        #expect(try await SnapshotHealth.examine(core).map(\.isError) == [true])
     }
 
     @Test func failedQueriesAreNotHealthy() async throws {
         core.state.withLock { $0.poolUse = 10 }
         _ = try await take()
         core.state.withLock { $0.isSecondNodeDown = true }
-        let codes = await SnapshotHealth.examine(core).map(\.code)
-        #expect(codes == ["THIN_POOL_FILLS", "SNAPSHOT_INCOMPLETE"])
+        let codes = try await SnapshotHealth.examine(core).map(\.code)
+        #expect(codes == ["NOT_CHECKED", "NOT_CHECKED"])
     }
 
     @Test func aSnapshotThatMayBeActiveIsNotDeleted() async throws {
@@ -90,11 +90,11 @@ struct IncompleteSnapshotTests {
         }
     }
 
-    @Test func damagedSchedulesAreReported() async {
+    @Test func damagedSchedulesAreReported() async throws {
         core.change {
             let task = VolumeTask(id: "1", command: "{", startedMs: 0, for: $0.topology)
             $0.head.tasks = [SnapshotSchedules.kind: task]
         }
-        #expect(await ScheduleHealth.examine(core).map(\.code) == ["SNAPSHOT_MISSED"])
+        #expect(try await ScheduleHealth.examine(core).map(\.code) == ["SNAPSHOT_MISSED"])
     }
 }

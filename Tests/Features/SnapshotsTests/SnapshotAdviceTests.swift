@@ -20,33 +20,34 @@ struct SnapshotAdviceTests {
         return core
     }
 
-    private func commands(_ core: SnapshotVolumes) async -> [String] {
-        await SnapshotHealth.examine(core).map(\.command)
+    private func commands(_ core: SnapshotVolumes) async throws -> [String] {
+        try await SnapshotHealth.examine(core).map(\.command)
     }
 
     @Test func onlyASnapshotThatIsLostForGoodIsDeleted() async throws {
         let core = try await withSnapshot()
         core.state.withLock { $0.goneCopies = [0] }
-        #expect(await commands(core) == ["glustercli snapshot status s1"])
+        #expect(try await commands(core) == ["glustercli snapshot status s1"])
         core.state.withLock { $0.goneCopies = [0, 1] }
-        #expect(await commands(core) == ["glustercli snapshot delete s1"])
+        #expect(try await commands(core) == ["glustercli snapshot delete s1"])
         core.state.withLock { $0.offline = [1] }
-        #expect(await commands(core) == ["glustercli snapshot status s1"])
+        #expect(try await commands(core) == ["glustercli snapshot status s1"])
     }
 
     @Test func aNodeThatIsDownAddsNoFinding() async throws {
         let core = try await withSnapshot(poolUse: 10)
         core.state.withLock { $0.isSecondNodeDown = true }
-        #expect(await commands(core).count == 2)
+        #expect(try await commands(core).count == 2)
         core.state.withLock { $0.offline = [1] }
-        #expect(await commands(core).isEmpty)
+        #expect(try await commands(core).isEmpty)
     }
 
     @Test func aPoolIsExtendedIfItsGroupHasSpace() async throws {
         let core = try await withSnapshot(poolUse: 90)
-        #expect(await commands(core) == ["glustercli snapshot list gv0"])
+        #expect(try await commands(core) == ["glustercli snapshot list gv0"])
         core.state.withLock { $0.poolGrowth = PoolGrowth(dataMiB: 500, metadataMiB: 8) }
-        #expect(await commands(core) == ["lvextend --size +500m --poolmetadatasize +8m vg/pool"])
+        #expect(
+            try await commands(core) == ["lvextend --size +500m --poolmetadatasize +8m vg/pool"])
     }
 
     @Test func growthEndsTheWarningOrIsNotOffered() {

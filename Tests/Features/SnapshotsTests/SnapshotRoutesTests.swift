@@ -136,12 +136,12 @@ struct SnapshotRoutesTests {
         let name = try Snapshot.name("s1")
         let taken = try await SnapshotCatalog(core: core).snapshot(name).volume(named: name)
         #expect("\(taken.topology.bricks[1].path)" == "/dev/vg/gd2-\(taken.id)-1")
-        #expect(await SnapshotHealth.examine(core).isEmpty)
+        #expect(try await SnapshotHealth.examine(core).isEmpty)
 
         core.state.withLock { $0.poolUse = 95 }
         let why = await refusal { _ = try await create("s2", core) }
         #expect(why?.contains("thin pool vg/pool on h1 is 95% full") == true)
-        let finding = try #require(await SnapshotHealth.examine(core).first)
+        let finding = try #require(try await SnapshotHealth.examine(core).first)
         #expect(finding.code == "THIN_POOL_FILLS" && finding.isError)
         #expect(finding.why == "thin pool vg/pool on h1 is 95% full, vg/pool on h2 is 95% full")
     }

@@ -9,11 +9,15 @@ extension ControlPart {
         .backups, routes: BackupTargetRoutes.all + BackupRoutes.all,
         reconcilers: [BackupScheduler().reconciler],
         workflows: BackupRun.Operation.allCases.map(BackupRunner.shared.workflow),
-        examine: BackupHealth.examine)
+        checks: [BackupHealth.healthCheck])
 }
 
 enum BackupHealth {
-    @Sendable static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
+    static let healthCheck = HealthCheck(
+        "backups", codes: ["BACKUP_FAILED", "BACKUP_OVERDUE"], examine: BackupHealth.examine)
+
+    @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
+    {
         var all: [FeatureFinding] = []
         do throws(GD2Error) {
             guard try await !BackupPlan.all(core).isEmpty else { return [] }
@@ -22,8 +26,7 @@ enum BackupHealth {
                 all += findings(of: plan, volume, records, now: .unixSeconds)
             }
         } catch {
-            // The doctor has its own findings for a store that cannot be read.
-            guard error.code == .internal else { return [] }
+            guard error.code == .internal else { throw error }
             return finding(
                 code: "BACKUP_FAILED", isError: true, nil,
                 why: "backups cannot run: \(error.message)",

@@ -5,5 +5,5 @@ extension ControlPart {
     static let bitrot = ControlPart(
         .bitrot, routes: BitrotRoutes.all + [BitrotRepair.route],
         reconcilers: [ScrubSchedule.reconciler],
-        roles: ScrubSchedule.roles, examine: BitrotHealth.examine)
+        roles: ScrubSchedule.roles, checks: [BitrotHealth.healthCheck])
 }

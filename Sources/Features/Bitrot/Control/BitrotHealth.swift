@@ -9,8 +9,13 @@ import GlusterModel
 enum BitrotHealth {
     private static let filesNamed = 3
 
-    static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
-        guard let volumes = try? await core.volumes() else { return [] }
+    static let healthCheck = HealthCheck(
+        "bitrot detection", codes: ["FILES_CORRUPTED", "SCRUB_UNKNOWN"],
+        examine: BitrotHealth.examine)
+
+    @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
+    {
+        let volumes = try await core.volumes()
         let scrubbed = volumes.filter { $0.head.state == .started && BitrotOption.isOn($0) }
         return await scrubbed.gather { volume in
             let answers = await reports(of: volume, core)
@@ -94,10 +99,12 @@ enum BitrotHealth {
                 }
             case .failure(let error): cause = error.message
             }
-            return FeatureFinding(
+            var finding = FeatureFinding(
                 code: "SCRUB_UNKNOWN", isError: false, volume: volume.name,
                 why: "cannot check \(core.peerName(peer)) for corrupted files: \(cause)",
                 next: next, command: "glustercli volume bitrot \(volume.name) scrub \(action)")
+            finding.isCheckIncomplete = answers.contains { (try? $0.value.get()) == nil }
+            return finding
         }
         return nil
     }

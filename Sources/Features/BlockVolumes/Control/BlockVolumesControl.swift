@@ -4,5 +4,5 @@ import FeatureModel
 extension ControlPart {
     static let blockVolumes = ControlPart(
         .blockVolumes, routes: BlockRoutes.all, admission: BlockAdmission(),
-        examine: UnlistedImages.examine)
+        checks: [UnlistedImages.healthCheck])
 }

@@ -1,13 +1,17 @@
 import Feature
 import FeatureModel
+import GD2Error
 import GlusterModel
 
 /// Finds images that have no record after the store or a volume snapshot was restored.
 enum UnlistedImages {
-    @Sendable static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
-        guard let listed = try? await core.takenNames(BlockImage.feature),
-            let volumes = try? await core.volumes()
-        else { return [] }
+    static let healthCheck = HealthCheck(
+        "block volumes", codes: ["IMAGE_UNLISTED"], examine: UnlistedImages.examine)
+
+    @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
+    {
+        let listed = try await core.takenNames(BlockImage.feature)
+        let volumes = try await core.volumes()
         let hosts = Set(listed.values)
         return await core.findings(
             of: volumes.filter { hosts.contains($0.id) || BlockHosting.isAutomatic($0) }

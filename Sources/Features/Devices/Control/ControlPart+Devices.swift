@@ -6,5 +6,5 @@ extension ControlPart {
         .devices,
         routes: DeviceRoutes.all + MoveRoutes.all + CapacityLimitRoutes.all + TrashRoutes.all,
         reconcilers: [TrashSweeper().reconciler, BrickMover().reconciler], workflows: [.moves],
-        examine: DeviceHealth.examine)
+        checks: [DeviceHealth.healthCheck])
 }

@@ -15,21 +15,14 @@ struct DeviceHealth {
     private let inventory: DeviceInventory
     private let core: any VolumeCore
 
-    @Sendable static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
-        // An unreachable store is reported in a separate finding.
-        guard let volumes = try? await core.volumes(),
-            let first = volumes.lazy.filter({ $0.topology.capacity != nil }).map(\.name).min()
-        else { return [] }
-        var inventory: DeviceInventory
-        do { inventory = try await DeviceInventory(core) } catch {
-            return [
-                FeatureFinding(
-                    code: "DEVICE_FILLS", isError: false, volume: first,
-                    why: "cannot check the devices: \(error.message)",
-                    next: "check that the configuration store (etcd) is available",
-                    command: "glustercli device list")
-            ]
-        }
+    static let healthCheck = HealthCheck(
+        "devices", codes: ["DEVICE_FAILED", "DEVICE_FILLS"], examine: DeviceHealth.examine)
+
+    @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
+    {
+        let volumes = try await core.volumes()
+        guard volumes.contains(where: { $0.topology.capacity != nil }) else { return [] }
+        var inventory = try await DeviceInventory(core)
         let used = inventory.entries.values.filter { !$0.bricks.isEmpty }
         for (key, usage) in await core.deviceUsage(of: used.map(\.device)) {
             inventory.entries[key]?.usage = usage
@@ -63,10 +56,9 @@ struct DeviceHealth {
         }
         guard usage.isKnown else {
             guard usage.didQueryFail == true || !isNodeDown else { return nil }
-            return FeatureFinding(
-                code: "DEVICE_FILLS", isError: false, volume: volume,
-                why: "cannot check the usage of \(device): \(usage.problem ?? "")",
-                next: "check for hung disks on \(entry.node)", command: showCommand)
+            return FeatureFinding.notChecked(
+                "the usage of device \(entry.device.path)", of: volume, on: entry.node,
+                cause: usage.problem ?? "no usage was reported", command: showCommand)
         }
         guard usage.percent >= Self.highPercent else { return nil }
         let advice = await spaceAdvice()

@@ -7,7 +7,7 @@ import GlusterModel
 extension ControlPart {
     static let exports = ControlPart(
         .exports, routes: ExportRoutes.all, admission: ExportAdmission(),
-        examine: ExportHealth.examine)
+        checks: [ExportHealth.healthCheck])
 }
 
 /// glusterd removes the export when its volume stops (glusterd-volume-ops.c,

@@ -6,11 +6,14 @@ import GlusterModel
 
 /// Reports a gateway's problems on each volume that it exports, or else on shared storage.
 enum ExportHealth {
-    @Sendable static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
-        // The doctor has its own findings for a store that cannot be read.
-        guard let storage = try? await core.sharedStorage(),
-            let settings = try? await core.settings(Feature.exports.name)
-        else { return [] }
+    static let healthCheck = HealthCheck(
+        "exports", codes: ["EXPORT_FAILED", "FAILOVER_SLOW", "GATEWAY_DEGRADED", "GATEWAY_DOWN"],
+        examine: ExportHealth.examine)
+
+    @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
+    {
+        guard let storage = try await core.sharedStorage() else { return [] }
+        let settings = try await core.settings(Feature.exports.name)
         let records: ExportRecords
         do { records = try ExportRecords(settings) } catch {
             return [
@@ -25,13 +28,16 @@ enum ExportHealth {
         var all = await GatewayState.all(records.sortedGateways, core).flatMap { state in
             findings(of: state, records.exports(of: state.gateway), storage.name, core)
         }
-        for name in Set(records.exports.values.map(\.volume) + [storage.name]) {
-            if let volume = try? await core.volume("\(name)") { all += slowFailover(of: volume) }
+        let exported = Set(records.exports.values.map(\.volume) + [storage.name])
+        let volumes = try await core.volumes()
+        for volume in volumes where exported.contains(volume.name) {
+            all += slowFailover(of: volume)
         }
         // A finding is identified by its code and volume.
         return Dictionary(grouping: all) { "\($0.code) \($0.volume)" }.values.map { same in
             var merged = same[0]
             merged.why = same.map(\.why).joined(separator: "; ")
+            if Set(same.map(\.node)).count > 1 { merged.node = nil }
             return merged
         }
     }
@@ -66,12 +72,16 @@ enum ExportHealth {
         }
         let unfit = nodes.filter { $0.problem != nil && $0.state != .maintenance }
         guard broken.isEmpty, !unfit.isEmpty else { return broken }
-        return volumes.map {
-            FeatureFinding(
-                code: "GATEWAY_DEGRADED", isError: false, volume: $0,
+        return volumes.map { volume -> FeatureFinding in
+            var finding = FeatureFinding(
+                code: "GATEWAY_DEGRADED", isError: false, volume: volume,
                 why: "gateway \(name) is degraded: " + unfit.map(\.summary).joined(separator: ", "),
                 next: "fix these nodes so that the gateway can fail over to them",
                 command: show)
+            if unfit.count == 1, unfit[0].state == .unknown { finding.node = unfit[0].name }
+            // Only the active node reports failed exports.
+            finding.isCheckIncomplete = state.active == nil
+            return finding
         }
     }
 

@@ -8,5 +8,5 @@ extension ControlPart {
         .geoReplication,
         routes: SessionRoutes.all + GeoConfigRoutes.all + GeoKeyRoutes.all + Promotion.routes,
         admission: SessionAdmission(), reconcilers: [ActiveWorkers().reconciler],
-        roles: ActiveWorkers.roles, examine: SessionHealth.examine)
+        roles: ActiveWorkers.roles, checks: [SessionHealth.healthCheck])
 }

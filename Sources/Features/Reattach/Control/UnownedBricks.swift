@@ -1,12 +1,16 @@
 import Feature
+import GD2Error
 import GlusterModel
 
 enum UnownedBricks {
-    @Sendable static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
-        // An unreadable store and unreachable nodes are reported in separate findings.
-        guard let peers = try? await core.allPeers(), let volumes = try? await core.volumes() else {
-            return []
-        }
+    static let healthCheck = HealthCheck(
+        "unowned bricks", codes: ["STORE_BEHIND"], examine: UnownedBricks.examine)
+
+    @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
+    {
+        let peers = try await core.allPeers()
+        let volumes = try await core.volumes()
+        // Unreachable nodes are reported in a separate finding.
         let lost = await FormerSurvey(of: peers, core).records.filter { $0.volume.unowned != nil }
         var findings: [FeatureFinding] = []
         for (id, records) in Dictionary(grouping: lost, by: \.volume.id) {

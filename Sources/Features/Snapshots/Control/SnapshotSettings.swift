@@ -86,11 +86,16 @@ enum SnapshotSettings {
             })
     }
 
-    static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
-        guard let owners = try? await core.takenNames(Snapshot.feature).values, !owners.isEmpty,
-            let volumes = try? await core.volumes(),
-            let config = try? await config(of: volumes, core), !config.autoDeletes
-        else { return [] }
+    static let healthCheck = HealthCheck(
+        "snapshot limits", codes: ["SNAPSHOTS_MANY"], examine: SnapshotSettings.examine)
+
+    @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
+    {
+        let owners = try await core.takenNames(Snapshot.feature).values
+        guard !owners.isEmpty else { return [] }
+        let volumes = try await core.volumes()
+        let config = try await Self.config(of: volumes, core)
+        guard !config.autoDeletes else { return [] }
         let counts = Dictionary(owners.map { ($0, 1) }, uniquingKeysWith: +)
         return volumes.compactMap { volume in
             let limits = config.limits(of: "\(volume.name)")

@@ -35,14 +35,12 @@ public struct ControlPart: Sendable {
     /// The work on a started volume for which the planner chooses nodes.
     public let roles: (@Sendable (Volume) -> [RoleDemand])?
     public let workflows: [Workflow]
-    /// Returns findings for `glustercli doctor`.
-    public let examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])?
+    public let checks: [HealthCheck]
 
     public init(
         _ feature: Feature, routes: [FeatureRoute] = [], admission: (any Admission)? = nil,
         reconcilers: [ControlReconciler] = [], roles: (@Sendable (Volume) -> [RoleDemand])? = nil,
-        workflows: [Workflow] = [],
-        examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])? = nil
+        workflows: [Workflow] = [], checks: [HealthCheck] = []
     ) {
         self.feature = feature
         self.routes = routes
@@ -50,7 +48,7 @@ public struct ControlPart: Sendable {
         self.reconcilers = reconcilers
         self.roles = roles
         self.workflows = workflows
-        self.examine = examine
+        self.checks = checks
     }
 }
 
@@ -126,6 +124,10 @@ public struct FeatureFinding: Hashable, Sendable {
     public var bricks: Set<BrickID> = []
     /// True if the problem belongs to no volume. ``volume`` then only orders the findings.
     public var isClusterWide = false
+    /// The node whose failure to respond is the only reason for this finding.
+    public var node: String?
+    /// True if the check may have missed other problems of the volume.
+    public var isCheckIncomplete = false
 
     public init(
         code: String, isError: Bool, volume: VolumeName, why: String, next: String, command: String

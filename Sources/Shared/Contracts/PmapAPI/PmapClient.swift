@@ -29,19 +29,21 @@ public struct PmapClient: Service {
     /// Keeps the connection open until the task is cancelled or shut down.
     public func run() async throws { try await local.run() }
 
-    /// Throws if gd2-pmap does not respond in time.
-    public func ping() async throws(GD2Error) {
+    /// Throws if gd2-pmap does not respond within `timeout`.
+    public func ping(timeout: Duration) async throws(GD2Error) {
         // No volume has this name.
-        _ = try await clients(of: "/")
+        _ = try await clients(of: "/", timeout: timeout)
     }
 
     /// An empty `volume` lists the clients of all volumes.
-    public func clients(of volume: String) async throws(GD2Error) -> [VolfileClient] {
+    public func clients(of volume: String, timeout: Duration = .milliseconds(800))
+        async throws(GD2Error) -> [VolfileClient]
+    {
         let pmap = Gd2_Pmap_V1_Pmap.Client(wrapping: local.client)
         do {
             let reply = try await pmap.listClients(
                 .with { $0.volume = volume },
-                options: LocalClient.options(timeout: .milliseconds(800), wait: true))
+                options: LocalClient.options(timeout: timeout, wait: true))
             return reply.clients.map { client in
                 VolfileClient(
                     address: client.address, volfileID: client.volfileID,

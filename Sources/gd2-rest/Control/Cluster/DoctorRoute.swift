@@ -9,7 +9,7 @@ import VolumeOptions
 /// A local daemon other than gd2-store, and the request that checks whether it is responding.
 struct LocalDaemon: Sendable {
     let name: String
-    let ask: @Sendable () async throws -> Void
+    let ask: @Sendable (_ timeout: Duration) async throws -> Void
 }
 
 /// `GET /v1/doctor`: collects the facts and passes them to ``Diagnosis``.
@@ -38,7 +38,7 @@ struct DoctorRoute: Sendable {
     /// Without `isThorough`, omits the checks that probe ports and processes or describe only this
     /// node.
     func examine(isThorough: Bool = true) async throws -> (
-        info: DoctorInfo, volumes: [SurveyedVolume]
+        info: DoctorInfo, volumes: [SurveyedVolume], gaps: CheckGaps
     ) {
         let state = cluster.cluster.current
         async let ofVolumes = features.all()
@@ -60,13 +60,14 @@ struct DoctorRoute: Sendable {
         }
         info.findings = Causes(info.findings, found.volumes, failed: found.failedBricks)
             .link(info.findings)
+        if let gap = found.gaps.finding(among: info.findings) { info.findings.append(gap) }
         if isThorough { info.notes = DefaultsNote.note(for: state.volumes.values).map { [$0] } }
         let byVolume = Dictionary(grouping: info.findings, by: \.volume)
         info.volumes = found.volumes.filter { $0.volume.head.snapshot == nil }.map { surveyed in
             let codes = byVolume["\(surveyed.volume.name)"]?.map(\.code) ?? []
             return surveyed.info(codes: Set(codes), now: facts.now)
         }
-        return (info, found.volumes)
+        return (info, found.volumes, found.gaps)
     }
 
     private var patient: DoctorRoute {
@@ -112,7 +113,7 @@ struct DoctorRoute: Sendable {
                 group.addTask {
                     let limit = max(local.waits.read, Limits.healthWait)
                     let answer: Bool? = await local.answer(within: limit) {
-                        (try? await program.ask()) == nil ? nil : true
+                        (try? await program.ask(limit)) == nil ? nil : true
                     }
                     return .init(name: program.name, answers: answer != nil)
                 }

@@ -1,4 +1,5 @@
 import Feature
+import GD2Error
 import GlusterModel
 import RESTAPI
 import StoreMirror
@@ -12,6 +13,7 @@ struct FeatureFindings: Sendable {
         var checks = 0
         var findings: [FeatureFinding] = []
         var volumes: [SurveyedVolume] = []
+        var gaps = CheckGaps()
 
         /// The ID of the finding that explains why each of these bricks is offline.
         var failedBricks: [BrickID: String] {
@@ -19,6 +21,11 @@ struct FeatureFindings: Sendable {
                 findings.flatMap { finding in finding.bricks.map { ($0, FindingInfo(finding).id) } }
             ) { first, _ in first }
         }
+    }
+
+    private struct Outcome: Sendable {
+        let check: HealthCheck
+        let result: Result<[FeatureFinding], GD2Error>
     }
 
     /// Runs all checks concurrently. Queries wait longer than other reads, because a problem on a
@@ -29,16 +36,14 @@ struct FeatureFindings: Sendable {
         core.listedVolumes = try? await core.volumes()
         let readCore = core
         async let ofBricks = Self.examineBricks(readCore)
-        var found = await withTaskGroup(of: [FeatureFinding].self) { group in
-            for case let examine? in features.map(\.examine) {
-                group.addTask { await examine(readCore) }
-            }
-            var found = Found()
-            for await findings in group {
-                found.checks += 1
-                found.findings += findings
-            }
-            return found
+        let checks: [HealthCheck] = features.flatMap { $0.checks }
+        let outcomes: [Outcome] = await checks.gather { [await Self.run($0, readCore)] }
+        var found = Found()
+        for outcome in outcomes {
+            found.gaps.record(outcome.result, of: outcome.check)
+            guard case .success(let findings) = outcome.result else { continue }
+            found.checks += 1
+            found.findings += findings
         }
         let bricks = await ofBricks
         found.volumes = bricks.volumes
@@ -47,6 +52,15 @@ struct FeatureFindings: Sendable {
             ($0.code, $0.volume) < ($1.code, $1.volume)
         }
         return found
+    }
+
+    private static func run(_ check: HealthCheck, _ core: FeatureCore) async -> Outcome {
+        do throws(GD2Error) {
+            let findings = try await check.examine(core)
+            return Outcome(check: check, result: .success(findings))
+        } catch {
+            return Outcome(check: check, result: .failure(error))
+        }
     }
 
     private static func examineBricks(_ core: FeatureCore) async -> Found {
@@ -88,5 +102,6 @@ extension FindingInfo {
             name: finding.isClusterWide ? nil : finding.volume.description, why: finding.why,
             next: finding.next,
             command: finding.command)
+        node = finding.node
     }
 }

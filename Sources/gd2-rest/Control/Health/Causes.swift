@@ -12,21 +12,26 @@ struct Causes {
     ]
     /// The findings that can result from one of a volume's bricks being down.
     private static let ofBrick: Set = [
-        "VOLUME_UNWRITABLE", "HEALS_PENDING", "SCRUB_UNKNOWN", "SNAPSHOT_INCOMPLETE",
-        "SNAPSHOT_MISSED", "GEO_REPLICATION_FAULTY", "GEO_REPLICATION_BEHIND",
+        "VOLUME_UNWRITABLE", "HEALS_PENDING", "SCRUB_UNKNOWN", "SNAPSHOT_MISSED",
+        "GEO_REPLICATION_FAULTY", "GEO_REPLICATION_BEHIND",
     ]
+    /// The findings that name a node if a query to that node failed.
+    private static let ofQuery: Set = ["NOT_CHECKED", "GATEWAY_DEGRADED"]
 
     /// Finding IDs by node name, by brick name and by volume name.
     private var nodes: [String: FindingInfo] = [:]
     private var bricks: [String: String] = [:]
     private var volumes: [String: String] = [:]
     private var fullVolumes: [String: String] = [:]
+    /// The nodes that are unreachable, or whose gd2-brickd did not respond.
+    private var unresponsive: Set<String> = []
 
     /// `failed` has the ID of the finding that explains why a brick is offline, if there is one.
     init(_ findings: [FindingInfo], _ surveyed: [SurveyedVolume], failed: [BrickID: String]) {
         for code in Self.nodeCauses.reversed() {
             for finding in findings where finding.code == code {
                 nodes[finding.name ?? ""] = finding
+                if code == "PEER_SILENT" { unresponsive.insert(finding.name ?? "") }
             }
         }
         for finding in findings where ["BRICK_FULL", "INODES_FULL"].contains(finding.code) {
@@ -35,6 +40,7 @@ struct Causes {
         for volume in surveyed {
             for found in volume.bricks where found.state != .online {
                 let node = nodes[found.node]
+                if !found.hasAnswered { unresponsive.insert(found.node) }
                 // An unresponsive daemon does not explain a brick that is known to be offline.
                 let isNodeCause = !found.hasAnswered || node?.code == "PEER_IN_MAINTENANCE"
                 let cause = (isNodeCause ? node?.id : nil) ?? failed[found.brick.id]
@@ -62,6 +68,9 @@ struct Causes {
         let node = nodes[finding.node ?? name]
         if Self.ofNode.contains(finding.code) {
             return node?.code == "PROGRAM_SILENT" ? nil : node?.id
+        }
+        if Self.ofQuery.contains(finding.code) {
+            return unresponsive.contains(finding.node ?? "") ? node?.id : nil
         }
         if finding.code == "BRICK_UNKNOWN" { return node?.id }
         if finding.code == "BRICK_OFFLINE" { return bricks[name] }

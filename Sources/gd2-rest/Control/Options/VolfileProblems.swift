@@ -32,7 +32,7 @@ struct VolfileProblems: Sendable {
     static func unchecked(_ node: String, _ error: GD2Error) -> FindingInfo? {
         guard ![.unavailable, .timedOut, .conflict].contains(error.code) else { return nil }
         return FindingInfo(
-            code: "OPTIONS_NOT_APPLIED", severity: "warning", kind: "node", name: node,
+            code: "NOT_CHECKED", severity: "warning", kind: "node", name: node,
             why: "cannot check whether the node's GlusterFS processes use the current options: "
                 + error.message,
             next: "check gd2-brickd on \(node)", command: "journalctl -u gd2-brickd")

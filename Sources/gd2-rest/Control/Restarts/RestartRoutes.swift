@@ -13,7 +13,9 @@ struct RestartRoutes: Sendable {
     var part: ControlPart {
         ControlPart(
             Feature(name: "restarts"), routes: [list, restart],
-            examine: { _ in findings })
+            checks: [
+                HealthCheck("pending restarts", codes: ["RESTARTS_PENDING"]) { _ in findings }
+            ])
     }
 
     private var list: FeatureRoute {

@@ -1,3 +1,4 @@
+import Feature
 import GD2Error
 import GlusterModel
 import HTTPTypes
@@ -62,10 +63,35 @@ import Testing
 
     private struct Outage: Error {}
 
+    @Test func aSlowDaemonGetsTheTimeoutOfABusyHost() async throws {
+        let slow = LocalDaemon(name: "gd2-brickd") { timeout in
+            if timeout < Duration.seconds(5) { throw Outage() }
+        }
+        try await RESTFixture.with(programs: [slow]) { rest in
+            let codes = try await Self.doctor(rest).findings.map(\.code)
+            #expect(!codes.contains("PROGRAM_SILENT"))
+        }
+    }
+
+    @Sendable private static func timeOut(_ core: any VolumeCore) async throws(GD2Error)
+        -> [FeatureFinding]
+    {
+        throw GD2Error(.timedOut, "timed out")
+    }
+
+    @Test func checksThatCannotRunShareOneFinding() async throws {
+        let checks = ["b", "a"].map { HealthCheck($0, codes: [], examine: DoctorTests.timeOut) }
+        let part = ControlPart(Feature(name: "demo"), checks: checks)
+        try await RESTFixture.with(features: [part]) { rest in
+            let found = try await Self.doctor(rest).findings.filter { $0.code == "NOT_CHECKED" }
+            #expect(found.map(\.why) == ["cannot check a, b: timed out"])
+        }
+    }
+
     @Test func reportsAnUnresponsiveDaemonAndAnUnreadableRecord() async throws {
         let programs = [
-            LocalDaemon(name: "gd2-pmap") { throw Outage() },
-            LocalDaemon(name: "gd2-brickd") {},
+            LocalDaemon(name: "gd2-pmap") { _ in throw Outage() },
+            LocalDaemon(name: "gd2-brickd") { _ in },
         ]
         try await RESTFixture.with(programs: programs) { rest in
             await rest.cluster.set(

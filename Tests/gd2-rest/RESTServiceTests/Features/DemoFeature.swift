@@ -1,4 +1,5 @@
 import Feature
+import GD2Error
 import GlusterModel
 import RESTAPI
 import StoreSchema
@@ -48,15 +49,17 @@ enum DemoFeature {
         let options = [OwnedOption(option, command: "volume demo NAME enable")]
         return ControlPart(
             Feature(name: "demo", gate: gate, options: options), routes: routes,
-            examine: { core in
-                let volumes = (try? await core.volumes()) ?? []
-                return volumes.map { volume in
-                    FeatureFinding(
-                        code: "DEMO_OFF", isError: volume.options[option] != "on",
-                        volume: volume.name,
-                        why: "anybody can write", next: "make it read-only",
-                        command: "volume demo \(volume.name) enable")
-                }
-            })
+            checks: [HealthCheck("demo", codes: ["DEMO_OFF"], examine: DemoFeature.examine)])
+    }
+
+    @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
+    {
+        let volumes = try await core.volumes()
+        return volumes.map { volume in
+            FeatureFinding(
+                code: "DEMO_OFF", isError: volume.options[option] != "on", volume: volume.name,
+                why: "anybody can write", next: "make it read-only",
+                command: "volume demo \(volume.name) enable")
+        }
     }
 }

@@ -1,3 +1,5 @@
+import Feature
+import GD2Error
 import GlusterModel
 import RESTAPI
 import StoreAPI
@@ -13,6 +15,13 @@ private func finding(_ id: String, node: String? = nil, severity: String = "erro
         next: "", command: "")
     finding.node = node ?? finding.node
     return finding
+}
+
+private func deviceGaps(_ result: Result<[FeatureFinding], GD2Error>) -> CheckGaps {
+    let check = HealthCheck("devices", codes: ["DEVICE_FILLS"], examine: DemoFeature.examine)
+    var gaps = CheckGaps()
+    gaps.record(result, of: check)
+    return gaps
 }
 
 @Suite struct CausesTests {
@@ -50,6 +59,28 @@ private func finding(_ id: String, node: String? = nil, severity: String = "erro
         #expect(try roots(pmap, third: .offline("")) == ["PROGRAM_SILENT", "BRICK_OFFLINE"])
     }
 
+    @Test func aDeadNodeExplainsOnlyTheQueriesToThatNode() throws {
+        let explained = [
+            finding("NOT_CHECKED volume gv0", node: "h3"),
+            finding("GATEWAY_DEGRADED volume gv0", node: "h3"),
+        ]
+        #expect(try roots(Self.dead + explained, third: .unreachable("")) == ["PEER_SILENT"])
+        let others = [
+            finding("NOT_CHECKED volume gv0", node: "h2"),
+            finding("SNAPSHOT_INCOMPLETE volume gv0"),
+        ]
+        let found = try roots(Self.dead + others, third: .unreachable(""))
+        #expect(found == ["PEER_SILENT", "NOT_CHECKED", "SNAPSHOT_INCOMPLETE"])
+    }
+
+    @Test func aStoreOutageExplainsATimeoutButNotADamagedRecord() throws {
+        let outage = [finding("NO_QUORUM cluster")]
+        let late = deviceGaps(.failure(GD2Error(.timedOut, ""))).finding(among: outage)
+        #expect(late?.cause == "NO_QUORUM cluster")
+        let damaged = deviceGaps(.failure(GD2Error(.internal, ""))).finding(among: outage)
+        #expect(damaged?.code == "NOT_CHECKED" && damaged?.cause == nil)
+    }
+
     @Test func aFailedDeviceExplainsItsBricks() throws {
         let device = finding("DEVICE_FAILED volume gv0")
         let found = try roots(
@@ -64,14 +95,17 @@ private func finding(_ id: String, node: String? = nil, severity: String = "erro
 
         /// Records the changes, and returns their names.
         mutating func announce(
-            _ findings: [FindingInfo], _ condition: String? = "healthy", uncertain: Set<String> = []
+            _ findings: [FindingInfo], _ condition: String? = "healthy",
+            uncertain: Set<String> = [],
+            gaps: CheckGaps = CheckGaps()
         ) -> [String] {
             var volume = VolumeHealthInfo(id: "1", name: "gv0", state: "stopped")
             volume.condition = condition
             var found = DoctorInfo(node: "h1", checks: 1, findings: findings)
             found.volumes = [volume]
             let new = AnnouncedHealth(events)
-                .changes(to: found, peers: ["h3": "3"], uncertain: uncertain).map(\.event)
+                .changes(to: found, peers: ["h3": "3"], uncertain: uncertain, gaps: gaps).map(
+                    \.event)
             events += new.map {
                 EventInfo(id: $0.id, name: $0.name, data: $0.data, origin: "", timestamp: "")
             }
@@ -102,6 +136,20 @@ private func finding(_ id: String, node: String? = nil, severity: String = "erro
             log.announce([]),
         ]
         #expect(rounds == [["health.problem"], ["health.problem"], [], ["health.resolved"]])
+    }
+
+    @Test func aFailedCheckKeepsOnlyItsOwnProblemsOpen() throws {
+        var log = Log()
+        let ids = ["BRICK_FULL volume gv0", "DEVICE_FILLS volume gv0", "DEVICE_FILLS volume gv1"]
+        _ = log.announce(ids.map { finding($0) })
+        _ = log.announce([], gaps: deviceGaps(.failure(GD2Error(.timedOut, ""))))
+        #expect(AnnouncedHealth(log.events).problems.keys.sorted() == [ids[1], ids[2]])
+        let name = try VolumeName(validating: "gv0")
+        let partial = FeatureFinding.notChecked("", of: name, on: nil, cause: "", command: "")
+        _ = log.announce([], gaps: deviceGaps(.success([partial])))
+        #expect(AnnouncedHealth(log.events).problems.keys.sorted() == [ids[1]])
+        _ = log.announce([], gaps: deviceGaps(.success([])))
+        #expect(AnnouncedHealth(log.events).problems.isEmpty)
     }
 
     @Test func aSecondFailureOfTheSameKindIsAnnounced() {

@@ -7,8 +7,14 @@ import GlusterModel
 
 /// The doctor's checks for sessions.
 enum SessionHealth {
-    @Sendable static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
-        guard let all = try? await core.volumes() else { return [] }
+    static let healthCheck = HealthCheck(
+        "geo-replication",
+        codes: ["GEO_REPLICATION_BEHIND", "GEO_REPLICATION_FAULTY", "RECORD_UNREADABLE"],
+        examine: SessionHealth.examine)
+
+    @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
+    {
+        let all = try await core.volumes()
         let unreadable = all.filter { GeoSessions(of: $0).isUnreadable == true }.map {
             FeatureFinding(
                 code: "RECORD_UNREADABLE", isError: true, volume: $0.name,
@@ -49,8 +55,7 @@ enum SessionHealth {
                 behind.append(found)
             }
         }
-        if behind.isEmpty, let found = failedCheck(answers, volume, core) { behind.append(found) }
-        return Array(faulty.prefix(1)) + Array(behind.prefix(1))
+        return [faulty.first, behind.first, failedCheck(answers, volume, core)].compactMap { $0 }
     }
 
     private static func fault(
@@ -80,11 +85,9 @@ enum SessionHealth {
         let online = core.reportedOnline(of: volume)
         for brick in volume.topology.bricks where online.contains(brick.id) {
             guard case .failure(let error) = answers[brick.peer] else { continue }
-            let node = core.peerName(brick.peer)
-            return FeatureFinding(
-                code: "GEO_REPLICATION_BEHIND", isError: false, volume: volume.name,
-                why: "cannot check geo-replication on \(node): \(error.message)",
-                next: "check gd2-brickd and the disks on \(node)",
+            return FeatureFinding.notChecked(
+                "geo-replication", of: volume.name, on: core.peerName(brick.peer),
+                cause: error.message,
                 command: "glustercli geo-replication status \(volume.name)")
         }
         return nil

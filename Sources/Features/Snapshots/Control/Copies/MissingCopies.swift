@@ -10,6 +10,8 @@ struct MissingCopies {
     var isLost: Bool
     /// The bricks whose copies are known to be missing.
     var gone: [Brick]
+    /// A node whose copies could not be checked.
+    var failure: (node: String, cause: String)?
 
     /// Returns the incomplete snapshots by name. Sends one request to each node, except for those
     /// in `down`, whose copies count as present.
@@ -36,6 +38,7 @@ struct MissingCopies {
         _ core: any VolumeCore
     ) {
         var (gone, unknown) = ([Brick](), [String]())
+        var failed: (node: String, cause: String)?
         for brick in snapshot.topology.bricks {
             switch answers[brick.peer] {
             case nil: gone.append(brick)
@@ -44,6 +47,7 @@ struct MissingCopies {
             // Older versions do not support the query.
             case .failure(let error) where error.code == .conflict: break
             case .failure(let error):
+                failed = (node: core.peerName(brick.peer), cause: error.message)
                 unknown.append(
                     "cannot check the snapshot data of brick \(core.name(of: brick)) "
                         + "(\(error.message))")
@@ -53,6 +57,7 @@ struct MissingCopies {
             gone.map { "the snapshot data of brick \(core.name(of: $0)) is missing" } + unknown
         guard let first = causes.first else { return nil }
         self.gone = gone
+        failure = failed
         isLost = snapshot.blockers { gone.contains($0) } != nil
         let more = causes.count > 1 ? " (and \(causes.count - 1) more)" : ""
         warning = first + more + (isLost ? "; too few bricks remain to read the snapshot" : "")

@@ -24,17 +24,17 @@ enum PoolHealth {
         guard !bricks.isEmpty else { return nil }
         let answers = await core.query(SnapshotCalls.offers, volume.id, on: Set(bricks.map(\.peer)))
         var pools: [String: Pool] = [:]
-        var failure: String?
+        var failure: (node: String, cause: String)?
         for brick in bricks {
             let node = core.peerName(brick.peer)
             if case .failure(let error) = answers[brick.peer] {
-                failure = "cannot check the thin pools on \(node): \(error.message)"
+                failure = (node: node, cause: error.message)
             }
             guard case .success(let offers) = answers[brick.peer], let offer = offers[brick.index],
                 let name = offer.pool
             else { continue }
             guard let percent = offer.poolUse, (0...100).contains(percent) else {
-                failure = "LVM did not report the usage of thin pool \(name) on \(node)"
+                failure = (node: node, cause: "LVM did not report the usage of \(name)")
                 continue
             }
             guard percent >= PoolGrowth.highPercent else { continue }
@@ -44,9 +44,8 @@ enum PoolHealth {
         let sorted = pools.sorted { $0.key < $1.key }
         guard let fullest = sorted.map(\.value).max(by: { $0.percent < $1.percent }) else {
             return failure.map {
-                FeatureFinding(
-                    code: "THIN_POOL_FILLS", isError: false, volume: volume.name, why: $0,
-                    next: "check LVM on that node", command: "lvs")
+                FeatureFinding.notChecked(
+                    "the thin pools", of: volume.name, on: $0.node, cause: $0.cause, command: "lvs")
             }
         }
         let uses = sorted.map { "\($0.key) is \(Int($0.value.percent))% full" }

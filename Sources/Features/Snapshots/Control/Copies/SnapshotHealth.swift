@@ -6,11 +6,16 @@ import GlusterModel
 
 /// Checks the copies and thin pools of the volumes that have snapshots.
 enum SnapshotHealth {
-    static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
-        // An unreachable store is reported in a separate finding.
-        guard let owners = try? await Set(core.takenNames(Snapshot.feature).values),
-            !owners.isEmpty, let volumes = try? await core.volumes()
-        else { return [] }
+    static let healthCheck = HealthCheck(
+        "snapshots", codes: ["SNAPSHOT_INCOMPLETE", "THIN_POOL_FILLS"],
+        examine: SnapshotHealth.examine)
+
+    @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
+    {
+        let names = try await core.takenNames(Snapshot.feature)
+        guard !names.isEmpty else { return [] }
+        let owners = Set(names.values)
+        let volumes = try await core.volumes()
         return await volumes.filter { owners.contains($0.id) }.gather { await examine($0, core) }
     }
 
@@ -21,6 +26,7 @@ enum SnapshotHealth {
         // A node that runs none of its bricks is reported in a separate finding.
         let down = Set(started.map(\.peer))
             .subtracting(started.filter { online.contains($0.id) }.map(\.peer))
+        let list = "glustercli snapshot list \(volume.name)"
         var findings: [FeatureFinding] = []
         do throws(GD2Error) {
             let snapshots = try await SnapshotCatalog(core: core).snapshots(of: volume)
@@ -34,13 +40,18 @@ enum SnapshotHealth {
             if let found = finding(incomplete, snapshots, of: volume, online: online) {
                 findings.append(found)
             }
+            let failures = incomplete.values.compactMap { $0.failure }
+            if let failure = failures.min(by: { $0.node < $1.node }) {
+                findings.append(
+                    FeatureFinding.notChecked(
+                        "the snapshot data", of: volume.name, on: failure.node,
+                        cause: failure.cause, command: list))
+            }
         } catch {
             findings.append(
-                FeatureFinding(
-                    code: "SNAPSHOT_INCOMPLETE", isError: false, volume: volume.name,
-                    why: "cannot check the volume's snapshots: \(error.message)",
-                    next: "check that the store (etcd) is available, then run",
-                    command: "glustercli snapshot list \(volume.name)"))
+                FeatureFinding.notChecked(
+                    "the volume's snapshots", of: volume.name, on: nil, cause: error.message,
+                    command: list))
         }
         return findings
     }
@@ -49,7 +60,7 @@ enum SnapshotHealth {
         _ incomplete: [String: MissingCopies], _ snapshots: [String: Snapshot], of volume: Volume,
         online: Set<BrickID>
     ) -> FeatureFinding? {
-        let sorted = incomplete.sorted { $0.key < $1.key }
+        let sorted = incomplete.filter { !$0.value.gone.isEmpty }.sorted { $0.key < $1.key }
         guard let (name, missing) = sorted.first(where: \.value.isLost) ?? sorted.first
         else { return nil }
         let more = sorted.count > 1 ? "; \(sorted.count) snapshots are affected" : ""

@@ -103,8 +103,12 @@ enum ScheduleHealth {
     /// The grace period in seconds, which allows for the delays between standby nodes.
     private static let gracePeriod = 900.0
 
-    static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
-        let volumes = (try? await core.volumes()) ?? []
+    static let healthCheck = HealthCheck(
+        "snapshot schedules", codes: ["SNAPSHOT_MISSED"], examine: ScheduleHealth.examine)
+
+    @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
+    {
+        let volumes = try await core.volumes()
         let scheduled = volumes.filter {
             $0.head.state == .started && !SnapshotSchedules(of: $0).all.isEmpty
         }
@@ -115,8 +119,8 @@ enum ScheduleHealth {
                 next: "delete the schedules, then create them again",
                 command: SnapshotSchedules.discardCommand(for: $0))
         }
-        guard !scheduled.isEmpty, let taken = try? await core.takenNames(Snapshot.feature).keys
-        else { return damaged }
+        guard !scheduled.isEmpty else { return damaged }
+        let taken = try await core.takenNames(Snapshot.feature).keys
         return damaged
             + scheduled.flatMap { volume in
                 SnapshotSchedules(of: volume).all.compactMap {

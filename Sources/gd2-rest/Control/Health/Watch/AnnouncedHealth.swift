@@ -43,11 +43,12 @@ struct AnnouncedHealth: Hashable, Sendable {
     }
 
     /// `peers` has the ID of each node, by name. `uncertain` names the volumes with a brick that
-    /// was not checked; their problems stay open.
-    func changes(to found: DoctorInfo, peers: [String: String], uncertain: Set<String>) -> [Change]
-    {
+    /// was not checked; their problems stay open, as do those that `gaps` may hide.
+    func changes(
+        to found: DoctorInfo, peers: [String: String], uncertain: Set<String>, gaps: CheckGaps
+    ) -> [Change] {
         let down = Set(found.findings.filter { $0.code == "PEER_SILENT" }.compactMap(\.name))
-        return nodeChanges(down, peers) + problemChanges(found.findings, down, uncertain)
+        return nodeChanges(down, peers) + problemChanges(found.findings, down, uncertain, gaps)
             + volumeChanges(found.volumes ?? [])
     }
 
@@ -64,7 +65,7 @@ struct AnnouncedHealth: Hashable, Sendable {
     }
 
     private func problemChanges(
-        _ findings: [FindingInfo], _ down: Set<String>, _ uncertain: Set<String>
+        _ findings: [FindingInfo], _ down: Set<String>, _ uncertain: Set<String>, _ gaps: CheckGaps
     ) -> [Change] {
         // Findings can share an ID, such as those for two stopped daemons on one node.
         let current = Dictionary(grouping: findings, by: \.id)
@@ -82,7 +83,10 @@ struct AnnouncedHealth: Hashable, Sendable {
                 key: "\(finding.severity) \(roots.count) \(id)",
                 event: StoredEvent(Self.problem, gluster: nil, data))
         }
-        let resolved = problems.sorted { $0.key < $1.key }.filter { id, data in
+        let checked: [String: [String: String]] = problems.filter { _, data in
+            !gaps.mayHide(data["code"] ?? "", ofVolume: data["volume.name"])
+        }
+        let resolved = checked.sorted { $0.key < $1.key }.filter { id, data in
             current[id] == nil && !uncertain.contains(data["volume.name"] ?? "")
                 && !down.contains(data["peer.name"] ?? "")
         }.map { id, data in

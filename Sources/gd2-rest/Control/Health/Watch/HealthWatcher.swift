@@ -83,7 +83,7 @@ final class HealthWatcher: Sendable {
     }
 
     private func changes(_ cluster: ClusterState) async throws -> [AnnouncedHealth.Change] {
-        let (found, surveyed) = try await doctor.examine(isThorough: false)
+        let (found, surveyed, gaps) = try await doctor.examine(isThorough: false)
         state.withLock { $0.schedule.end(with: found) }
         // Without gd2-store, the other nodes have not been examined.
         guard !found.findings.contains(where: { $0.code == HealthCode.storeUnresponsive.rawValue })
@@ -94,6 +94,6 @@ final class HealthWatcher: Sendable {
         }
         return doctor.events.announcedHealth.changes(
             to: found, peers: Dictionary(cluster.peers.values.map { ($0.name, "\($0.id)") }) { $1 },
-            uncertain: Set(uncertain.map { "\($0.volume.name)" }))
+            uncertain: Set(uncertain.map { "\($0.volume.name)" }), gaps: gaps)
     }
 }

@@ -1,0 +1,52 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// What the features' checks could not examine in one run.
+struct CheckGaps: Sendable {
+    /// The findings that explain a failed read of the store.
+    private static let storeOutages = ["STORE_SILENT", "NO_QUORUM", "STORE_READ_ONLY"]
+
+    /// The error of each check that could not run, by subject.
+    private var errors: [String: GD2Error] = [:]
+    private var codes: Set<String> = []
+    private var codesByVolume: [String: Set<String>] = [:]
+
+    mutating func record(_ result: Result<[FeatureFinding], GD2Error>, of check: HealthCheck) {
+        switch result {
+        case .success(let findings):
+            for finding in findings where finding.isCheckIncomplete {
+                codesByVolume[finding.volume.description, default: []].formUnion(check.codes)
+            }
+        case .failure(let error):
+            errors[check.subject] = error
+            codes.formUnion(check.codes)
+        }
+    }
+
+    /// True if this problem may exist although the run did not find it.
+    func mayHide(_ code: String, ofVolume volume: String?) -> Bool {
+        codes.contains(code) || codesByVolume[volume ?? ""]?.contains(code) == true
+    }
+
+    /// Returns one finding for all checks that could not run. If `others` has a store outage that
+    /// explains every error, that is the finding's cause.
+    func finding(among others: [FindingInfo]) -> FindingInfo? {
+        guard !errors.isEmpty else { return nil }
+        var subjects: [String: [String]] = [:]
+        for (subject, error) in errors { subjects[error.message, default: []].append(subject) }
+        let clauses: [String] = subjects.map { message, names in
+            "cannot check \(names.sorted().joined(separator: ", ")): \(message)"
+        }
+        var info = FindingInfo(
+            code: "NOT_CHECKED", severity: "warning", kind: "cluster", name: nil,
+            why: clauses.sorted().joined(separator: "; "),
+            next: "problems in these areas may go unreported; to repeat the checks, run",
+            command: "glustercli doctor")
+        if errors.values.allSatisfy({ $0.code == .unavailable || $0.code == .timedOut }) {
+            info.cause = others.first(where: { Self.storeOutages.contains($0.code) })?.id
+        }
+        return info
+    }
+}
