@@ -1,3 +1,4 @@
+import Feature
 import FeatureAPI
 import FeatureModel
 import GlusterModel

@@ -35,16 +35,14 @@ struct BackupRecords: Sendable {
     private static func add<Record: BackupRecord>(
         _ new: [String: Record], _ old: [String: Record], to changes: inout [String: String?]
     ) throws {
-        for key in Set(new.keys).union(old.keys) where new[key] != old[key] {
-            try add(new[key], at: key, to: &changes)
-        }
+        try Record.table.add(new, over: old, prefix: "\(Record.kind)/", to: &changes)
     }
 
     private static func add<Record: BackupRecord>(
         _ record: Record?, at key: String, to changes: inout [String: String?]
     ) throws {
-        let json = try record.map(JSONEncoder().encode)
-        changes["\(Record.kind)/\(key)"] = .some(json.map { String(decoding: $0, as: UTF8.self) })
+        let text = try Record.table.encode(record, at: key)
+        changes["\(Record.kind)/\(key)"] = .some(text)
     }
 }
 

@@ -1,6 +1,5 @@
 package import Feature
 package import FeatureAPI
-import FoundationEssentials
 package import GD2Error
 package import GlusterModel
 
@@ -12,25 +11,14 @@ package protocol BackupRecord: Hashable, Sendable, Codable {
 }
 
 extension BackupRecord {
+    package static var table: RecordTable<Self> { RecordTable("\(Feature.backups.name)/\(kind)") }
+
     package static func all(_ core: any VolumeCore) async throws(GD2Error) -> [String: Self] {
-        try decoded(await core.settings("\(Feature.backups.name)/\(kind)"))
+        try await table.all(core)
     }
 
     package static func all(_ node: any NodeTools) async throws(GD2Error) -> [String: Self] {
-        try decoded(await node.settings("\(Feature.backups.name)/\(kind)"))
-    }
-
-    private static func decoded(_ settings: [String: String]) throws(GD2Error) -> [String: Self] {
-        var records: [String: Self] = [:]
-        for (key, text) in settings {
-            // The decoder's error could quote a secret.
-            guard let record = try? JSONDecoder().decode(Self.self, from: Data(text.utf8)) else {
-                throw GD2Error(
-                    .internal, "record backups/\(kind)/\(key) in the store (etcd) is damaged")
-            }
-            records[key] = record
-        }
-        return records
+        try table.decode(await node.settings(table.name))
     }
 }
 

@@ -1,4 +1,4 @@
-import FoundationEssentials
+import Feature
 package import GD2Error
 package import GlusterModel
 package import Networks
@@ -132,16 +132,11 @@ package struct ExportRecords: Hashable, Sendable {
 
     /// Validates the records again, because their values go into files that are read as root.
     package init(_ settings: [String: String]) throws(GD2Error) {
-        func decode<Value: Decodable>(_ key: String, if isValid: (Value) -> Bool) throws(GD2Error)
-            -> Value
+        func decode<Value: Codable & Sendable>(_ key: String, if isValid: (Value) -> Bool)
+            throws(GD2Error) -> Value
         {
-            let text = Data(settings[key, default: ""].utf8)
-            guard let value = try? JSONDecoder().decode(Value.self, from: text), isValid(value)
-            else {
-                throw GD2Error(
-                    .internal, "the export configuration in etcd (exports/\(key)) is damaged")
-            }
-            return value
+            try RecordTable<Value>(Feature.exports.name)
+                .decode(settings[key, default: ""], at: key, if: isValid)
         }
         for key in settings.keys.sorted() {
             let name = String(key.drop { $0 != "/" }.dropFirst())
@@ -171,20 +166,16 @@ package struct ExportRecords: Hashable, Sendable {
     /// Returns the settings to write to get from `old` to these records. Nil removes a setting.
     package func changes(from old: ExportRecords) throws(GD2Error) -> [String: String?] {
         var changes: [String: String?] = [:]
-        func add<Value: Encodable & Equatable>(
+        func add<Value: Codable & Sendable & Equatable>(
             _ prefix: String, _ new: [String: Value], _ old: [String: Value]
-        ) throws {
-            for name in Set(new.keys).union(old.keys) where new[name] != old[name] {
-                let json = try new[name].map(JSONEncoder().encode)
-                changes[prefix + name] = .some(json.map { String(decoding: $0, as: UTF8.self) })
-            }
+        ) throws(GD2Error) {
+            try RecordTable<Value>(Feature.exports.name)
+                .add(new, over: old, prefix: prefix, to: &changes)
         }
-        do {
-            try add("", ["counters": counters], ["counters": old.counters])
-            try add("gateway/", gateways, old.gateways)
-            try add("export/", exports, old.exports)
-            try add("user/", users, old.users)
-        } catch { throw GD2Error(.internal, "cannot encode the export configuration") }
+        try add("", ["counters": counters], ["counters": old.counters])
+        try add("gateway/", gateways, old.gateways)
+        try add("export/", exports, old.exports)
+        try add("user/", users, old.users)
         return changes
     }
 }

@@ -1,7 +1,6 @@
 import Feature
 import FeatureAPI
 import FeatureModel
-import FoundationEssentials
 import GD2Error
 import GlusterModel
 
@@ -64,30 +63,24 @@ struct RepairRecord: Sendable {
 
     var isIdle: Bool { status == nil && rebuilds.isEmpty }
 
-    static func store(_ value: some Encodable & Sendable, as key: String, _ core: any VolumeCore)
-        async throws(GD2Error)
-    {
-        let text: String
-        do { text = String(decoding: try JSONEncoder().encode(value), as: UTF8.self) } catch {
-            throw GD2Error(
-                .internal, "cannot encode the automatic repair data (key \(key)): \(error)")
-        }
-        try await core.setSettings([key: text], feature)
+    static func store<Value: Codable & Sendable>(
+        _ value: Value, as key: String, _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        try await table(Value.self).set(key, value, core)
     }
 
     static func remove(_ keys: [String], _ core: any VolumeCore) async throws(GD2Error) {
         for key in keys { try await core.setSettings([key: nil], feature) }
     }
 
-    private static func decode<Value: Decodable>(
+    private static func decode<Value: Codable & Sendable>(
         _ type: Value.Type, _ key: String, in settings: [String: String]
     ) throws(GD2Error) -> Value? {
         guard let text = settings[key] else { return nil }
-        do { return try JSONDecoder().decode(type, from: Data(text.utf8)) } catch {
-            throw GD2Error(
-                .internal,
-                "the saved state of automatic repair is unreadable (key \(key)); "
-                    + "run glustercli repair disable, then glustercli repair enable")
-        }
+        return try table(type).decode(text, at: key)
+    }
+
+    private static func table<Value: Codable & Sendable>(_: Value.Type) -> RecordTable<Value> {
+        RecordTable(feature, advice: "run glustercli repair disable, then glustercli repair enable")
     }
 }

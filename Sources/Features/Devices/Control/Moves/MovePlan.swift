@@ -1,3 +1,4 @@
+import Feature
 import FeatureModel
 import GD2Error
 import GlusterModel
