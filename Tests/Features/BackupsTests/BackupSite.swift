@@ -16,6 +16,8 @@ final class BackupSite: QuietCore {
     struct State {
         var volumes = [ExportSite.volume("gv0")]
         var settings: [String: String] = [:]
+        /// The keys of the runs from an earlier epoch.
+        var restored: Set<String> = []
         var records: [String: [UInt8]] = [:]
         var down: Set<UInt64> = []
         /// The workers that were started, with their nodes, and the report that all of them give.
@@ -91,6 +93,9 @@ final class BackupSite: QuietCore {
             guard setting.key.hasPrefix(feature + "/") else { return }
             found[String(setting.key.dropFirst(feature.count + 1))] = setting.value
         }
+    }
+    func restoredSettings(_ feature: String) async throws(GD2Error) -> Set<String> {
+        feature == "backups/run" ? state.withLock { $0.restored } : []
     }
     func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error) {
         state.withLock { for (key, value) in changes { $0.settings["\(feature)/\(key)"] = value } }

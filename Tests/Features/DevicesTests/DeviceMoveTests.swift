@@ -52,6 +52,24 @@ import Transaction
         #expect(try await bricks(site) == ["n2:/d1": 6, "n3:/d1": 6, "n4:/d1": 6])
     }
 
+    @Test func anOrderFromAnEarlierEpochMovesNothingUntilItIsRepeated() async throws {
+        let site = try await DeviceSite(nodes: 4)
+        try await site.create("v", gib)
+        try await order(site, "n1", "/d1")
+        let key = Device.key(DeviceSite.id(1), "/d1")
+        site.state.withLock { $0.restored[MoveOrder.table.name] = [key] }
+        try await work(site)
+        #expect(try await bricks(site)["n1:/d1"] == 1)
+        #expect(try await moves(site)?.isEmpty == true)
+        guard case .failed = try await Workflow.moves.state(key, site) else {
+            Issue.record("the job did not fail")
+            return
+        }
+        try await order(site, "n1", "/d1")
+        try await work(site)
+        #expect(try await bricks(site)["n1:/d1"] == 0)
+    }
+
     @Test func anExplicitTargetWinsOverAnEmptierDevice() async throws {
         let site = try await DeviceSite(nodes: 3)
         try await site.create("v", gib)

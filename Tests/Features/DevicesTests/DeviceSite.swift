@@ -18,6 +18,8 @@ final class DeviceSite: QuietCore {
         var peers: [PeerID: Peer] = [:]
         var volumes: [Volume] = []
         var settings: [String: [String: String]] = [:]
+        /// The keys of the settings from an earlier epoch.
+        var restored: [String: Set<String>] = [:]
         /// Usage by device key. Devices without an entry are empty and healthy.
         var usages: [String: DeviceUsage] = [:]
         var requested: Set<PeerID> = []
@@ -129,9 +131,13 @@ final class DeviceSite: QuietCore {
     func settings(_ feature: String) async throws(GD2Error) -> [String: String] {
         state.withLock { $0.settings[feature] ?? [:] }
     }
+    func restoredSettings(_ feature: String) async throws(GD2Error) -> Set<String> {
+        state.withLock { $0.restored[feature] ?? [] }
+    }
     func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error) {
         state.withLock {
             for (key, value) in changes { $0.settings[feature, default: [:]][key] = value }
+            $0.restored[feature]?.subtract(changes.keys)
         }
     }
     func storedRecords(_ feature: String, of volume: Volume) async throws(GD2Error) -> [String:

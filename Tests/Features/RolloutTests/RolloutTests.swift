@@ -19,6 +19,8 @@ import Testing
                     clientAddresses: [])
             }
             var settings: [String: String] = [:]
+            /// The keys of the settings from an earlier epoch.
+            var restored: Set<String> = []
             var isHealing = false
             var isOffline = false
             /// Keyed by node name. Nodes without an entry finish immediately.
@@ -64,8 +66,12 @@ import Testing
         func settings(_ feature: String) async throws(GD2Error) -> [String: String] {
             state.withLock { $0.settings }
         }
+        func restoredSettings(_ feature: String) async throws(GD2Error) -> Set<String> {
+            state.withLock { $0.restored }
+        }
         func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error) {
             state.withLock { for (key, value) in changes { $0.settings[key] = value } }
+            state.withLock { $0.restored.subtract(changes.keys) }
         }
         func send<Kind, Argument, Answer>(
             _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument,
@@ -130,6 +136,18 @@ import Testing
         try await cluster.tick()
         #expect(try await cluster.info().obstacle == "b: files wait")
         #expect(cluster.diary == ["a stops", "a starts"])
+    }
+
+    @Test func aRolloutFromAnEarlierEpochWaitsToBeResumed() async throws {
+        try await RolloutVerb.start.execute(cluster)
+        cluster.state.withLock { $0.restored = Set($0.settings.keys) }
+        try await cluster.tick()
+        #expect(cluster.diary.isEmpty)
+        #expect(try await cluster.info().state == .failed)
+        try await RolloutVerb.resume.execute(cluster)
+        try await cluster.tick()
+        cluster.state.withLock { $0.restored = Set($0.settings.keys) }
+        #expect(try await cluster.info().state == .done)
     }
 
     @Test func noNodeStopsIfAProgramCannotBeRun() async throws {

@@ -175,7 +175,7 @@ struct FailureSurvey: Sendable {
         }
         guard !failedDevices.isEmpty else { return }
         // An administrator has chosen where the bricks of these devices go.
-        for (key, order) in try await MoveOrder.table.all(core) where order.successor != nil {
+        for (key, order) in try await MoveOrder.table.current(core) where order.successor != nil {
             failedDevices[key] = nil
         }
     }

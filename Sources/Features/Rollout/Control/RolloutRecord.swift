@@ -13,9 +13,20 @@ struct RolloutRecord: Sendable {
     /// Sorted by name.
     let peers: [Peer]
 
+    /// An unfinished rollout from an earlier epoch reads as failed, until it is resumed or stopped.
     init(_ core: any VolumeCore) async throws(GD2Error) {
-        settings = try await core.settings(Self.feature)
-        peers = try await Self.order(core)
+        let restored = try await core.restoredSettings(Self.feature)
+        var settings = try await core.settings(Self.feature)
+        let peers = try await Self.order(core)
+        let failed = RolloutInfo.State.failed.rawValue
+        if restored.contains("state"), settings["state"] != failed, Self.current(of: peers) != nil {
+            settings["state"] = failed
+            settings["obstacle"] =
+                "the store (etcd) was restored, recovered or moved after the rollout started; "
+                + "run glustercli rollout resume or glustercli rollout stop"
+        }
+        self.settings = settings
+        self.peers = peers
     }
 
     static func order(_ core: any VolumeCore) async throws(GD2Error) -> [Peer] {

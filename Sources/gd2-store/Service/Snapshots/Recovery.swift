@@ -54,6 +54,7 @@ struct Recovery: Sendable {
         let what =
             "the store from \(source.what), discarding any \(loss). This node becomes the "
             + "only etcd voter, and the epoch (recovery counter) becomes \(epoch).\(rest)"
+            + " Unfinished backup jobs, brick moves and rollouts do not resume automatically."
         guard !isDryRun else { return (epoch, "would recover " + what) }
         try await make(source.path, isCopy: snapshot == nil, epoch: epoch)
         node.restart.soon()

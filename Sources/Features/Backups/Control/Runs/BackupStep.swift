@@ -16,6 +16,7 @@ struct BackupStep {
     /// Returns the job's progress, or nil if the next step can follow immediately.
     func take() async throws(GD2Error) -> Workflow.State? {
         if let outcome = run.outcome { return try await conclude(outcome) }
+        if try await stopAfterRestore() != nil { return try await update { _, _ in } }
         if run.isWithdrawn { return try await awaitLease() }
         if run.node == nil, let stop = run.stop { return try await end(stop) }
         if run.stop == nil, let cause = try await volumeProblem() {
@@ -41,6 +42,8 @@ struct BackupStep {
     {
         try await BackupRecords.update(core) { records in
             guard var current = records.runs[run.key], current == run else { return }
+            // A write moves the record into the current epoch, so no write may skip this check.
+            if let stop = try await stopAfterRestore() { current.stop = stop }
             change(&current, &records)
             records.runs[run.key] = current
         }
@@ -56,6 +59,17 @@ struct BackupStep {
     }
 
     private func waiting(_ text: String) -> Workflow.State { .running(left: 100, text) }
+
+    /// Returns the outcome for a run from an earlier epoch, which may have finished long ago. A run
+    /// that is only stopping or cleaning up continues.
+    private func stopAfterRestore() async throws(GD2Error) -> BackupOutcome? {
+        guard run.stop == nil, run.outcome == nil, run.deferredOutcome == nil,
+            try await core.restoredSettings(BackupRun.table.name).contains(run.key)
+        else { return nil }
+        return failure(
+            "the store (etcd) was restored, recovered or moved after the job started",
+            next: "the job may have finished before that, so repeat it only if it is still needed")
+    }
 
     private func volumeProblem() async throws(GD2Error) -> String? {
         guard run.volume != nil, run.operation != .drill else { return nil }

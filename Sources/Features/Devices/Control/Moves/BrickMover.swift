@@ -29,7 +29,8 @@ struct BrickMover: Sendable {
         else { return }
         // Bricks on devices imply an open feature gate, so an idle run needs one store request.
         guard try await !core.settings(MoveOrder.table.name).isEmpty else { return }
-        let orders = try await MoveOrder.table.all(core)
+        let orders = try await MoveOrder.table.current(core)
+        guard !orders.isEmpty else { return }
         let inventory = try await DeviceInventory(core)
         let plan = MovePlan(orders, inventory)
         let blockers = try await MoveOrder.blockers.all(core)

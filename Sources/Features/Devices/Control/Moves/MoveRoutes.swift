@@ -11,7 +11,7 @@ enum MoveRoutes {
     static let all: [FeatureRoute] = [
         API.deviceMoveList.read { _, core in
             let plan = MovePlan(
-                try await MoveOrder.table.all(core), try await DeviceInventory(core))
+                try await MoveOrder.table.current(core), try await DeviceInventory(core))
             let blockers = try await MoveOrder.blockers.all(core)
             return plan.moves.map { shape($0, blockers["\($0.brick.id)"]) }
                 + plan.ending.map { old, from in
@@ -22,7 +22,8 @@ enum MoveRoutes {
         },
         API.deviceMoveStart.change(plan: planStart) { request, call, core in
             let start = try await Start(request, core)
-            let known = try await MoveOrder.table.all(core)
+            let known = try await MoveOrder.table.current(core)
+            let restored = try await core.restoredSettings(MoveOrder.table.name)
             for (key, order) in start.orders {
                 if var device = start.inventory.entries[key]?.device, device.state == .enabled {
                     device.state = .disabled
@@ -31,7 +32,12 @@ enum MoveRoutes {
                 let isNeeded = start.moves.contains {
                     key == MoveOrder.balanceKey || $0.from.device.key == key
                 }
-                if isNeeded { try await MoveOrder.table.set(key, order, core) }
+                if isNeeded {
+                    try await MoveOrder.table.set(key, order, core)
+                } else if restored.contains(key) {
+                    // An order from an earlier epoch would fail the new job.
+                    try await MoveOrder.table.set(key, nil, core)
+                }
             }
             // A repeated command already has a job.
             guard let first = start.moves.first, start.orders.keys.allSatisfy({ known[$0] == nil })
@@ -83,7 +89,7 @@ enum MoveRoutes {
             } else {
                 orders = [MoveOrder.balanceKey: MoveOrder()]
             }
-            let all = try await MoveOrder.table.all(core).merging(orders) { $1 }
+            let all = try await MoveOrder.table.current(core).merging(orders) { $1 }
             let own = Set(orders.keys)
             moves = MovePlan(all, inventory).moves.filter {
                 isBalance || own.contains($0.from.device.key)
