@@ -16,6 +16,7 @@ struct FuzzTarget {
         "gluster": FuzzTarget(seeds: GlusterTarget.seeds, run: GlusterTarget.run),
         "glusterd": FuzzTarget(seeds: GlusterdTarget.seeds, run: GlusterdTarget.run),
         "http": FuzzTarget(seeds: HTTPTarget.seeds, run: HTTPTarget.run),
+        "input": FuzzTarget(seeds: InputTarget.seeds, run: InputTarget.run),
         "json": FuzzTarget(seeds: JSONTarget.seeds, run: JSONTarget.run),
         "names": FuzzTarget(seeds: NamesTarget.seeds, run: NamesTarget.run),
         "options": FuzzTarget(seeds: OptionsTarget.seeds, run: OptionsTarget.run),

@@ -1,5 +1,6 @@
 import FeatureAPI
 import GlusterModel
+import RESTAPI
 import Volgen
 import VolumeOptions
 
@@ -253,6 +254,33 @@ enum BackupTarget {
         }
         if let password = (try? BackupTargetOptions(credentials: bytes.text))?.secrets?.password {
             check(!password.isEmpty && !password.utf8.contains(0x0a), "the password is one line")
+        }
+    }
+}
+
+/// Durations, schedules, times and secret files.
+enum InputTarget {
+    static func seeds() -> [[UInt8]] {
+        let texts = ["90s", "6 hours", "weekly", "2026-03-01 14:30+01:00", "\u{feff}gd2_a\r\n"]
+        let wide: [UInt8] = [0xff, 0xfe, 0x61, 0, 0x0a, 0]
+        return texts.map { Array($0.utf8) } + [wide, [UInt8](texts: ["1d", "02:30"])]
+    }
+
+    static func run(_ bytes: [UInt8]) {
+        let texts = bytes.texts
+        if let span = try? TimeSpan(bytes.text) {
+            check((0...TimeSpan.secondsMax).contains(span.seconds), "a duration is in range")
+        }
+        if let parsed = try? Recurrence(every: texts[0], at: texts.dropFirst().first) {
+            let again = try? Recurrence(every: parsed.every, at: parsed.at)
+            check(again == parsed, "a schedule is read back")
+        }
+        if let time = ParsedTime(bytes.text) {
+            check(ParsedTime(time.text)?.text == time.text, "a time is read back")
+        }
+        if let secret = SecretText(bytes) {
+            check(!secret.line.utf8.contains(0), "a secret has no NUL")
+            check(secret.hasByteOrderMark || Array(secret.text.utf8) == bytes, "UTF-8 is unchanged")
         }
     }
 }

@@ -54,7 +54,8 @@ struct GlusterCall: Hashable {
             case _ where Self.ignored.contains(word): continue
             case _ where Self.ignoredValues.contains(where: { word.hasPrefix($0) }): continue
             case _ where word.hasPrefix("--timeout="):
-                guard let seconds = Int(word.dropFirst("--timeout=".count)), seconds > 0 else {
+                let text = String(word.dropFirst("--timeout=".count))
+                guard let seconds = Int(text) ?? (try? TimeText.seconds(text)), seconds > 0 else {
                     throw GD2Error(.invalid, "timeout value should be a positive integer")
                 }
                 timeout = min(seconds, 86_400)

@@ -27,6 +27,13 @@ import Testing
             runs: [:])
     }
 
+    @Test func aStoredIntervalIsNotParsedAgain() {
+        let stored = BackupPlan.Schedule(
+            spec: BackupSchedule(every: "1M"), intervalSeconds: 60, drillIntervalSeconds: nil,
+            sinceSeconds: 0)
+        #expect(stored.turn(at: 6_030) == 6_000)
+    }
+
     @Test func theFirstBackupIsDueAtOnceUnlessATimeIsGiven() throws {
         #expect(try plan().backupDue(at: now) == now)
         #expect(try plan(at: "2:00").backupDue(at: now) == now + 14 * hour)

@@ -58,7 +58,7 @@ struct BackupRestore: AsyncParsableCommand {
     func request() throws -> BackupRestoreReq {
         var request = BackupRestoreReq()
         (request.volume, request.store, request.id) = (subject.volume, subject.store, id)
-        request.at = try at.map(Self.moment)
+        request.at = try at.map(TimeText.restorePoint)
         (request.path, request.to, request.overwrite) = (path, to, overwrite)
         (request.withOptions, request.skipSpaceCheck) = (withOptions, skipSpaceCheck)
         (request.size, request.limit) = (size, bandwidth.limit)
@@ -73,17 +73,6 @@ struct BackupRestore: AsyncParsableCommand {
             "allow-mount-as-brick": allowMountAsBrick,
         ].filter(\.value)
         return request
-    }
-
-    private static func moment(_ text: String) throws(GD2Error) -> String {
-        // The server takes a date for the end of that day.
-        if text.count == 10, text.contains("-") { return text }
-        do { return try TimeText.moment(text) } catch {
-            throw GD2Error(
-                .invalid,
-                "invalid time \(text.debugDescription): expected a value such as 2026-03-01, "
-                    + "2026-03-01T14:30 or 2d")
-        }
     }
 
     func run() async throws {

@@ -1,11 +1,10 @@
 import FeatureAPI
 import FeatureModel
-import FoundationEssentials
+import Formats
 import GD2Error
 import GlusterModel
 
 extension BackupPlan.Schedule {
-    /// Intervals and times have the syntax and the alignment of snapshot schedules.
     init(_ request: BackupSchedule, now: Int64) throws(GD2Error) {
         let turns = try Self.turns(request.every, at: request.at)
         var spec = BackupSchedule(every: turns.every)
@@ -32,23 +31,14 @@ extension BackupPlan.Schedule {
 
     /// The start of the interval that contains `now`.
     func turn(at now: Int64) -> Int64 {
-        let date = Date(timeIntervalSince1970: Double(now))
-        let start = try? Self.turns(spec.every, at: spec.at).turn(at: date)
-        return start.map { Int64($0.timeIntervalSince1970) } ?? now - now % 86_400
+        let offset = spec.at.flatMap { Recurrence.minuteOfDay($0) } ?? 0
+        return Recurrence(minutes: Int(intervalSeconds / 60), offsetMinutes: offset)
+            .start(containing: now)
     }
 
-    private static func turns(_ every: String, at: String? = nil) throws(GD2Error)
-        -> SnapshotSchedule
-    {
-        guard every.last(where: { !$0.isWhitespace }) != "M" else {
-            throw GD2Error(
-                .invalid,
-                "invalid interval \(String(every.prefix(50)).debugDescription): \"M\" could mean "
-                    + "minutes or months; use \"m\" for minutes or \"w\" for weeks, such as 4w")
-        }
-        let spec = SnapSchedule(volume: "", name: "backup", every: every, at: at, keep: 1)
-        do { return try SnapshotSchedule(spec, now: .now) } catch {
-            throw GD2Error(error.code, error.message.replacing("snapshot", with: "backup"))
+    private static func turns(_ every: String, at: String? = nil) throws(GD2Error) -> Recurrence {
+        do { return try Recurrence(every: every, at: at) } catch {
+            throw GD2Error(.invalid, error.message)
         }
     }
 }

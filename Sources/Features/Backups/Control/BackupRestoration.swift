@@ -205,16 +205,11 @@ struct BackupRestoration {
     static func moment(_ request: BackupRestoreReq) throws(GD2Error) -> Int64? {
         guard let text = request.at else { return nil }
         guard request.id == nil else { throw GD2Error(.invalid, "pass --at or --id, not both") }
-        let whole = text.count == 10 ? text + "T23:59:59Z" : text
-        // The parser would turn February 31 into a day in March.
-        let day = (try? Date(text.prefix(10) + "T00:00:00Z", strategy: .iso8601))?.formatted(
-            .iso8601)
-        guard let date = try? Date(whole, strategy: .iso8601), day?.prefix(10) == text.prefix(10)
-        else {
+        guard let date = ParsedTime(text, endOfDay: true)?.date else {
             throw GD2Error(
                 .invalid,
                 "invalid time \(String(text.prefix(50)).debugDescription): expected a value such "
-                    + "as 2026-03-01 or 2026-03-01T14:30:00Z")
+                    + "as \(ParsedTime.examples)")
         }
         return Int64(date.timeIntervalSince1970)
     }

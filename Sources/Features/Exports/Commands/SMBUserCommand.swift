@@ -32,7 +32,7 @@ struct SMBUserCommand: AsyncParsableCommand {
 
     private static func password() throws(GD2Error) -> String {
         guard isatty(STDIN_FILENO) == 1 else {
-            guard let line = readLine() else {
+            guard let line = try StandardStreams.secret() else {
                 throw GD2Error(.invalid, "expected the password on standard input")
             }
             return line

@@ -59,10 +59,8 @@ struct RepairEnable: AsyncParsableCommand {
 
     /// A user who omits the unit may mean minutes, and with seconds a reboot starts a rebuild.
     private static func seconds(_ text: String) throws -> Int {
-        guard Int(text) == nil else {
-            throw GD2Error(.invalid, "invalid delay \"\(text)\": add a unit, as in 90s, 30m or 2h")
-        }
-        return try TimeText.seconds(text.lowercased())
+        try TimeText.requireUnit(text)
+        return try TimeText.lenientSeconds(text)
     }
 }
 

@@ -170,7 +170,7 @@ package final class RESTVolumes: VolumeAPI {
         var credentials = APIClient.Credentials.none
         if !tokenFile.isEmpty {
             let bytes = try DurableFile.read(tokenFile, atMost: Limits.secretBytes)
-            let token = String(decoding: bytes ?? [], as: UTF8.self).filter { !$0.isWhitespace }
+            let token = SecretText.token(in: bytes ?? [])
             guard !token.isEmpty else {
                 throw ClaimError(.unavailable, "token-file \(tokenFile) is missing or empty")
             }

@@ -30,13 +30,13 @@ public struct TokenSigner: Sendable {
             guard let data = FileManager.default.contents(atPath: file) else {
                 throw GD2Error(.invalid, "cannot read secret file \(file)")
             }
-            return try TokenSigner(checked: text(data), from: file, user)
+            return try TokenSigner(checked: text(data, in: file), from: file, user)
         }
         if let secret = environment["GD2_AUTH_SECRET"], !secret.isEmpty {
             return try TokenSigner(checked: secret, from: "GD2_AUTH_SECRET", user)
         }
         guard let data = FileManager.default.contents(atPath: standardFile) else { return nil }
-        return try TokenSigner(checked: text(data), from: standardFile, user)
+        return try TokenSigner(checked: text(data, in: standardFile), from: standardFile, user)
     }
 
     private init(checked secret: String, from source: String, _ user: String) throws(GD2Error) {
@@ -48,9 +48,11 @@ public struct TokenSigner: Sendable {
         self.init(user: user, secret: secret)
     }
 
-    private static func text(_ data: Data) -> String {
-        let lines = String(decoding: data, as: UTF8.self).allLines
-        return lines.joined(separator: "").filter { !$0.isWhitespace }
+    private static func text(_ data: Data, in file: String) throws(GD2Error) -> String {
+        guard let secret = SecretText([UInt8](data)) else {
+            throw GD2Error(.invalid, "cannot read secret file \(file): \(SecretText.expectation)")
+        }
+        return secret.text.filter { !$0.isWhitespace }
     }
 
     private struct Claims: JWTPayload {

@@ -28,7 +28,7 @@ struct ProbeToken: Sendable {
     /// Only printable ASCII counts, so line endings, spaces and byte order marks are ignored.
     /// Returns nil if the secret is too short or repetitive.
     init?(_ contents: [UInt8]) {
-        let secret = contents.filter { $0 > 0x20 && $0 < 0x7f }
+        let secret = Array(SecretText.token(in: contents).utf8)
         guard secret.count >= Limits.probeTokenLengthMin,
             Set(secret).count >= Limits.probeTokenDistinctMin
         else { return nil }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Formats
 import FoundationEssentials
 package import GD2Error
 import Glibc
@@ -37,7 +38,10 @@ package struct CommonOptions: ParsableArguments {
     package var endpoint = environmentValue("GLUSTERCLI_ENDPOINT") ?? APIClient.localEndpoint
 
     @Option(
-        help: ArgumentHelp("Seconds to wait for a response (1 to 86400).", valueName: "seconds"))
+        help: ArgumentHelp(
+            "Time to wait for a response: seconds, or a value such as 30m (at most 1d).",
+            valueName: "time"),
+        transform: { try TimeSpan($0).seconds })
     package var timeout = 120
 
     enum Mode: String, ExpressibleByArgument, CaseIterable {
@@ -97,7 +101,7 @@ package struct CommonOptions: ParsableArguments {
 
     package func validate() throws {
         guard (1...86_400).contains(timeout) else {
-            throw ValidationError("--timeout must be between 1 and 86400, got \(timeout)")
+            throw ValidationError("--timeout must be between 1 s and 1 d, got \(timeout) s")
         }
         try validateKey()
     }
@@ -155,11 +159,10 @@ package struct CommonOptions: ParsableArguments {
         return signer.map { .secret($0) } ?? APIClient.Credentials.none
     }
 
-    /// Parses a token, ignoring line endings, byte order marks and UTF-16 zero bytes.
     private static func token(_ bytes: [UInt8], from source: String) throws(GD2Error)
         -> APIClient.Credentials
     {
-        let text = String(decoding: bytes.filter { (0x21..<0x7f).contains($0) }, as: UTF8.self)
+        let text = SecretText.token(in: bytes)
         guard text.hasPrefix("gd2_") else {
             throw GD2Error(
                 .invalid,

@@ -20,18 +20,35 @@ package enum StandardStreams {
     /// Reads one line from standard input without buffering, so the rest remains for a prompt or
     /// the calling script. Returns nil at end of input or on timeout.
     package static func line(limit: Int = 65_536, waitMs: Int32 = -1) -> String? {
-        var line: [UInt8] = []
-        var byte: UInt8 = 0
-        while line.count < limit {
-            var waiting = pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0)
-            guard poll(&waiting, 1, waitMs) > 0, read(STDIN_FILENO, &byte, 1) == 1 else { break }
-            if byte == UInt8(ascii: "\n") { return text(of: line) }
-            line.append(byte)
-        }
+        let line = input(limit: limit, waitMs: waitMs) { $0.last == UInt8(ascii: "\n") }
         return line.isEmpty ? nil : text(of: line)
     }
 
-    /// Drops the CR of a CRLF line ending, and a byte order mark.
+    /// Like ``line(limit:waitMs:)``, for a password or token. Throws if it cannot be decoded.
+    package static func secret(limit: Int = 65_536, waitMs: Int32 = -1) throws(GD2Error) -> String?
+    {
+        let line = input(limit: limit, waitMs: waitMs, until: SecretText.endsLine)
+        guard let decoded = SecretText(line) else {
+            throw GD2Error(
+                .invalid, "cannot read the secret on standard input: \(SecretText.expectation)")
+        }
+        return line.isEmpty ? nil : decoded.line
+    }
+
+    private static func input(limit: Int, waitMs: Int32, until isComplete: ([UInt8]) -> Bool)
+        -> [UInt8]
+    {
+        var line: [UInt8] = []
+        var byte: UInt8 = 0
+        while line.count < limit, !isComplete(line) {
+            var waiting = pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0)
+            guard poll(&waiting, 1, waitMs) > 0, read(STDIN_FILENO, &byte, 1) == 1 else { break }
+            line.append(byte)
+        }
+        return line
+    }
+
+    /// Drops the line ending and a byte order mark.
     private static func text(of line: [UInt8]) -> String {
         String(decoding: line, as: UTF8.self).nonEmptyLines.joined(separator: " ")
     }

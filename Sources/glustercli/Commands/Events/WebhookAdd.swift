@@ -29,7 +29,8 @@ struct WebhookProof: ParsableArguments {
     /// Reads `-` from standard input, because arguments are visible to other users.
     private static func read(_ value: String?) throws(GD2Error) -> String? {
         guard value == "-" else { return value }
-        guard let line = StandardStreams.line(limit: 4_096, waitMs: 60_000), !line.isEmpty else {
+        guard let line = try StandardStreams.secret(limit: 4_096, waitMs: 60_000), !line.isEmpty
+        else {
             throw GD2Error(.invalid, "cannot read the token or secret: standard input is empty")
         }
         return line

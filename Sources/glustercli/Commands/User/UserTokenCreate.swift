@@ -30,6 +30,9 @@ struct UserTokenCreate: AsyncParsableCommand {
             ) {
                 try render(made, as: common.output, names: [token]) { token + "\n" }
             }
+            if let expires = made.expires, common.output == .table {
+                writeError("the token expires at \(TimeText.utc(expires))")
+            }
         }
     }
 }

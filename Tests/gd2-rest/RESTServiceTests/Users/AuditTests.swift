@@ -10,8 +10,8 @@ import Testing
 
 @Suite struct AuditTests {
     @Test func aDayThatDoesNotExistIsRejected() {
-        #expect(APICall.hasValidDay("2028-02-29T23:30:00-05:00"))
-        #expect(!APICall.hasValidDay("2026-02-31T00:00:00Z"))
+        #expect(ParsedTime("2028-02-29T23:30:00-05:00") != nil)
+        #expect(ParsedTime("2026-02-31T00:00:00Z") == nil)
     }
 
     private static func stored(_ rest: RESTFixture) async throws -> [AuditInfo] {

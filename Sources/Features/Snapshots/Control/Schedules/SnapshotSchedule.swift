@@ -1,16 +1,12 @@
 import FeatureAPI
 import FeatureModel
+import Formats
 import FoundationEssentials
 import GD2Error
 import GlusterModel
 
 /// A schedule for periodic snapshots. Its intervals (turns) start at the same times on all nodes.
 struct SnapshotSchedule: Hashable, Sendable, Codable {
-    private static let day = 24 * 60
-    private static let longest = 366 * day
-    /// 1970-01-04 was a Sunday.
-    private static let firstSunday = 3 * day
-
     var name: VolumeName
     /// The interval between snapshots.
     var minutes: Int
@@ -22,14 +18,9 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
 
     init(_ spec: SnapSchedule, now: Date) throws(GD2Error) {
         name = try Snapshot.name(spec.name, of: "schedule")
-        minutes = try Self.minutes(spec.every)
-        offset = try spec.at.map { text throws(GD2Error) in try Self.offset(text) } ?? 0
-        guard offset < minutes else {
-            throw GD2Error(
-                .invalid,
-                "invalid --at \(spec.at ?? ""): --at is the time of the day's first snapshot, "
-                    + "so with --every \(spec.every) it must be before \(Self.clock(minutes))")
-        }
+        let parsed = try Self.parse(spec)
+        minutes = parsed.minutes
+        offset = parsed.offsetMinutes
         guard (1...SnapshotCreation.perVolumeMax).contains(spec.keep) else {
             throw GD2Error(
                 .invalid,
@@ -43,9 +34,8 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
 
     /// Returns the start of the interval that contains `date`.
     func turn(at date: Date) -> Date {
-        let shift = offset + (minutes.isMultiple(of: 7 * Self.day) ? Self.firstSunday : 0)
-        let minute = Int(date.timeIntervalSince1970) / 60 - shift
-        return Date(timeIntervalSince1970: Double((minute / minutes * minutes + shift) * 60))
+        let start = recurrence.start(containing: Int64(date.timeIntervalSince1970))
+        return Date(timeIntervalSince1970: Double(start))
     }
 
     func next(after date: Date) -> Date { turn(at: date) + Double(minutes * 60) }
@@ -58,65 +48,20 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
 
     func shape(of volume: Volume, now: Date) -> SnapSchedule {
         var shape = SnapSchedule(
-            volume: "\(volume.name)", name: "\(name)", every: every, at: Self.clock(offset),
+            volume: "\(volume.name)", name: "\(name)", every: every, at: recurrence.at,
             keep: keep)
         shape.next = next(after: now).formatted(.iso8601)
         return shape
     }
 
-    // MARK: Text
+    var every: String { recurrence.every }
 
-    private static let units = ["w": 7 * day, "d": day, "h": 60, "m": 1]
-    private static let keywords = ["hourly": 60, "daily": day, "weekly": 7 * day]
+    private var recurrence: Recurrence { Recurrence(minutes: minutes, offsetMinutes: offset) }
 
-    var every: String {
-        let unit = Self.units.sorted { $0.value > $1.value }
-            .first { minutes.isMultiple(of: $0.value) }
-        return unit.map { "\(minutes / $0.value)\($0.key)" } ?? "\(minutes)m"
-    }
-
-    /// Parses an interval such as `15m`, `6 hours`, `1D` or `weekly`.
-    private static func minutes(_ text: String) throws(GD2Error) -> Int {
-        let normalized = text.lowercased().filter { !$0.isWhitespace }
-        let number = normalized.prefix { $0.isASCII && $0.isNumber }
-        let names = ["", "in", "ins", "inute", "inutes", "our", "ours", "ay", "ays", "eek", "eeks"]
-        let unit = normalized.dropFirst(number.count)
-        var minutes = keywords[normalized]
-        if let count = Int(number), let first = unit.first, let length = units[String(first)],
-            names.contains(String(unit.dropFirst()))
-        {
-            let (product, isOver) = count.multipliedReportingOverflow(by: length)
-            minutes = isOver ? nil : product
+    private static func parse(_ spec: SnapSchedule) throws(GD2Error) -> Recurrence {
+        do { return try Recurrence(every: spec.every, at: spec.at) } catch {
+            throw GD2Error(.invalid, error.message)
         }
-        guard let minutes, (1...longest).contains(minutes),
-            day.isMultiple(of: minutes) || minutes.isMultiple(of: day)
-        else {
-            throw GD2Error(
-                .invalid,
-                "invalid interval \"\(text.prefix(100))\": expected an interval that divides "
-                    + "evenly into 24 hours (such as 15m, 1h or 6h), "
-                    + "or a whole number of days (1d) or weeks (1w)"
-            )
-        }
-        return minutes
-    }
-
-    private static func offset(_ text: String) throws(GD2Error) -> Int {
-        let parts = text.filter { !$0.isWhitespace }.split(
-            separator: ":", omittingEmptySubsequences: false)
-        guard parts.count == 2, parts.allSatisfy({ (1...2).contains($0.count) }),
-            let hour = Int(parts[0]), let minute = Int(parts[1]), (0..<24).contains(hour),
-            (0..<60).contains(minute)
-        else {
-            throw GD2Error(
-                .invalid, "invalid time of day \"\(text.prefix(100))\": expected HH:MM, in UTC")
-        }
-        return hour * 60 + minute
-    }
-
-    private static func clock(_ minutes: Int) -> String {
-        let parts = [minutes / 60, minutes % 60].map { $0 < 10 ? "0\($0)" : "\($0)" }
-        return parts.joined(separator: ":")
     }
 }
 
