@@ -1,3 +1,6 @@
+import Formats
+import GlusterModel
+
 /// The values that an option accepts (GlusterFS options.h, `volume_option_type_t`), and their
 /// canonical form.
 public struct OptionKind: Hashable, Sendable {
@@ -60,6 +63,22 @@ public struct OptionKind: Hashable, Sendable {
             return bytes.starts(with: "/".utf8) && !bytes.contains("../".utf8) ? text : nil
         case .any, .str, .xlator, .address, .sizeList: return text
         }
+    }
+
+    /// Rewrites a size or duration whose unit GlusterFS cannot parse: `64MiB` becomes `64MB`, and
+    /// `2minutes` becomes `120`. Returns nil for any other text.
+    func inGlusterUnits(_ text: String) -> String? {
+        guard text.utf8.allSatisfy(Self.isSafe) else { return nil }
+        if value == .time {
+            guard Self.seconds(text) == nil, let span = try? TimeSpan(text), span.hasUnit,
+                !text.hasPrefix("-")
+            else { return nil }
+            return "\(span.seconds)"
+        }
+        guard value == .sizet || value == .percentOrSize, Self.size(text) == nil,
+            ByteSize.bytes(text) != nil, let unit = text.firstIndex(where: \.isLetter)
+        else { return nil }
+        return text[...unit].uppercased() + "B"
     }
 
     /// Volfile keywords (graph.l). Using one as a value is a syntax error.

@@ -143,6 +143,12 @@ public struct OptionTable: Sendable {
     /// Returns one entry for each xlator that has the key.
     func entries(of key: String) -> [OptionEntry] { (byKey[key] ?? []).map { entries[$0] } }
 
+    /// Returns `value` trimmed and, if it is a size or duration, with a unit that GlusterFS parses.
+    func inGlusterUnits(_ value: String, of key: String) -> String {
+        let text = OptionKind.trimmed(value)
+        return kind(of: key)?.inGlusterUnits(text) ?? text
+    }
+
     /// Returns the key and value in their stored form.
     public func validate(
         _ name: String, _ value: String, isGlobal: Bool = false
@@ -165,7 +171,8 @@ public struct OptionTable: Sendable {
         if OptionSpecials.readOnly.contains(key) { throw .readOnly(key: key) }
         if entry.isGlobal, !isGlobal { throw .global(key: key) }
         if !entry.isGlobal, isGlobal { throw .notGlobal(key: key) }
-        let accepted = kinds(of: key).lazy.compactMap { $0.canonical(value) }.first
+        let text = inGlusterUnits(value, of: key)
+        let accepted = kinds(of: key).lazy.compactMap { $0.canonical(text) }.first
         guard let canonical = accepted, OptionSpecials.isForm(key, canonical) else {
             let expected = kind(of: key)?.expectation ?? ""
             throw .badValue(key: key, value: value, expected: expected)

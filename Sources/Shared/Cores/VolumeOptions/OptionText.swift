@@ -69,7 +69,8 @@ extension OptionKind {
         return value
     }
 
-    static func seconds(_ text: String) -> Double? {
+    /// Returns the seconds of an option value, which must have one of GlusterFS's units.
+    public static func seconds(_ text: String) -> Double? {
         guard let (number, unit) = wholeNumber(text) else { return nil }
         switch unit {
         case "", "s", "sec": return number

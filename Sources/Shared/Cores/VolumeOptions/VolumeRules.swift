@@ -25,11 +25,12 @@ extension OptionTable {
         return values
     }
 
-    /// The values of `changes` as they were typed, by the keys that are stored.
+    /// The values of `changes` as they were typed, by the keys that are stored. Units are
+    /// converted, because tools that read these spellings expect those of GlusterFS.
     public func typed(_ changes: [String: String]) -> [String: String] {
         changes.reduce(into: [:]) { typed, change in
             guard let key = try? key(for: change.key), entry(key) != nil else { return }
-            typed[key] = OptionKind.trimmed(change.value)
+            typed[key] = inGlusterUnits(change.value, of: key)
         }
     }
 

@@ -5,7 +5,7 @@ import VolumeOptions
 enum OptionDifference: CaseIterable {
     case unusedValue, uncheckedValue, anyWord, hugeSize, leadingHex, unsupported, debugPlace,
         together
-    case threadsOfNode, pathOfNode, hookScript, fatalValue, opVersion, earlyLimit
+    case threadsOfNode, pathOfNode, hookScript, fatalValue, opVersion, earlyLimit, convertedUnit
 
     init?(refused error: OptionError, _ changes: [String: String], changesNothing: Bool) {
         let (key, value) = changes.first ?? ("", "")
@@ -20,7 +20,8 @@ enum OptionDifference: CaseIterable {
             case .fatalValue: error.isOfValue && Self.fatal[key]?.contains(value) == true
             case .debugPlace: error.isOfValue && Self.debugKeys.contains(key)
             case .together: changes.count > 1
-            case .threadsOfNode, .pathOfNode, .hookScript, .opVersion, .earlyLimit: false
+            case .threadsOfNode, .pathOfNode, .hookScript, .opVersion, .earlyLimit, .convertedUnit:
+                false
             }
         }
         guard let found else { return nil }
@@ -36,6 +37,7 @@ enum OptionDifference: CaseIterable {
         case "cluster.enable-shared-storage" where value == "disable": self = .hookScript
         case ClusterOptions.opVersionKey: self = .opVersion
         case "cluster.max-bricks-per-process", "glusterd.vol_count_per_thread": self = .earlyLimit
+        case _ where value == "1K" || value == "5S": self = .convertedUnit
         default: return nil
         }
     }

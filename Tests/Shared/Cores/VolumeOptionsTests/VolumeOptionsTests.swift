@@ -46,6 +46,15 @@ import VolumeOptions
     }
 
     @Test(arguments: [
+        ("performance.cache-size", "64M", "64MB"), ("performance.cache-size", "1.5gib", "1.5GB"),
+        ("cluster.min-free-disk", "20G", "20GB"), ("network.frame-timeout", "2Hours", "7200"),
+    ])
+    func unitsAreConvertedForGlusterFS(key: String, value: String, stored: String) throws {
+        #expect(try table.validate(key, value).value == stored)
+        #expect(table.typed([key: value]) == [key: stored])
+    }
+
+    @Test(arguments: [
         ("cluster.lookup-optimize", "maybe", "on or off"), ("nfs.disable", "2", "on or off"),
         ("cluster.read-hash-mode", "6", "from 0 to 5"), ("cluster.read-hash-mode", "-1", "0 to 5"),
         ("cluster.read-hash-mode", "1.5", "whole number"), ("cluster.read-hash-mode", "", "0 to 5"),

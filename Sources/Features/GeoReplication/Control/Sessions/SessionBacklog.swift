@@ -3,6 +3,7 @@ import FeatureAPI
 import FeatureModel
 import Formats
 import GlusterModel
+import VolumeOptions
 
 /// Reports a session with changes that have waited too long to be copied.
 struct SessionBacklog {
@@ -19,10 +20,7 @@ struct SessionBacklog {
     /// A change always waits for the next changelog rollover, and for the worker's next poll.
     var limitSeconds: Int {
         let text = volume.options["changelog.rollover-time"] ?? ""
-        let number = text.prefix { $0.isNumber || $0 == "." }
-        let units: [Character?: Double] = ["m": 60, "h": 3_600, "d": 86_400, "w": 604_800]
-        let rollover =
-            (Double(number) ?? 15) * units[text.dropFirst(number.count).first, default: 1]
+        let rollover = OptionKind.seconds(text) ?? 15
         let poll = session.options["change-interval"].flatMap { Int32($0) } ?? 5
         return Int(Self.rolloversMax * min(max(rollover, 1), 1e9)) + Int(poll)
     }

@@ -15,7 +15,7 @@ struct VolumeSet: AsyncParsableCommand {
               glustercli volume set all cluster.server-quorum-ratio 51
               glustercli volume set gv0 performance.cache-size 64MB --dry-run
               glustercli volume set help
-            The options are set atomically. Sizes can end in KB, MB, GB, TB or PB, and times in \
+            The options are set atomically. Sizes take units like M, MB or MiB. Times end in \
             s, m, h, d or w; plain numbers are bytes or seconds. The command prints a note if an \
             option needs a brick restart. "set help" describes the common options, as in gluster. \
             For descriptions of all options and their values, run \
