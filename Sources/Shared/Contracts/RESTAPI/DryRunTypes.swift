@@ -38,6 +38,8 @@ public struct PendingChange: Hashable, Sendable, Codable {
     public var from: String?
     /// The new value, if there is one.
     public var to: String?
+    /// True if the object is lost permanently, such as an expired backup or a brick in the trash.
+    public var lost: Bool?
 
     public init(
         _ action: Action, _ object: String, _ text: String, from: String? = nil, to: String? = nil
@@ -59,5 +61,18 @@ extension PendingChange {
         PendingChange(.delete, "data/\(volume)", text)
     }
 
+    /// The permanent loss of an object. Unlike a loss of files, it needs no flag in the request.
+    public static func loss(of object: String, _ text: String) -> PendingChange {
+        var change = PendingChange(.delete, object, text)
+        change.lost = true
+        return change
+    }
+
+    /// True only for a loss of a volume's files. ``DryRunInfo/losses`` has every kind of loss.
     public var isLoss: Bool { object.hasPrefix("data/") }
+}
+
+extension DryRunInfo {
+    /// The changes that lose files or objects, which a user should confirm.
+    public var losses: [PendingChange] { changes.filter { $0.isLoss || $0.lost == true } }
 }

@@ -115,7 +115,9 @@ function planView({ changes, notes }) {
     changes.length
       ? h(
           "ul",
-          changes.map(step => h("li", { class: step.object.startsWith("data/") && "bad-text" }, sentence(step.text))),
+          changes.map(step =>
+            h("li", { class: (step.lost || step.object.startsWith("data/")) && "bad-text" }, sentence(step.text)),
+          ),
         )
       : h("p", "Nothing would change."),
     notes.map(note => notice("info", sentence(note))),
