@@ -94,11 +94,18 @@ struct TrashRetention: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let config = TrashConfig(keepSeconds: time == "0" ? 0 : try TimeText.seconds(time))
+            let config = TrashConfig(keepSeconds: try Self.seconds(time))
             let kept = TimeText.short(Int64(config.keepSeconds))
             try await common.apply(
-                API.trashConfigure(body: config), change,
+                ChangeOperation(API.trashConfigure(body: config)).confirmingLosses(), change,
                 outcome: "trash retention time set to \(kept)")
         }
+    }
+
+    /// Requires a unit, because 7 days that are read as 7 seconds would empty the trash.
+    static func seconds(_ text: String) throws -> Int {
+        if text == "0" { return 0 }
+        try TimeText.requireUnit(text)
+        return try TimeText.seconds(text)
     }
 }

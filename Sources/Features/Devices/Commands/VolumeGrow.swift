@@ -29,7 +29,8 @@ struct VolumeGrow: AsyncParsableCommand {
             (body.size, body.distribute, body.force) = (size.bytes, distribute, force)
             body.fence = fences.field
             let request = try API.volumeExpand(name, body: body)
-            guard let done = try await common.perform(request, change) else { return }
+            let operation = ChangeOperation(request).confirmingLosses(if: distribute != nil)
+            guard let done = try await common.perform(operation, change) else { return }
             let volume = try await done.volume(common.client)
             try common.report(volume, "now has a capacity of \(bytes(volume.capacity ?? 0))")
         }

@@ -74,9 +74,7 @@ package final class DeviceStorage: BrickStorage {
         guard let space = DeviceSpace(of: brick),
             let free = await space.provider(on: node).freeBytes(for: space)
         else { return 0 }
-        // Bricks are sparse. The trash sweeper frees more space as this brick fills.
-        let needed = min(space.bytes, 1 << 30)
-        return needed - min(needed, free)
+        return TrashEviction.shortage(grossBytes: space.bytes, freeBytes: free)
     }
 
     package func close(_ brick: Brick, on node: any NodeTools) async throws(GD2Error) {

@@ -23,24 +23,20 @@ struct BrickTrash: Sendable {
             .filter { $0.brick.space?.device == brick.space?.device }.sorted { $0.since < $1.since }
         guard !candidates.isEmpty else { return }
         let missing = await storage.shortage(for: brick, on: node)
-        for old in Self.first(of: candidates.map(\.brick), freeing: missing) {
+        for old in TrashEviction.first(of: candidates.map(\.brick), freeing: missing) {
             await attempt("delete", "\(old.path)") { try await purge([old.id], on: node) }
         }
     }
 
-    /// Returns the shortest prefix of `bricks` that takes up `bytes`, including overhead.
-    static func first(of bricks: [Brick], freeing bytes: UInt64) -> [Brick] {
-        var (missing, chosen) = (bytes, [Brick]())
-        for brick in bricks where missing > 0 {
-            chosen.append(brick)
-            missing -= min(missing, brick.space?.grossBytes ?? 0)
-        }
-        return chosen
-    }
-
+    /// Deletes those of the bricks that are in the trash, and records an event for each.
     func purge(_ bricks: [BrickID], on node: any NodeTools) async throws(GD2Error) {
-        try await former.purge(bricks) { brick throws(GD2Error) in
-            try await storage.remove(brick, on: node)
+        for id in bricks {
+            let events = try await former.purge([id]) { brick throws(GD2Error) in
+                try await storage.remove(brick, on: node)
+            }
+            for event in events {
+                await attempt("emit", event.name) { try await node.emit(event) }
+            }
         }
     }
 }

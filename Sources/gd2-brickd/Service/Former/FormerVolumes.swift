@@ -234,21 +234,31 @@ actor FormerVolumes {
         try save(record)
     }
 
-    /// Calls `delete` for each of these bricks that is in the trash.
+    /// Calls `delete` for each of these bricks that is in the trash. Returns the events to record.
+    @discardableResult
     func purge(_ ids: [BrickID], _ delete: @Sendable (Brick) async throws(GD2Error) -> Void)
-        async throws(GD2Error)
+        async throws(GD2Error) -> [FeatureEvent]
     {
+        var events: [FeatureEvent] = []
         for id in ids {
             guard let (volume, brick) = try beginPurge(of: id) else { continue }
             try await delete(brick)
-            guard var record = records[volume] else { continue }
+            // A concurrent purge may have finished first.
+            guard var record = records[volume], record.trash.contains(where: { $0.brick.id == id })
+            else { continue }
             record.trash.removeAll { $0.brick.id == id }
             if record.trash.isEmpty, record.unowned == nil { record.definition = nil }
             try save(record)
             log.notice(
                 "brick deleted from the trash",
                 metadata: ["volume": "\(record.name)", "brick": "\(brick.path)"])
+            let data: [String: String] = [
+                "volume.name": "\(record.name)", "volume.id": "\(volume)",
+                "peer.id": "\(brick.peer)", "brick.path": "\(brick.path)",
+            ]
+            events.append(FeatureEvent("trash.purged", gluster: nil, data: data))
         }
+        return events
     }
 
     private func beginPurge(of id: BrickID) throws(GD2Error) -> (VolumeID, Brick)? {

@@ -44,7 +44,8 @@ struct VolumeCreate: AsyncParsableCommand {
             let arguments = try CreateArguments(
                 arguments, force: forced.force, isSized: sized.size != nil)
             let operation = ChangeOperation(
-                API.volumeCreate(body: request(arguments)), confirming: prompt(arguments))
+                API.volumeCreate(body: request(arguments)), confirming: prompt(arguments)
+            ).confirmingLosses(if: sized.size != nil)
             guard let done = try await common.perform(operation, change) else { return }
             let volume = try await done.volume(common.client)
             try render(volume, as: common.output, names: [volume.name]) {

@@ -134,12 +134,25 @@ import Transaction
         }
     }
 
+    @Test func eachPurgedBrickHasOneEvent() async throws {
+        try await TemporaryFolder.with { directory in
+            let gv0 = try volume([0, 1])
+            let former = open(directory, after: view(nil))
+            let bricks = gv0.topology.bricks
+            try await former.trash(bricks[0], of: step(.removeBricks, gv0).arguments)
+            let events = try await former.purge((bricks + bricks).map(\.id)) { _ in }
+            #expect(events.map(\.name) == ["trash.purged"])
+            #expect(events.first?.data["volume.name"] == "gv0")
+            #expect(events.first?.data["brick.path"] == "/d/brick-0")
+        }
+    }
+
     @Test func aNewBrickEvictsOnlyOneBrickOfItsSizeFromTheTrash() throws {
         let bricks = try volume([0, 1, 2]).topology.bricks
         let bytes = try #require(bricks[0].space).grossBytes
-        #expect(BrickTrash.first(of: bricks, freeing: 0).isEmpty)
-        #expect(BrickTrash.first(of: bricks, freeing: bytes) == [bricks[0]])
-        #expect(BrickTrash.first(of: bricks, freeing: bytes + 1).count == 2)
+        #expect(TrashEviction.first(of: bricks, freeing: 0).isEmpty)
+        #expect(TrashEviction.first(of: bricks, freeing: bytes) == [bricks[0]])
+        #expect(TrashEviction.first(of: bricks, freeing: bytes + 1).count == 2)
     }
 
     @Test func abandonedBricksGoToTheTrash() async throws {

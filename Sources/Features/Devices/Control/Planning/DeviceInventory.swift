@@ -17,13 +17,28 @@ struct DeviceInventory: Sendable {
         private(set) var promised: UInt64 = 0
         /// Nil if the node has not been queried.
         var usage: DeviceUsage?
-        /// The total size of the device's bricks in the trash. New bricks can reclaim this space.
-        var trashBytes: UInt64 = 0
+        /// The device's bricks in the trash, oldest first.
+        var trash: [Brick] = []
 
         init(_ device: Device, node: String) { (self.device, self.node) = (device, node) }
 
         var name: String { "\(node):\(device.path)" }
         var availableBytes: UInt64 { device.limit - min(device.limit, promised) }
+
+        /// The space in the trash, which new bricks can reclaim.
+        var trashBytes: UInt64 { trash.reduce(UInt64(0)) { $0 + ($1.space?.grossBytes ?? 0) } }
+
+        /// Returns the bricks that the node would delete from the trash to create this brick.
+        func evictions(for space: BrickSpace) -> [Brick] {
+            guard let usage else { return [] }
+            let bytes = TrashEviction.shortage(grossBytes: space.grossBytes, freeBytes: usage.free)
+            return TrashEviction.first(of: trash, freeing: bytes)
+        }
+
+        func trashRisk(of space: BrickSpace) -> TrashRisk {
+            guard !trash.isEmpty, let usage, usage.free < space.grossBytes else { return .kept }
+            return evictions(for: space).isEmpty ? .purgedAsBrickFills : .purgedAtOnce
+        }
 
         /// The fraction of the device that would be allocated after adding `more` bytes.
         func share(with more: UInt64 = 0) -> Double {
@@ -151,6 +166,9 @@ struct DeviceInventory: Sendable {
         return entry
     }
 }
+
+/// What a new brick does to the trash on its device, from best to worst.
+enum TrashRisk: Comparable { case kept, purgedAsBrickFills, purgedAtOnce }
 
 extension DepartedBrick {
     var blocker: String { "the old brick is being moved to its device's trash (job \(job))" }

@@ -3,18 +3,31 @@ import GD2Error
 import GlusterModel
 
 /// Chooses devices for bricks. The bricks of a set are on different nodes, and no zone has more of
-/// them than the set can lose. Within that, a volume is spread over devices and nodes, and the
-/// emptiest device and then the node with the fewest bricks come first.
+/// them than the set can lose. Within that, devices that can keep their trash are preferred. Next,
+/// a volume is spread over devices and nodes, and the emptiest device and then the node with the
+/// fewest bricks come first.
 struct DevicePlacer: Sendable {
     var inventory: DeviceInventory
     var filter = DeviceFilter()
     /// Whether a set may depend on one zone.
     var allowsOneZone = false
+    var sparesTrash = true
     /// The first reason that each device was rejected for a brick, by device key.
     private(set) var rejections: [String: String] = [:]
 
     /// The maximum number of reasons in an error or a dry run.
     private static let reasonsShown = 20
+
+    /// The lowest rank wins.
+    private struct Rank {
+        var safety: (Int, TrashRisk)
+        var balance: (Int, Int, Double, Int, String)
+
+        func precedes(_ other: Rank) -> Bool {
+            if safety != other.safety { return safety < other.safety }
+            return balance < other.balance
+        }
+    }
 
     init(_ inventory: DeviceInventory) { self.inventory = inventory }
 
@@ -68,7 +81,7 @@ struct DevicePlacer: Sendable {
         let (onDevice, onNode) = (
             Self.counts(volume.map(\.deviceKey)), Self.counts(volume.map(\.peer))
         )
-        var best: (rank: (Int, Int, Int, Double, Int, String), entry: DeviceInventory.Entry)?
+        var best: (rank: Rank, entry: DeviceInventory.Entry)?
         for (key, entry) in inventory.entries where key != leaving {
             let peer = entry.device.peer
             let zone = inventory.zone(of: peer)
@@ -88,11 +101,13 @@ struct DevicePlacer: Sendable {
                 if rejections[key] == nil { rejections[key] = why }
                 continue
             }
-            let rank = (
-                inZone[zone, default: 0], onDevice[key, default: 0], onNode[peer, default: 0],
+            let risk: TrashRisk = sparesTrash ? entry.trashRisk(of: space) : .kept
+            let balance = (
+                onDevice[key, default: 0], onNode[peer, default: 0],
                 entry.share(with: space.promised), inventory.load[peer, default: 0], key
             )
-            if best.map({ rank < $0.rank }) ?? true { best = (rank, entry) }
+            let rank = Rank(safety: (inZone[zone, default: 0], risk), balance: balance)
+            if best.map({ rank.precedes($0.rank) }) ?? true { best = (rank, entry) }
         }
         return best.flatMap { Self.brick(space, on: $0.entry) }
     }
@@ -121,10 +136,11 @@ struct DevicePlacer: Sendable {
     /// Returns the reason for each device that received none of `chosen`.
     func reasons(without chosen: [Brick]) -> [String] {
         let used = Set(chosen.compactMap(\.deviceKey))
-        let lines = inventory.sorted.filter { !used.contains($0.device.key) }.map { entry in
-            "\(entry.name): "
-                + (rejections[entry.device.key] ?? "not chosen, because other devices give a "
-                    + "more even layout")
+        let lines = inventory.sorted.filter { !used.contains($0.device.key) }.map {
+            entry -> String in
+            let trash = entry.trash.isEmpty ? "" : " or can keep their trash"
+            let usual = "not chosen, because other devices give a more even layout\(trash)"
+            return "\(entry.name): \(rejections[entry.device.key] ?? usual)"
         }
         return Self.shortened(lines)
     }

@@ -11,6 +11,8 @@ struct SpacePlanning: Sendable {
 
     /// Limited because each round can wait for unreachable nodes.
     private static let roundsMax = 6
+    /// The additional rounds that may search for devices that can keep their trash.
+    private static let trashRoundsMax = 4
 
     /// Returns the volume's resulting topology.
     typealias Attempt = (inout DevicePlacer) throws(GD2Error) -> Topology
@@ -138,17 +140,25 @@ struct SpacePlanning: Sendable {
     {
         var start = start
         let known = Set(old.bricks)
-        for _ in 0..<Self.roundsMax {
+        for round in 0..<(Self.roundsMax + Self.trashRoundsMax) {
+            let hasTrash = start.inventory.entries.values.contains { !$0.trash.isEmpty }
+            guard hasTrash || round < Self.roundsMax else { break }
+            start.sparesTrash = hasTrash && round <= Self.trashRoundsMax
             var placer = start
-            let topology = try attempt(&placer)
+            let topology = try Self.place(&placer, attempt)
             let changed = topology.bricks.filter { !known.contains($0) }
             let chosen = changed.compactMap { $0.deviceKey.flatMap { start.inventory.entries[$0] } }
             let unasked = Set(chosen.filter { $0.usage == nil }.map(\.device.peer))
             if unasked.isEmpty {
                 let isPlaced = topology.withoutSpaces != old.withoutSpaces
-                return SpacePlan(
+                var plan = SpacePlan(
                     topology, input: SpaceInput.encode(chosen.map(\.device)),
                     notes: isPlaced ? placer.reasons(without: changed).map { "skipped " + $0 } : [])
+                let existing = Set(old.bricks.map(\.id))
+                for brick in changed where !existing.contains(brick.id) {
+                    addEvictions(for: brick, start.inventory, to: &plan)
+                }
+                return plan
             }
             let devices = start.inventory.entries.values.map(\.device).filter {
                 unasked.contains($0.peer)
@@ -157,9 +167,9 @@ struct SpacePlanning: Sendable {
             for (key, usage) in await core.deviceUsage(of: devices) {
                 start.inventory.entries[key]?.usage = usage
             }
-            for brick in await former.records.flatMap(\.volume.trash).map(\.brick) {
-                start.inventory.entries[brick.deviceKey ?? ""]?.trashBytes +=
-                    brick.space?.grossBytes ?? 0
+            let trash = await former.records.flatMap(\.volume.trash)
+            for entry in trash.sorted(by: { $0.since < $1.since }) {
+                start.inventory.entries[entry.brick.deviceKey ?? ""]?.trash.append(entry.brick)
             }
         }
         throw GD2Error(
@@ -167,6 +177,40 @@ struct SpacePlanning: Sendable {
             "cannot allocate bricks: too many devices are unusable or unreachable; "
                 + "see glustercli device list"
         )
+    }
+
+    /// Sparing the trash changes how bricks are packed, which must not make a request fail.
+    private static func place(_ placer: inout DevicePlacer, _ attempt: Attempt) throws(GD2Error)
+        -> Topology
+    {
+        var trial = placer
+        if trial.sparesTrash, let topology = try? attempt(&trial) {
+            placer = trial
+            return topology
+        }
+        placer.sparesTrash = false
+        return try attempt(&placer)
+    }
+
+    /// The texts name no volumes, because the caller may have access only to the new brick's.
+    private func addEvictions(
+        for brick: Brick, _ inventory: DeviceInventory, to plan: inout SpacePlan
+    ) {
+        guard let space = brick.space, let entry = inventory.entries[brick.deviceKey ?? ""] else {
+            return
+        }
+        for old in entry.evictions(for: space) {
+            let name = core.name(of: old)
+            let loss = PendingChange.loss(
+                of: "brick/\(name)",
+                "brick \(name) would be deleted from the trash to free space, including all its "
+                    + "files (see glustercli trash list)")
+            if !plan.losses.contains(loss) { plan.losses.append(loss) }
+        }
+        let note = "bricks in the trash on \(entry.name) may be deleted early as the volume fills"
+        if entry.trashRisk(of: space) == .purgedAsBrickFills, !plan.notes.contains(note) {
+            plan.notes.append(note)
+        }
     }
 }
 

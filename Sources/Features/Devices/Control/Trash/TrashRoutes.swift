@@ -1,5 +1,7 @@
 import Feature
 import FeatureAPI
+import Formats
+import FoundationEssentials
 import GD2Error
 import GlusterModel
 import RESTAPI
@@ -34,8 +36,8 @@ enum TrashRoutes {
             let changes = try await selected(request, core).records.flatMap { peer, volume in
                 volume.trash.map { entry in
                     let place = "\(core.peerName(peer)):\(entry.brick.path)"
-                    return PendingChange(
-                        .delete, "brick/\(place)",
+                    return PendingChange.loss(
+                        of: "brick/\(place)",
                         "brick \(place) of volume \(volume.name) would be deleted, including all "
                             + "its files")
                 }
@@ -73,15 +75,40 @@ enum TrashRoutes {
 
     private static let configure = API.trashConfigure.change(
         plan: { request, _, core in
-            let change = PendingChange(
-                .set, "trash",
-                "the trash would keep deleted bricks for \(request.keepSeconds) seconds")
-            let isSame = try await valid(request) == TrashConfig.current(core)
-            return DryRunInfo(changes: isSame ? [] : [change])
+            try await planRetention(request, core, now: Int64(Date().timeIntervalSince1970))
         },
         answer: { request, _, core in
             try await TrashConfig.table.set(TrashConfig.key, valid(request), core)
         })
+
+    static func planRetention(_ request: TrashConfig, _ core: any VolumeCore, now: Int64)
+        async throws -> DryRunInfo
+    {
+        let new = try valid(request).keepSeconds
+        let old = try await TrashConfig.current(core).keepSeconds
+        guard new != old else { return DryRunInfo(changes: []) }
+        var changes = [
+            PendingChange(.set, "trash", "the trash would keep deleted bricks for \(new) seconds")
+        ]
+        guard new < old else { return DryRunInfo(changes: changes) }
+        let survey = await FormerSurvey(of: try await core.allPeers(), core)
+        for (peer, volume) in survey.records {
+            for entry in volume.trash {
+                let place = "\(core.peerName(peer)):\(entry.brick.path)"
+                let left = entry.since + Int64(new) - now
+                let time = left > 0 ? "in \(left.durationText)" : "immediately"
+                let text =
+                    "brick \(place) of volume \(volume.name) would be deleted \(time), including "
+                    + "all its files"
+                changes.append(.loss(of: "brick/\(place)", text))
+            }
+        }
+        for node in survey.failures.keys.map(core.peerName).sorted() {
+            let text = "cannot list the trash on \(node); any bricks in it would expire earlier"
+            changes.append(.loss(of: "trash/\(node)", text))
+        }
+        return DryRunInfo(changes: changes)
+    }
 
     private static func valid(_ config: TrashConfig) throws(GD2Error) -> TrashConfig {
         guard (0...keepSecondsMax).contains(config.keepSeconds) else {

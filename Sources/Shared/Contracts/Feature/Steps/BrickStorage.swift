@@ -19,6 +19,8 @@ public struct SpacePlan: Sendable {
     public var input: JSONValue?
     /// Explanations of the placement, for dry runs.
     public var notes: [String]
+    /// The bricks that would be deleted from the trash to free space, for dry runs.
+    public var losses: [PendingChange] = []
 
     public init(_ topology: Topology, input: JSONValue?, notes: [String]) {
         self.topology = topology
@@ -38,4 +40,25 @@ public protocol BrickStorage: Sendable {
     /// Unmounts the brick and keeps its files.
     func close(_ brick: Brick, on node: any NodeTools) async throws(GD2Error)
     func remove(_ brick: Brick, on node: any NodeTools) async throws(GD2Error)
+}
+
+/// Decides which bricks in a device's trash are deleted for a new brick. The plan and the node
+/// both use these rules.
+public enum TrashEviction {
+    /// Returns how many more free bytes a device needs for a new brick.
+    public static func shortage(grossBytes: UInt64, freeBytes: UInt64) -> UInt64 {
+        // Bricks are sparse. The trash sweeper frees more space as this brick fills.
+        let needed = min(grossBytes, 1 << 30)
+        return needed - min(needed, freeBytes)
+    }
+
+    /// Returns the shortest prefix of `bricks` that takes up `bytes`, including overhead.
+    public static func first(of bricks: [Brick], freeing bytes: UInt64) -> [Brick] {
+        var (missing, chosen) = (bytes, [Brick]())
+        for brick in bricks where missing > 0 {
+            chosen.append(brick)
+            missing -= min(missing, brick.space?.grossBytes ?? 0)
+        }
+        return chosen
+    }
 }

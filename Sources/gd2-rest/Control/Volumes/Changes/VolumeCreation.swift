@@ -75,8 +75,8 @@ struct VolumeCreation: Sendable {
                 .prepare, "brick/\(place)", "\(place) would become a brick of \(volume.name)")
         }
         if let spaces {
-            return DryRunInfo(
-                changes: [changes[0]] + bricks.map { state.making($0) }, notes: spaces.notes)
+            let made: [PendingChange] = [changes[0]] + bricks.map { state.making($0) }
+            return DryRunInfo(changes: made + spaces.losses, notes: spaces.notes)
         }
         // Skip the next query if a node just timed out, because it would time out again.
         guard notes.isEmpty, core.isLoaded("snapshots") else {

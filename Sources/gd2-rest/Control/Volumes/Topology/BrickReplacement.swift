@@ -197,9 +197,9 @@ struct BrickReplacement: Sendable {
                 notes: plan.change.notes)
         }
         if let spaces = plan.spaces {
+            let losses = plan.change.lostData + spaces.losses
             return DryRunInfo(
-                changes: [state.making(brick), release] + plan.change.fences
-                    + plan.change.lostData,
+                changes: [state.making(brick), release] + plan.change.fences + losses,
                 notes: spaces.notes + plan.change.notes)
         }
         let found = await nodes.examine([

@@ -13,6 +13,7 @@ struct VolumeGrowth: Sendable {
     struct Growth: Sendable {
         var change: TopologyChange
         var notes: [String]
+        var losses: [PendingChange]
     }
 
     func grow(_ name: String, _ request: VolExpandReq, _ changeRequest: ChangeRequest) async throws
@@ -75,7 +76,7 @@ struct VolumeGrowth: Sendable {
             volume: volume, changed: try volume.next(with: plan.topology),
             operation: hasNewSets ? .addBrick : .growVolume, steps: steps, fencing: fencing,
             state: state, outcome: "volume \(volume.name) was expanded to \(size)")
-        return Growth(change: change, notes: plan.notes)
+        return Growth(change: change, notes: plan.notes, losses: plan.losses)
     }
 
     func plan(_ name: String, _ request: VolExpandReq) async throws -> DryRunInfo {
@@ -88,8 +89,9 @@ struct VolumeGrowth: Sendable {
             .set, "volume/\(plan.volume.name)",
             "volume \(plan.volume.name) would grow from \(old) to \(new)", from: old, to: new)
         let added = plan.changed.topology.bricks.dropFirst(plan.volume.topology.bricks.count)
+        let made: [PendingChange] = [size] + added.map { plan.state.making($0) }
         return DryRunInfo(
-            changes: [size] + added.map { plan.state.making($0) } + plan.fences,
+            changes: made + plan.fences + growth.losses,
             notes: growth.notes + plan.notes)
     }
 }

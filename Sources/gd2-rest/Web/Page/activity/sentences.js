@@ -45,6 +45,7 @@ const EVENTS = {
   "repair.started": "Automatic repair of volume {volume.name} started replacing brick {old-brick} with {new-brick}",
   "repair.finished": "Automatic repair of volume {volume.name} replaced brick {old-brick} with {new-brick}",
   "repair.stopped": "Automatic repair stopped: {reason}",
+  "trash.purged": "Brick {brick.path} of {volume.name} was deleted from the trash",
   "networks.changed": "The cluster's networks were changed",
   afr_split_brain: "A file was found to be in split brain",
   bitrot_bad_file: "Bitrot detection found a corrupted file",

@@ -61,7 +61,7 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
             let operation = ChangeOperation(request) { common in
                 try await common.confirmLoss(of: request, if: discard.discardData)
                 try common.confirm(Self.prompt(name, old, new, fences.fence))
-            }
+            }.confirmingLosses(if: new == nil)
             guard let done = try await common.perform(operation, change) else { return }
             let volume = try await done.volume(common.client)
             try common.report(

@@ -1,0 +1,66 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+import Synchronization
+import Testing
+
+@testable import FeatureCommands
+@testable import FeatureControl
+
+@Suite struct TrashLossTests {
+    /// Returns one node whose device has had /d1/b0 in the trash since 0 s, and /d1/b1 since 100 s.
+    private func makeSite(freeBytes: UInt64 = gib / 2) async throws -> DeviceSite {
+        let site = try await DeviceSite(nodes: 1)
+        var old = FormerVolume(
+            id: VolumeID(high: 0, low: 7), name: try VolumeName(validating: "old"))
+        for number in [1, 0] {
+            var brick = Brick(
+                id: BrickID(high: 0, low: UInt64(number)), peer: DeviceSite.id(1),
+                path: try BrickPath(validating: "/d1/b\(number)"), index: number)
+            brick.space = BrickSpace(device: "/d1", provisioner: "btrfs", bytes: 40 * gib)
+            old.trash.append(FormerVolume.TrashedBrick(brick, since: Int64(number * 100)))
+        }
+        let key = Device.key(DeviceSite.id(1), "/d1")
+        site.state.withLock { [old] in $0.former = [old] }
+        site.state.withLock { $0.usages[key] = DeviceUsage(free: freeBytes, percent: 80) }
+        return site
+    }
+
+    @Test func theRetentionNeedsAUnit() throws {
+        #expect(throws: GD2Error.self) { try TrashRetention.seconds("7") }
+        #expect(try TrashRetention.seconds("0") == 0)
+        #expect(try TrashRetention.seconds("7d") == 604_800)
+    }
+
+    @Test func onlyAShorterRetentionLosesBricks() async throws {
+        let site = try await makeSite()
+        let shorter = try await TrashRoutes.planRetention(
+            TrashConfig(keepSeconds: 150), site, now: 200)
+        #expect(shorter.losses.map(\.object) == ["brick/n1:/d1/b1", "brick/n1:/d1/b0"])
+        let areImmediate = shorter.losses.map { $0.text.contains("immediately") }
+        #expect(areImmediate == [false, true])
+        let longer = try await TrashRoutes.planRetention(
+            TrashConfig(keepSeconds: 604_800), site, now: 200)
+        #expect(longer.changes.map(\.object) == ["trash"])
+    }
+
+    @Test(arguments: [gib / 2, 2 * gib] as [UInt64])
+    func aSmallerDeviceIsPreferredToAPurge(freeBytes: UInt64) async throws {
+        let site = try await makeSite(freeBytes: freeBytes)
+        try await site.add(1, "/d2", 10 * gib)
+        let plan = try await site.plan("fresh", 5 * gib) { $0.replica = nil }
+        #expect(site.places(plan.topology.bricks) == ["n1:/d2"])
+        #expect(plan.losses.isEmpty)
+    }
+
+    @Test func anUnavoidablePurgeIsInThePlan() async throws {
+        let site = try await makeSite()
+        let plan = try await site.plan("fresh", 5 * gib) { $0.replica = nil }
+        #expect(plan.losses.map(\.object) == ["brick/n1:/d1/b0"])
+        // `--discard-data` prompts for a loss of files even without a terminal.
+        #expect(plan.losses.first?.isLoss == false)
+    }
+}
