@@ -28,8 +28,8 @@ struct SnapshotCreateCommand: AsyncParsableCommand {
             let body = SnapCreateReq(
                 volume: volume, name: name, hasTimestamp: timestamp, description: description,
                 keep: keep)
-            let request = API.snapshotCreate(body: body)
-            guard let made = try await common.apply(request, change)?.value else { return }
+            let operation = ChangeOperation(API.snapshotCreate(body: body)).confirmingLosses()
+            guard let made = try await common.apply(operation, change)?.value else { return }
             try render(made, as: common.output, names: [made.info.name]) {
                 "snapshot \(made.info.name) of volume \(made.volume) created\n"
             }

@@ -40,8 +40,8 @@ struct ScheduleSetCommand: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let spec = SnapSchedule(volume: volume, name: name, every: every, at: at, keep: keep)
-            let request = API.snapshotScheduleSet(body: spec)
-            guard let made = try await common.apply(request, change)?.value else { return }
+            let operation = ChangeOperation(API.snapshotScheduleSet(body: spec)).confirmingLosses()
+            guard let made = try await common.apply(operation, change)?.value else { return }
             try common.printOutcome(
                 "schedule \(name) set for volume \(volume); next snapshot at \(made.next ?? "")")
         }

@@ -94,8 +94,8 @@ enum SnapshotRoutes {
     }
 
     private static func deletion(of snapshot: Snapshot, _ name: VolumeName) -> PendingChange {
-        PendingChange(
-            .delete, "snapshot/\(name)",
+        PendingChange.loss(
+            of: "snapshot/\(name)",
             "snapshot \(name) of volume \(snapshot.head.name) would be deleted")
     }
 

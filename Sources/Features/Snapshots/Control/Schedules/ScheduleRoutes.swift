@@ -23,7 +23,10 @@ enum ScheduleRoutes {
     private static let set = API.snapshotScheduleSet.change(
         plan: { body, _, core in
             let (change, schedule) = try await ScheduleChange.setting(body, core)
-            return change.plan(.set, "would take a snapshot every \(schedule.every)")
+            var plan = change.plan(.set, "would take a snapshot every \(schedule.every)")
+            let expiring = try await losses(under: schedule, of: change.volume, core)
+            plan.changes += expiring
+            return plan
         },
         answer: { body, call, core in
             let (change, schedule) = try await ScheduleChange.setting(body, core)
@@ -36,6 +39,24 @@ enum ScheduleRoutes {
             try await deletion(call, core).plan(.delete, "would be deleted")
         },
         answer: { call, core in try await deletion(call, core).execute(core, for: call) })
+
+    /// Returns the snapshots that the schedule's next run would delete, or none if the schedule
+    /// that it replaces would delete them too.
+    private static func losses(
+        under schedule: SnapshotSchedule, of volume: Volume, _ core: any VolumeCore
+    ) async throws -> [PendingChange] {
+        let current = SnapshotSchedules(of: volume).all.first { $0.name == schedule.name }
+        if let current, current.keep <= schedule.keep { return [] }
+        let spec = SnapCreateReq(
+            volume: "\(volume.id)", name: "\(schedule.name)", hasTimestamp: true,
+            keep: schedule.keep)
+        guard let rotation = try SnapshotRotation(spec, of: volume, core) else { return [] }
+        return try await rotation.old(beside: schedule.name).map { name, _ in
+            PendingChange.loss(
+                of: "snapshot/\(name)",
+                "snapshot \(name) of volume \(volume.name) would be deleted at the next run")
+        }
+    }
 
     private static func deletion(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error)
         -> ScheduleChange
