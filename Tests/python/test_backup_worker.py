@@ -39,6 +39,16 @@ class Retention(unittest.TestCase):
         backups = [backup("older", 9, False), backup("good", 8)] + [backup(str(n), n, False) for n in (1, 2, 3)]
         self.assertEqual(expired(backups, last=2), {"older", "3"})
 
+    def test_a_list_with_policies_predicts_the_prune(self):
+        backups = [backup("foreign", 3, origin="other"), backup("old", 2), backup("good", 1)]
+        policy = {"origin": "own", "keep": {"last": 1}, "lastGood": "good"}
+        for more, lost in (({}, backups[1:2]), ({"nextSeconds": NOW + DAY}, backups[1:])):
+            job = mock.Mock(spec=["spec"])
+            job.spec = {"policies": [{**policy, **more}]}
+            with mock.patch("catalog.Restic"), mock.patch("catalog.read", return_value=(backups, [])), \
+                    mock.patch("time.time", return_value=NOW):
+                self.assertEqual(catalog.list_backups(job), {"expiring": lost})
+
     def test_a_backup_from_the_future_displaces_none(self):
         self.assertEqual(expired([backup("real", 1), backup("future", -400)], last=1), set())
 

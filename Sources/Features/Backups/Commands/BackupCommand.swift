@@ -57,10 +57,10 @@ struct BackupJobOptions: ParsableArguments {
 
     func run(
         _ request: APIRequest<BackupJobInfo>, _ common: CommonOptions,
-        confirming prompt: String? = nil
+        confirming prompt: String? = nil, mayLose: Bool = false
     ) async throws {
-        guard let started = try await common.apply(request, change, confirming: prompt)?.value
-        else { return }
+        let operation = ChangeOperation(request, confirming: prompt).confirmingLosses(if: mayLose)
+        guard let started = try await common.apply(operation, change)?.value else { return }
         for note in started.notes { writeError("note: \(note)") }
         guard !isAsync else {
             return try render(started, as: common.output, names: [started.job]) {
@@ -155,7 +155,7 @@ struct BackupPrune: AsyncParsableCommand {
     @Argument(help: "The target's name.", completion: .backupTargets) var target: String
 
     func run() async throws {
-        try await running { try await job.run(API.backupPrune(target), common) }
+        try await running { try await job.run(API.backupPrune(target), common, mayLose: true) }
     }
 }
 

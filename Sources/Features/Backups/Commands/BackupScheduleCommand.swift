@@ -50,9 +50,10 @@ struct BackupScheduleCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let status = try await common.apply(
-                API.backupScheduleSet(body: request), change,
-                confirming: subject.store ? BackupCommand.storePrompt(target) : nil)?.value
+            let operation = ChangeOperation(
+                API.backupScheduleSet(body: request),
+                confirming: subject.store ? BackupCommand.storePrompt(target) : nil)
+            let status = try await common.apply(operation.confirmingLosses(), change)?.value
             guard let status, let schedule = status.schedule else { return }
             for note in status.notes ?? [] { writeError("note: \(note)") }
             try render(status, as: common.output, names: [status.target]) {

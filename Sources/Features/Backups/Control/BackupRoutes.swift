@@ -64,8 +64,13 @@ enum BackupRoutes {
             let text =
                 "\(volume.backupSubject) would be backed up to \(plan.target) every "
                 + (plan.schedule?.spec.every ?? "")
+            var losses: [PendingChange] = []
+            if old[plan.key]?.schedule?.spec.keep != plan.schedule?.spec.keep {
+                let expiry = BackupExpiry(target: try records.target(plan.target), core: core)
+                losses = await expiry.losses(after: plan, now: .unixSeconds)
+            }
             return DryRunInfo(
-                changes: [PendingChange(.set, object(volume), text)],
+                changes: [PendingChange(.set, object(volume), text)] + losses,
                 notes: records.sharingNotes(for: plan))
         },
         answer: { body, _, core in

@@ -70,9 +70,11 @@ enum BackupTargetRoutes {
             let (run, notes) = try await pruning(call, core)
             let text =
                 "expired backups in target \(run.target) would be deleted"
-            return DryRunInfo(
-                changes: [PendingChange(.delete, "backup-target/\(run.target)", text)], notes: notes
-            )
+            let change = PendingChange(.delete, "backup-target/\(run.target)", text)
+            let records = try await BackupRecords(core)
+            let expiry = BackupExpiry(target: try records.target(run.target), core: core)
+            let losses = await expiry.losses(under: records.policies(of: run.target))
+            return DryRunInfo(changes: [change] + losses, notes: notes)
         },
         answer: { call, core in
             let (run, notes) = try await pruning(call, core)

@@ -46,6 +46,8 @@ package struct BackupSpec: Hashable, Sendable, Codable {
         package var origin: String
         package var lastGood: String
         package var keep: BackupRetention
+        /// For `list`: assume that another backup completes at this Unix time.
+        package var nextSeconds: Int64?
 
         package init(_ good: GoodBackup, keep: BackupRetention) {
             (origin, lastGood, self.keep) = (good.origin, good.run, keep)
@@ -74,6 +76,7 @@ package struct BackupSpec: Hashable, Sendable, Codable {
     /// The restic snapshot to restore, or the ``GoodBackup/run`` to drill.
     package var backup: String?
     package var restore: BackupRun.Restore?
+    /// What `prune` keeps. With policies, `list` returns ``BackupReport/expiring``.
     package var policies: [Policy]?
     package var isThorough: Bool?
 
@@ -121,6 +124,8 @@ package struct BackupReport: Hashable, Sendable, Codable {
     package var good: GoodBackup?
     package var definition: VolumeDefinition?
     package var backups: [Entry]?
+    /// The backups that a prune would delete. Older versions do not report them.
+    package var expiring: [Entry]?
     package var voters: [String]?
     /// The results of `open`.
     package var repository: String?

@@ -259,7 +259,8 @@ struct BackupStep {
         }
         // Failed and cancelled jobs have their own events. A lost event must not fail the job.
         if isFirst, outcome.state == .done {
-            let data = ["operation": "\(run.operation)", "target": run.target, "job.id": run.job]
+            var data = ["operation": "\(run.operation)", "target": run.target, "job.id": run.job]
+            if run.operation == .prune { data["result"] = outcome.text }
             try? await core.emit(
                 [FeatureEvent("backup.succeeded", gluster: nil, data: data)], of: volume())
         }

@@ -14,6 +14,8 @@ from restic import Restic, ResticFailure
 # No volume can have these names.
 RECEIPT_HOST, STORE_HOST = "gd2.receipts", "gd2.store"
 LISTED_MAX = 10_000
+# How far ahead the clock of the node that made a backup may be.
+SKEW_SECONDS = 300
 PERIODS = {"hourly": "%Y-%m-%d %H", "daily": "%Y-%m-%d", "weekly": "%G-%V", "monthly": "%Y-%m", "yearly": "%Y"}
 
 
@@ -54,10 +56,13 @@ def list_backups(job: Job) -> Json:
     host, origin = job.spec.get("host"), job.spec.get("origin")
     backups = [backup for backup in read(Restic(job))[0]
                if not (host or origin) or backup["host"] == host or backup["tags"]["origin"] == origin]
+    policies = job.spec.get("policies")
+    if policies:
+        backups = [backup for policy in policies for backup in expiring(backups, policy, time.time() + SKEW_SECONDS)]
     if len(backups) > LISTED_MAX:
         raise Failure(f"there are too many backups to list (more than {LISTED_MAX:,})",
                       'specify a volume, or run "restic snapshots" to list all backups')
-    return {"backups": backups}
+    return {"expiring" if policies else "backups": backups}
 
 
 def selected(backups: list[Json], keep: dict[str, int]) -> set[str]:
@@ -85,13 +90,23 @@ def expired(backups: list[Json], policy: Json, seconds: float) -> list[Json]:
     return [backup for backup in own if backup["id"] not in kept and backup["tags"]["run"] != policy.get("lastGood")]
 
 
+def expiring(backups: list[Json], policy: Json, seconds: float) -> list[Json]:
+    """Predicts what a prune deletes: now, or after another backup if the policy has `nextSeconds`."""
+    if "nextSeconds" not in policy:
+        return expired(backups, policy, seconds)
+    due = policy["nextSeconds"]
+    coming = {"id": "next", "receipt": "next", "seconds": due, "tags": {"origin": policy["origin"], "run": "next"}}
+    ordered = sorted(backups + [coming], key=lambda backup: backup["seconds"])
+    return expired(ordered, {**policy, "lastGood": "next"}, max(seconds, due))
+
+
 def prune(job: Job) -> Json:
     restic = Restic(job)
     restic.remove_dead_locks()
     job.progress("deleting old backups")
     backups, orphans = read(restic)
     policies = job.spec["policies"]
-    old = [backup for policy in policies for backup in expired(backups, policy, time.time() + 300)]
+    old = [backup for policy in policies for backup in expired(backups, policy, time.time() + SKEW_SECONDS)]
     origins = {policy["origin"] for policy in policies}
     # Each receipt follows its backup, so an interruption leaves no kept backup without a receipt.
     ids = [backup["id"] for backup in old] + [backup["receipt"] for backup in old if "receipt" in backup]
