@@ -44,6 +44,16 @@ struct QuotaRoutesTests {
         #expect(error?.message.contains("glustercli volume quota gv0 enable") == true)
     }
 
+    @Test func thePlanOfDisableNamesEachLimit() async throws {
+        let core = try QuotaVolumes()
+        _ = try await call("QuotaLimit", core, QuotaLimitReq(path: "/home", size: "1KB"))
+        let route = QuotaRoutes.all.first { $0.description.name == "QuotaDisable" }
+        let request = RouteCall(caller: "root", parameters: ["volume": "gv0"])
+        let plan = try await route?.plan?((), request, core)
+        let lost = plan?.losses.map(\.object)
+        #expect(lost == ["quota/gv0:/home"])
+    }
+
     @Test func limitsAreStoredAndApplied() async throws {
         let core = try QuotaVolumes()
         let size = QuotaLimitReq(path: "/home/", size: "1 kb", softPercent: "60%")

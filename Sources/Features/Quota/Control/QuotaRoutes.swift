@@ -131,12 +131,18 @@ enum QuotaRoutes {
         _ call: RouteCall, _ core: any VolumeCore
     ) async throws -> DryRunInfo {
         let volume = try await enabled(call, core)
-        let count = try await LimitList(volume, core).records().values.count { !$0.isEmpty }
-        return DryRunInfo(changes: [
-            PendingChange(
-                .set, "option/\(QuotaOption.enabled)",
-                "quota would be disabled on volume \(volume.name), removing the limits on \(count) "
-                    + (count == 1 ? "directory" : "directories"), from: "on", to: "off")
-        ])
+        let records = try await LimitList(volume, core).records()
+        let paths = records.values.filter { !$0.isEmpty }.map(\.path).sorted()
+        let count = paths.count
+        let change = PendingChange(
+            .set, "option/\(QuotaOption.enabled)",
+            "quota would be disabled on volume \(volume.name), removing the limits on \(count) "
+                + (count == 1 ? "directory" : "directories"), from: "on", to: "off")
+        let losses = paths.map { path in
+            PendingChange.loss(
+                of: "quota/\(volume.name):\(path)",
+                "the limit on \(path) in volume \(volume.name) would be removed")
+        }
+        return DryRunInfo(changes: [change] + losses)
     }
 }
