@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
 import FeatureAPI
+import Formats
 import GD2Error
 import Glibc
 import RESTAPI
@@ -59,9 +60,10 @@ struct BackupTargetFlags: ParsableArguments {
     func options() throws(GD2Error) -> BackupTargetOptions {
         var options = BackupTargetOptions()
         if let credentials {
-            let text = try Self.read(credentials, "--credentials")
-            options = try BackupTargetOptions(credentials: text)
-            if !BackupTargetOptions.isShellReadable(credentials: text) {
+            let file = try Self.read(credentials, "--credentials")
+            options = try BackupTargetOptions(credentials: file.text)
+            if file.hasByteOrderMark || !BackupTargetOptions.isShellReadable(credentials: file.text)
+            {
                 writeError(
                     "note: gd2 accepts the credentials file, but a shell cannot source it; "
                         + "to use it with restic directly, save it as NAME=VALUE lines "
@@ -70,15 +72,15 @@ struct BackupTargetFlags: ParsableArguments {
         }
         if let sshKey {
             options.secrets = options.secrets ?? BackupSecrets()
-            options.secrets?.sshKey = try Self.read(sshKey, "--ssh-key")
+            options.secrets?.sshKey = try Self.read(sshKey, "--ssh-key").text
         }
-        if let caCert { options.caCertificates = try Self.read(caCert, "--ca-cert") }
+        if let caCert { options.caCertificates = try Self.read(caCert, "--ca-cert").text }
         options.nodes = nodes?.split { $0 == "," || $0.isWhitespace }.map(String.init)
         return options
     }
 
     /// Also reads a pipe. The error omits the path, in case the user passed a secret instead.
-    private static func read(_ path: String, _ flag: String) throws(GD2Error) -> String {
+    private static func read(_ path: String, _ flag: String) throws(GD2Error) -> SecretText {
         func failure(_ cause: String) -> GD2Error {
             GD2Error(.invalid, "cannot read the \(flag) file: \(cause)")
         }
@@ -89,10 +91,11 @@ struct BackupTargetFlags: ParsableArguments {
         var bytes = [UInt8](repeating: 0, count: fileBytes + 1)
         let count = fread(&bytes, 1, bytes.count, file)
         guard ferror(file) == 0 else { throw failure(String(cString: strerror(errno))) }
-        guard count <= fileBytes, !bytes[..<count].contains(0),
-            let text = String(validating: bytes[..<count], as: UTF8.self)
-        else { throw failure("expected up to 64 KiB of UTF-8 text") }
-        return text
+        guard count <= fileBytes else { throw failure("it is larger than 64 KiB") }
+        guard let secret = SecretText(Array(bytes[..<count])) else {
+            throw failure(SecretText.expectation)
+        }
+        return secret
     }
 }
 

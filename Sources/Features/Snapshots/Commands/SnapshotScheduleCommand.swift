@@ -43,7 +43,8 @@ struct ScheduleSetCommand: AsyncParsableCommand {
             let operation = ChangeOperation(API.snapshotScheduleSet(body: spec)).confirmingLosses()
             guard let made = try await common.apply(operation, change)?.value else { return }
             try common.printOutcome(
-                "schedule \(name) set for volume \(volume); next snapshot at \(made.next ?? "")")
+                "schedule \(name) set for volume \(volume): every \(made.every), "
+                    + "keeping \(made.keep); next snapshot at \(made.next ?? "")")
         }
     }
 }
