@@ -36,7 +36,16 @@ import Testing
         #expect(verdict(0, group: 0, age: 1_000_000) == .damaged)
         #expect(verdict(0, group: 0, times: (20, 20), age: 600) == .damaged)
         #expect(verdict(0, group: 0, times: (20, 1)) == .doubtful)
-        #expect(verdict(0) == .intact)
+    }
+
+    @Test func aResetKeepsALaterACL() {
+        #expect(verdict(0, group: 0, acl: 1) == .doubtful)
+    }
+
+    @Test func anInterruptedRestoreIsFinished() {
+        #expect(verdict(0) == .damaged)
+        #expect(verdict(0, times: (20, 1)) == .intact)
+        #expect(verdict(0, times: (20, 20)) == .intact)
     }
 
     @Test func anOldRecordAddsNoPermissionsWithoutProof() {

@@ -41,15 +41,20 @@ struct SavedModes: Sendable, Codable {
     }
 
     func verdict(on now: ModeRecord, saved: ModeRecord, _ inherited: Inheritance) -> Verdict {
-        let isReset = now.isReset && !saved.isReset
+        let isUnchanged = hasTimes && now.changed != 0 && now.changed == saved.changed
+        // An interrupted restore has set only the owner.
+        let isHalfRestored =
+            isUnchanged && now.mode == 0 && saved.mode != 0
+            && (now.owner, now.group) == (saved.owner, saved.group)
+        let isReset = now.isReset && !saved.isReset || isHalfRestored
         guard isReset || saved.isAtRisk && isUnfinished(now, saved: saved, inherited) else {
             return .intact
         }
+        // setfacl keeps the ctime, and may have narrowed the mode.
+        guard now.acl == saved.acl else { return .doubtful }
         // DHT keeps the ctime. chmod sets only the ctime, and a new entry sets both times.
-        if hasTimes, now.changed != 0 {
-            if now.changed == saved.changed { return .damaged }
-            if now.changed != now.modified { return .doubtful }
-        }
+        if isUnchanged { return .damaged }
+        if hasTimes, now.changed != 0, now.changed != now.modified { return .doubtful }
         let widens = !isReset && saved.mode & ~now.mode & 0o777 != 0
         let limit = widens ? RebalanceLimits.wideningSeconds : RebalanceLimits.restoringSeconds
         return (0...limit).contains(now.takenSeconds - saved.takenSeconds) ? .damaged : .doubtful
@@ -70,6 +75,8 @@ struct SavedModes: Sendable, Codable {
 
     func save(_ directory: BrickDirectories.Directory, of brick: BrickDirectories) throws {
         var record = try ModeRecord(of: directory.file)
+        // The previous record may be the only copy of the old values.
+        guard !record.isReset else { return }
         let inherited = try Self.inheritance(of: directory, below: brick.root)
         record.isAtRisk = unfinishedModes(of: record.mode, inherited) != [record.mode]
         record.store(in: brick.attributes(of: directory))
@@ -82,11 +89,13 @@ struct SavedModes: Sendable, Codable {
             let saved = ModeRecord(storedIn: brick.attributes(of: directory)),
             let mounted = try mount.directory(at: directory.names)
         else { return }
-        // The name may now lead elsewhere, and the local replica may have missed a chmod. The inode
-        // number is the end of the GFID (common-utils.c, `gfid_to_ino`).
+        // The name may now lead elsewhere, and the local replica may have missed a change. The
+        // inode number is the end of the GFID (common-utils.c, `gfid_to_ino`).
         let (seen, local) = try (mounted.status(), directory.file.status())
         guard UInt(directory.id.suffix(12), radix: 16) == seen.st_ino & 0xffff_ffff_ffff,
             [local.st_mode, S_IFDIR | saved.mode].contains(seen.st_mode),
+            [local.st_uid, saved.owner].contains(seen.st_uid),
+            [local.st_gid, saved.group].contains(seen.st_gid),
             try verdict(on: directory, of: brick) == .damaged
         else { return }
         if (local.st_uid, local.st_gid) != (saved.owner, saved.group) {
