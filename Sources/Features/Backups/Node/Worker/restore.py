@@ -247,10 +247,15 @@ def finish_tree(job: Job, path: str, punched: Optional[set[str]]) -> None:
 def restore_times(restic: Restic, staging: str, source: str, paths: set[str]) -> None:
     """Takes the times from the backup. On a sharded volume, the client that wrote a file never reports an earlier
     time than that of the write (shard.h, `SHARD_TIME_UPDATE`)."""
+    # Go's JSON encoder replaces each byte that is not UTF-8. restic lists a directory's names in byte order.
+    listed: dict[str, list[str]] = {}
+    for path in sorted(paths, key=os.fsencode):
+        listed.setdefault(re.sub("[\udc80-\udcff]", "\ufffd", path), []).append(path)
+
     def on_node(node: Json) -> None:
         restic.note_activity()
-        if node.get("type") == "file" and staging + node["path"] in paths:
-            os.utime(staging + node["path"], ns=(nanoseconds(node["atime"]), nanoseconds(node["mtime"])))
+        if node.get("type") == "file" and (matches := listed.get(staging + node["path"])):
+            os.utime(matches.pop(0), ns=(nanoseconds(node["atime"]), nanoseconds(node["mtime"])))
 
     restic.messages(["ls", "--no-lock", "--recursive", restic.job.spec["backup"], source], on_node)
 
