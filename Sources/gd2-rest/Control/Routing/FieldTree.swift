@@ -1,6 +1,7 @@
 import FoundationEssentials
 
-/// The field names of a JSON document, without the values. A null field counts as absent.
+/// The field names of a JSON document, without the values. A null field counts as absent, and so
+/// does `"dry-run": false`.
 struct FieldTree {
     /// Keyed by name, or by index in a list. Nil for a scalar, and for a value beyond the limits.
     var children: [String: FieldTree]?
@@ -54,6 +55,11 @@ struct FieldTree {
             if descends { budget -= keys.count }
             for key in keys {
                 if try object.decodeNil(forKey: key) { continue }
+                if UnknownFields.isDryRun(key.stringValue),
+                    (try? object.decode(Bool.self, forKey: key)) == false
+                {
+                    continue
+                }
                 var child = FieldTree()
                 if descends {
                     let value = try object.superDecoder(forKey: key)

@@ -12,6 +12,12 @@ enum UnknownFields {
     /// The response header that lists the ignored fields.
     static let header = "Gd2-Ignored-Fields"
 
+    /// Response fields that are also likely mistakes in a request. Each maps to another field of
+    /// that response, whose presence shows that the whole object was sent back.
+    private static let companions: [String: String] = [
+        "options": "gateway", "expires": "id", "volumes": "snap-max-soft-limit",
+    ]
+
     /// Returns the first few ignored fields, in a form that is safe in a header.
     static func check(_ call: APICall, of route: RouteDescription) throws -> [String] {
         // A plugin defines its own bodies.
@@ -26,7 +32,7 @@ enum UnknownFields {
                     + "nothing was changed")
         }
         if let body, let effect = risk(of: body) {
-            if let path = unknown.first(where: { !isReturned($0, by: route) }) {
+            if let path = unknown.first(where: { !isReturned($0, by: route, among: unknown) }) {
                 throw GD2Error(
                     .invalid,
                     "unknown field \"\(text(path))\": \(effect); correct or remove the field; "
@@ -91,12 +97,17 @@ enum UnknownFields {
     }
 
     /// A client may read an object, edit it and send all of it back.
-    private static func isReturned(_ path: [String], by route: RouteDescription) -> Bool {
+    private static func isReturned(
+        _ path: [String], by route: RouteDescription, among unknown: [[String]]
+    ) -> Bool {
         guard path.count == 1 else { return false }
-        if route.name == API.snapshotConfigSet.description.name {
-            return KeyProbe.isField(path[0], of: SnapConfig.self)
+        var response: Any.Type? = route.response
+        if route.name == API.snapshotConfigSet.description.name { response = SnapConfig.self }
+        guard KeyProbe.isField(path[0], of: response) else { return false }
+        guard let other = companions[path[0]], KeyProbe.isField(other, of: response) else {
+            return true
         }
-        return KeyProbe.isField(path[0], of: route.response)
+        return unknown.contains { $0 == [other] }
     }
 
     private static func text(_ path: [String]) -> String {

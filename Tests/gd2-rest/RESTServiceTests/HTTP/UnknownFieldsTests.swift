@@ -61,6 +61,24 @@ import Testing
         #expect(ignored(API.userSet, user) == ["name", "tokens"])
     }
 
+    @Test func likelyMistakesPassOnlyInAReturnedObject() {
+        let export = #""guest":true,"options":{"read-only":true}"#
+        #expect(ignored(API.exportEdit, "{\(export)}") == nil)
+        let wholeExport = #"{\#(export),"gateway":"g"}"#
+        #expect(ignored(API.exportEdit, wholeExport) == ["gateway", "options"])
+        #expect(ignored(API.userTokenCreate, #"{"expires":3600}"#) == nil)
+        #expect(ignored(API.userTokenCreate, #"{"expires":3600,"id":"a"}"#) == ["expires", "id"])
+        #expect(ignored(API.snapshotConfigSet, #"{"settings":{},"volumes":["a"]}"#) == nil)
+        let config = #"{"settings":{},"volumes":{},"snap-max-soft-limit":90}"#
+        #expect(ignored(API.snapshotConfigSet, config) == ["snap-max-soft-limit", "volumes"])
+    }
+
+    @Test func falseDryRunIsAccepted() {
+        #expect(ignored(API.trashEmpty, #"{"dry-run":false}"#) == [])
+        #expect(ignored(API.volumeStop, #"{"dryRun":false}"#) == [])
+        #expect(ignored(API.volumeStop, #"{"dry-run":"true"}"#) == nil)
+    }
+
     @Test func nullsAndDictionaryKeysAreKnown() {
         #expect(ignored(API.userSet, #"{"role":"admin","volumes":null}"#) == [])
         #expect(ignored(API.editVolume, #"{"metadata":{"dry-run":"yes"}}"#) == [])
