@@ -152,6 +152,17 @@ import VolumeOptions
         }
     }
 
+    @Test(arguments: [("10.0.0.0/16", true), ("10.0.0.0/25", false)])
+    func planShowsWidenedAccess(subnet: String, isWider: Bool) async throws {
+        let site = try await ExportSite.withGateway()
+        try await site.add(ExportSite.share("/p") { $0.clients = ["10.0.0.0/24"] })
+        var options = ExportOptions()
+        options.clients = [subnet]
+        let plan = try await ExportChange.plan(site) { try await $0.editExport("p", options) }
+        let objects = plan.changes.map(\.object)
+        #expect(objects.contains("access/p") == isWider)
+    }
+
     @Test func nestedExportsWarnAboutBypassedRestrictions() async throws {
         let site = try await ExportSite.withGateway()
         try await site.add(ExportSite.share("/p/q") { $0.clients = ["10.0.0.0/24"] })

@@ -16,9 +16,10 @@ struct ExportCommand: AsyncParsableCommand {
 
     fileprivate static func apply(
         _ request: APIRequest<ExportInfo>, _ verb: String, _ common: CommonOptions,
-        _ change: ChangeOptions
+        _ change: ChangeOptions, mayWiden: Bool = false
     ) async throws {
-        guard let info = try await common.apply(request, change)?.value else { return }
+        let operation = ChangeOperation(request).confirmingLosses(if: mayWiden)
+        guard let info = try await common.apply(operation, change)?.value else { return }
         try render(info, as: common.output, names: [info.name]) {
             "export \(info.name) \(verb); "
                 + "clients can connect to \(info.places.joined(separator: " or "))\n"
@@ -143,7 +144,7 @@ struct ExportSet: AsyncParsableCommand {
                 throw GD2Error(.invalid, "nothing to change; specify an option such as --read-only")
             }
             try await ExportCommand.apply(
-                API.exportEdit(name, body: options), "changed", common, change)
+                API.exportEdit(name, body: options), "changed", common, change, mayWiden: true)
         }
     }
 }

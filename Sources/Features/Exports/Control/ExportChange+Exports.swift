@@ -60,6 +60,12 @@ extension ExportChange {
             try tune(volume, for: export, on: old.gateway(export.gateway.key), or: refusal)
         }
         describe(.set, "export/\(export.name)", "export \(export.name) would be changed")
+        if export.widensAccess(from: before) {
+            describe(
+                .set, "access/\(export.name)",
+                "export \(export.name) would admit clients, users or operations that it now rejects"
+            )
+        }
         noteSharedFiles(of: export)
         if export.smb { plan.notes.append("SMB clients of export \(export.name) must reconnect") }
         update(export, event: "changed")
@@ -312,6 +318,14 @@ extension Export {
         return (other.readOnly && !readOnly) || (!other.clients.isEmpty && !coversClients)
             || (!other.users.isEmpty && !coversUsers) || (guest && !other.guest)
             || (nfs && (!other.nfs || other.rootSquash && !rootSquash))
+    }
+
+    /// Whether this version of an export permits more than the previous one.
+    func widensAccess(from before: Export) -> Bool {
+        // NFS ignores the list of users in both versions, so that is no change.
+        var withoutNFS = self
+        withoutNFS.nfs = false
+        return withoutNFS.permitsMore(than: before) || (before.rootSquash && !rootSquash)
     }
 
     func info(_ records: ExportRecords) throws(GD2Error) -> ExportInfo {

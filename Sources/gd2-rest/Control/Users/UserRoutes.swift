@@ -87,7 +87,10 @@ struct UserRoutes: Sendable {
     private func set(_ body: UserReq, _ call: APICall, isDryRun: Bool) async throws -> (
         old: StoredUser?, new: StoredUser
     ) {
-        let wanted = try StoredUser(Self.name(call), body)
+        let keepsVolumes = body.keepVolumes == true
+        // The role cannot be validated until the user's volumes are known.
+        let early = keepsVolumes ? UserReq(role: .viewer, volumes: body.volumes) : body
+        let wanted = try StoredUser(Self.name(call), early)
         if body.role == .provisioner { try await gates.require(.provisioner) }
         let key = { (keys: StoreKeys) in keys.user(wanted.name) }
         let (old, new) = try await local.update(at: key, isDryRun: isDryRun) { (old: StoredUser?) in
@@ -98,8 +101,10 @@ struct UserRoutes: Sendable {
                         + "first"
                 )
             }
+            var resolved = body
+            if keepsVolumes, let old { resolved.volumes = old.grant.volumes }
             var user = old ?? wanted
-            user.grant = wanted.grant
+            user.grant = try StoredUser(wanted.name, resolved).grant
             return user
         }
         return (old, new ?? wanted)

@@ -39,7 +39,8 @@ package struct CommonOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Time to wait for a response: seconds, or a value such as 30m (at most 1d).",
+            "Time to wait for a response: seconds, or a value such as 30m (at most 1d). "
+                + "(default: 120)",
             valueName: "time"),
         transform: { try TimeSpan($0).seconds })
     package var timeout = 120

@@ -31,6 +31,14 @@ struct UserOptions: ParsableArguments {
         return volume.flatMap { $0.split { $0 == "," || $0.isWhitespace } }.map(String.init)
     }
 
+    /// The server resolves `keep-volumes`, because `existing` may be stale. Older servers ignore
+    /// that field and use the list.
+    func request(role: Role, existing: [UserInfo]) -> UserReq {
+        var body = UserReq(role: role, volumes: volumes(existing: existing))
+        if keepsVolumes { body.keepVolumes = true }
+        return body
+    }
+
     /// Creates or changes the user, and prints the result.
     func save() async throws {
         guard let known = Role(rawValue: role.lowercased()) else {
@@ -39,10 +47,27 @@ struct UserOptions: ParsableArguments {
                 "unknown role \"\(role)\"; valid roles: viewer, operator, admin, provisioner")
         }
         var existing: [UserInfo] = []
-        if volume.isEmpty, !allVolumes { existing = try await common.client.get(API.userList()) }
-        let body = UserReq(role: known, volumes: volumes(existing: existing))
-        let request = try API.userSet(name, body: body)
-        guard let user = try await common.apply(request, change)?.value else { return }
+        if keepsVolumes { existing = try await listUsers() }
+        let body = request(role: known, existing: existing)
+        let operation = ChangeOperation(try API.userSet(name, body: body)).confirmingLosses()
+        guard let user = try await common.apply(operation, change)?.value else { return }
         try render(user, as: common.output, names: [user.name]) { UserList.table([user]) }
+        if keepsVolumes, let kept = user.volumes {
+            writeError(
+                "note: user \(user.name) is still restricted to \(kept.joined(separator: ", ")); "
+                    + "change this with --volume or --all-volumes")
+        }
+    }
+
+    private var keepsVolumes: Bool { volume.isEmpty && !allVolumes }
+
+    private func listUsers() async throws -> [UserInfo] {
+        do { return try await common.client.get(API.userList()) } catch let error as GD2Error {
+            var failure = error
+            failure.message =
+                "cannot read the volumes of user \(name): \(failure.message); "
+                + "to set them instead, pass --volume or --all-volumes"
+            throw failure
+        }
     }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CLIClient
 import RESTAPI
 import Testing
 
@@ -16,6 +17,26 @@ import Testing
         #expect(try volumes(["ann", "--volume", "a,b"]) == ["a", "b"])
         #expect(try volumes(["ann", "--all-volumes"]) == nil)
         #expect(try volumes(["bob"]) == nil)
+    }
+
+    @Test(arguments: [[], ["--all-volumes"], ["--volume", "a"]] as [[String]])
+    func serverKeepsOnlyOmittedVolumes(flags: [String]) throws {
+        let command = try UserSet.parse(["ann", "--role", "admin"] + flags)
+        let keeps = command.user.request(role: .admin, existing: []).keepVolumes ?? false
+        #expect(keeps == flags.isEmpty)
+    }
+
+    @Test func widenedAccessIsConfirmed() {
+        var plan = DryRunInfo(changes: [PendingChange(.set, "user/ann", "changed")])
+        #expect(plan.confirmationPrompt == nil)
+        plan.changes.append(PendingChange(.set, "access/ann", "widened"))
+        #expect(plan.confirmationPrompt != nil)
+        #expect(plan.losses.isEmpty)
+    }
+
+    @Test func helpShowsTheDefaultTimeout() {
+        let help = UserSet.helpMessage(includeHidden: true, columns: 200)
+        #expect(help.contains("(default: 120)"))
     }
 
     @Test func allVolumesExcludesAList() {

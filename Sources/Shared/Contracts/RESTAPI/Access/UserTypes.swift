@@ -5,10 +5,17 @@ public struct UserReq: Hashable, Sendable, Codable {
     /// Volume names or prefixes, such as `web-*`, that the role is limited to. If absent, the role
     /// applies to the whole cluster.
     public var volumes: [String]?
+    /// If true, an existing user keeps their volumes, and `volumes` applies only to a new user.
+    public var keepVolumes: Bool?
 
     public init(role: Role, volumes: [String]?) {
         self.role = role
         self.volumes = volumes
+    }
+
+    enum CodingKeys: String, CodingKey {
+        case role, volumes
+        case keepVolumes = "keep-volumes"
     }
 }
 
