@@ -74,7 +74,7 @@ package struct Recurrence: Hashable, Sendable {
             "expected an interval that divides evenly into 24 hours (such as 15m, 1h or 6h), "
             + "or a whole number of days (1d) or weeks (1w)"
         do throws(TimeSpan.Failure) {
-            let span = try TimeSpan(keywords[keyword] ?? text)
+            let span = try Self.interval(keywords[keyword] ?? text)
             let count = span.seconds / 60
             if span.hasUnit, span.seconds.isMultiple(of: 60), (1...longest).contains(count),
                 day.isMultiple(of: count) || count.isMultiple(of: day)
@@ -85,6 +85,13 @@ package struct Recurrence: Hashable, Sendable {
             if error != .malformed { cause = error.description }
         }
         throw Failure(message: "invalid interval \"\(text.prefix(100))\": \(cause)")
+    }
+
+    /// No interval is longer than 12 months, so a higher count of `M` can only be minutes.
+    private static func interval(_ text: String) throws(TimeSpan.Failure) -> TimeSpan {
+        let span = try TimeSpan(text.lowercased())
+        if span.seconds > 12 * 60 { return span }
+        return try TimeSpan(text)
     }
 
     private static func clock(_ minutes: Int) -> String {

@@ -22,7 +22,7 @@ package struct SecretText: Sendable, CustomStringConvertible {
     package var line: String {
         var bytes = Array(text.utf8)
         if bytes.last == 0x0a { bytes.removeLast() }
-        if bytes.last == 0x0d { bytes.removeLast() }
+        while bytes.last == 0x0d { bytes.removeLast() }
         return String(decoding: bytes, as: UTF8.self)
     }
 

@@ -28,7 +28,9 @@ package struct TimeSpan: Hashable, Sendable {
         let compact: String = text.filter { !$0.isWhitespace }
         let number: Substring = compact.prefix { !$0.isLetter }
         let unit = String(compact.dropFirst(number.count))
-        guard let count = Int(unit.isEmpty ? text : String(number)),
+        let typed: Substring = text.prefix { !$0.isLetter }
+        let groups: [Substring] = typed.split(whereSeparator: { $0.isWhitespace })
+        guard groups.count == 1, let count = Int(unit.isEmpty ? text : String(number)),
             let length = Self.length(of: unit.lowercased()),
             count >= 0, count <= Self.secondsMax / length
         else { throw Failure.malformed }

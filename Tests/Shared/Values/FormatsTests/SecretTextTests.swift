@@ -19,7 +19,7 @@ import Testing
         var random = SplitMix(seed: seed)
         // In UTF-16, the last three contain the byte of a line feed.
         let alphabet = ["a", " ", "ä", "\u{10a}", "\u{a05}", "\u{1f60a}"]
-        for ending in ["", "\n", "\r\n", "\r\nnext\r\n"] {
+        for ending in ["", "\n", "\r\n", "\r\r\n", "\r\nnext\r\n"] {
             let password: String = random.bytes(20).map { alphabet[Int($0) % 6] }.joined()
             for bytes in encodings(of: password + ending) {
                 var line: [UInt8] = []

@@ -11,7 +11,9 @@ import Testing
         #expect(try TimeSpan(text).seconds == seconds)
     }
 
-    @Test(arguments: ["", "h", "-1h", "1.5h", "1 5", "1ms", "1month", "9223372036854775807w"])
+    @Test(arguments: [
+        "", "h", "-1h", "1.5h", "1 5", "1 30d", "1ms", "1month", "9223372036854775807w",
+    ])
     func refusesOtherText(text: String) {
         #expect(throws: TimeSpan.Failure.malformed) { try TimeSpan(text) }
     }
@@ -21,7 +23,13 @@ import Testing
         #expect(throws: TimeSpan.Failure.ambiguous(seconds: 60)) { try TimeSpan(text) }
     }
 
-    @Test(arguments: ["1M", "60", "90s", "7m"])
+    @Test(arguments: [15, 30, 120])
+    func schedulesReadMoreThanTwelveMAsMinutes(count: Int) throws {
+        let parsed = try Recurrence(every: "\(count)M", at: nil)
+        #expect(parsed.minutes == count)
+    }
+
+    @Test(arguments: ["1M", "12M", "13M", "60", "90s", "7m"])
     func schedulesRefuseAmbiguousAndUnalignedIntervals(text: String) {
         #expect(throws: Recurrence.Failure.self) { try Recurrence(every: text, at: nil) }
     }
