@@ -75,3 +75,22 @@ say "a change that keeps the size and the modification time"
 touch -r $M/large /run/time; printf X | dd of=$M/large conv=notrunc status=none; touch -r /run/time $M/large
 must backup create gv0
 cmp <(restic -r "$R" dump latest --host gv0 /files/large) $M/large || fail "the backup has the old contents"
+
+say "a restored store does not repeat a finished restore"
+job() { cli job show "$JOB" -o json | jq -e "$1"; }
+JOB=$(cli backup restore disk gv0 --path /large --overwrite --yes --async --limit 300K) || fail "the restore does not start"
+eventually 60 job '.progress.text | test("writing")'
+snapshot=$(cli cluster snapshot save -o json | jq -er .name) || fail "cannot save the store"
+job '.ended | not' || fail "the restore ended before the store was saved"
+must job wait "$JOB"
+# While its directory exists, the finished worker still reports its result.
+eventually 60 no_output ls /run/gluster/gd2-backups/workers
+umount $M; mounted gv0
+echo "newer work" >$M/large && umount $M || fail "cannot write"
+# Exit status 7 means that the outcome is unknown.
+cli cluster snapshot restore "$snapshot" --yes || [ $? = 7 ] || fail "cannot restore the store"
+eventually 60 takes_changes; settle
+eventually 120 job '.state == "failed"'
+prints "was restored, recovered or moved" cli job show "$JOB" -o json
+mounted gv0
+cmp $M/large <<<"newer work" || fail "the newer file was overwritten"

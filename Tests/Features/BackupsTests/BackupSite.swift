@@ -41,6 +41,16 @@ final class BackupSite: QuietCore {
         }
     }
 
+    /// A daily schedule for gv0 that keeps one backup.
+    static func expiringPlan() throws -> BackupPlan {
+        var (schedule, keep) = (BackupSchedule(every: "1d"), BackupRetention())
+        keep.last = 1
+        schedule.keep = keep
+        var plan = BackupPlan(volume: Self.volume.id, target: "offsite")
+        plan.schedule = try BackupPlan.Schedule(schedule, now: Self.now)
+        return plan
+    }
+
     /// A gd2-rest that has just adopted the jobs.
     func runner() -> BackupRunner {
         BackupRunner(

@@ -139,6 +139,8 @@ package struct BackupOutcome: Hashable, Sendable, Codable {
     /// ``BackupReport/command``.
     package var command: String?
     package var good: GoodBackup?
+    /// True if the run was stopped because it started in an earlier epoch.
+    package var isFromEarlierEpoch: Bool?
 
     package init(_ state: State, _ text: String, next: String? = nil, at seconds: Int64) {
         (self.state, self.text, self.next, self.seconds) = (state, text, next, seconds)

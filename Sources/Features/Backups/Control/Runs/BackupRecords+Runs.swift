@@ -99,7 +99,7 @@ extension BackupRecords {
         let expired = old.filter { now - $1.seconds > BackupLimits.resultsKeptSeconds }
         for key in expired.keys.prefix(Self.resultsRemovedAtOnce) { results[key] = .some(nil) }
         results[run.key] = FinishedBackupRun(run, outcome, at: now)
-        guard outcome.state != .cancelled else { return }
+        guard outcome.state != .cancelled, outcome.isFromEarlierEpoch != true else { return }
         let failure = outcome.state == .failed ? outcome : nil
         switch run.operation {
         case .backup, .drill:
@@ -109,8 +109,11 @@ extension BackupRecords {
                 plan.backupFailure = failure
                 if let good = outcome.good { (plan.good, plan.goodText) = (good, outcome.text) }
                 plan.firstGoodSeconds = plan.firstGoodSeconds ?? outcome.good?.seconds
-                // Even after a failure: the target may be full of expired backups.
-                if plan.schedule?.spec.keep != nil { requestPrune(of: run.target, at: now) }
+                // Even after a failure: the target may be full of expired backups. A restored store
+                // may have an outdated retention, and its worker can succeed before it stops.
+                if plan.schedule?.spec.keep != nil, run.stop?.isFromEarlierEpoch != true {
+                    requestPrune(of: run.target, at: now)
+                }
             } else {
                 (plan.drill, plan.drillFailure) = (failure == nil ? outcome : plan.drill, failure)
                 if failure == nil, run.isThorough { targets[run.target]?.checkedSeconds = now }

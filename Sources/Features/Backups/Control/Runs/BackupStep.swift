@@ -66,9 +66,11 @@ struct BackupStep {
         guard run.stop == nil, run.outcome == nil, run.deferredOutcome == nil,
             try await core.restoredSettings(BackupRun.table.name).contains(run.key)
         else { return nil }
-        return failure(
+        var stop = failure(
             "the store (etcd) was restored, recovered or moved after the job started",
             next: "the job may have finished before that, so repeat it only if it is still needed")
+        stop.isFromEarlierEpoch = true
+        return stop
     }
 
     private func volumeProblem() async throws(GD2Error) -> String? {
@@ -193,8 +195,14 @@ struct BackupStep {
             outcome = run.stop ?? failure("on \(name), \(report.text)", next: report.next)
             outcome.command = report.command
         } else if let restore = run.restore, restore.appliesDefinition, run.deferredOutcome == nil {
-            guard restore.isPrepared else { return try await prepareVolume(report.definition) }
-            outcome = await completeVolume(report.definition, outcome)
+            // Once the files are written, it is too late to cancel the remaining settings.
+            if let stop = run.stop, !restore.isPrepared || stop.isFromEarlierEpoch == true {
+                outcome = stop
+            } else if restore.isPrepared {
+                outcome = await completeVolume(report.definition, outcome)
+            } else {
+                return try await prepareVolume(report.definition)
+            }
         } else if case .live(let reason) = run.source {
             outcome.text += "; the backup is not a point-in-time copy, because \(reason)"
         } else if run.volume == nil, run.operation == .restore {
