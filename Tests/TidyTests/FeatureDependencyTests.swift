@@ -5,7 +5,7 @@ import Testing
 @Suite struct FeatureDependencyTests {
     /// Each feature, and the features that it may use.
     private static let allowed: [String: Set<String>] = [
-        "Backups": ["Quota", "Snapshots"],
+        "Backups": ["Devices", "Quota", "Snapshots"],
         "Devices": ["Reattach", "Snapshots"],
         "Exports": ["SharedStorage"],
         "GlusterTools": ["GeoReplication"],

@@ -20,6 +20,19 @@ import Testing
     }
 
     @Test(arguments: [true, false])
+    func aBackupAnnouncesItsPruneUnlessADrillFailed(isHeld: Bool) async throws {
+        let site = try await BackupSite()
+        var plan = try BackupSite.expiringPlan()
+        if isHeld { plan.drillFailure = BackupOutcome(.failed, "damaged", at: 0) }
+        try await BackupRecords.update(site) { [plan] in $0.plans[plan.key] = plan }
+        let call = RouteCall(caller: "", parameters: ["volume": "gv0"])
+        let route = BackupRoutes.all.first { $0.description.name == "VolumeBackupCreate" }
+        let dryRun = try await route?.plan?(BackupStartReq(), call, site)
+        let ending = isHeld ? "until one passes" : "backup prune offsite --dry-run"
+        #expect(dryRun?.notes.last?.hasSuffix(ending) == true)
+    }
+
+    @Test(arguments: [true, false])
     func anUnreadableTargetIsALossIfBackupsExpire(expires: Bool) async throws {
         let site = try await BackupSite()
         site.state.withLock { $0.down = [1, 2, 3] }

@@ -1,8 +1,10 @@
+import Feature
 import FeatureAPI
 import FeatureModel
 import GD2Error
 import GlusterModel
 import RESTAPI
+import Synchronization
 import Testing
 
 @testable import FeatureControl
@@ -63,6 +65,28 @@ import Testing
         let notes = BackupRestoration.namesakeNotes(of: entries[0], among: entries)
         #expect(notes.map { $0.hasSuffix("--id else") } == [true])
         #expect(BackupRestoration.namesakeNotes(of: entries[0], among: [entries[0]]).isEmpty)
+    }
+
+    @Test func aNewVolumeListsWhatItDeletesFromTheTrash() async throws {
+        let site = try await DeviceSite(nodes: 1)
+        var brick = Brick(
+            id: BrickID(high: 0, low: 1), peer: DeviceSite.id(1),
+            path: try BrickPath(validating: "/d1/b0"), index: 0)
+        brick.space = BrickSpace(device: "/d1", provisioner: "btrfs", bytes: 40 * gib)
+        var old = FormerVolume(
+            id: VolumeID(high: 0, low: 7), name: try VolumeName(validating: "old"))
+        old.trash.append(FormerVolume.TrashedBrick(brick, since: 0))
+        let key = Device.key(DeviceSite.id(1), "/d1")
+        site.state.withLock { [old] in $0.former = [old] }
+        site.state.withLock { $0.usages[key] = DeviceUsage(free: gib / 2, percent: 80) }
+        var creation = VolCreateReq(name: "fresh", subvols: [])
+        creation.size = 5 * gib
+        let placed = await BackupRestoration.placement(of: creation, site)
+        #expect(placed.losses.map(\.object) == ["brick/n1:/d1/b0"])
+        creation.size = 500 * gib
+        let unplaced = await BackupRestoration.placement(of: creation, site)
+        #expect(unplaced.changes.isEmpty)
+        #expect(unplaced.notes.count == 1)
     }
 
     @Test func theTagsRecordAThinArbiter() throws {

@@ -80,9 +80,20 @@ struct BackupRestore: AsyncParsableCommand {
             let prompt =
                 "Replace the files at \(path ?? "/") in volume \(to ?? subject.volume ?? "") with "
                 + "the backed-up versions? Their current contents will be lost."
+            let body = try request()
+            let mayLose = await mayPurgeTrash(body)
             try await job.run(
-                API.backupRestore(target, body: request()), common,
-                confirming: overwrite && !subject.store ? prompt : nil)
+                API.backupRestore(target, body: body), common,
+                confirming: overwrite && !subject.store ? prompt : nil, mayLose: mayLose)
         }
+    }
+
+    /// Only a new volume on devices takes space from the trash. The plan for an existing volume
+    /// would just repeat the prompt for `--overwrite`.
+    private func mayPurgeTrash(_ body: BackupRestoreReq) async -> Bool {
+        guard body.bricks == nil, let name = body.to ?? body.volume else { return false }
+        guard overwrite else { return true }
+        let existing = try? await common.client.get(API.volumeInfo(name))
+        return existing == nil
     }
 }

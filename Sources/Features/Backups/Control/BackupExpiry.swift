@@ -11,7 +11,8 @@ struct BackupExpiry {
     let target: BackupTarget
     let core: any VolumeCore
 
-    /// Returns what the prune after the plan's next backup would delete.
+    /// Returns what the prune after the plan's next backup would delete. A failed drill only
+    /// delays these losses.
     func losses(after plan: BackupPlan, now: Int64) async -> [PendingChange] {
         guard let keep = plan.schedule?.spec.keep else { return [] }
         guard let origin = plan.volume?.description ?? plan.good?.origin else {
@@ -51,5 +52,25 @@ struct BackupExpiry {
         PendingChange.loss(
             of: "backup/\(target.name)",
             "cannot determine which backups in target \(target.name) would be deleted: \(cause)")
+    }
+}
+
+extension BackupPlan {
+    /// For dry runs: a note if a failed drill has suspended retention.
+    var heldExpiryNotes: [String] {
+        guard schedule?.spec.keep != nil, drillFailure != nil else { return [] }
+        return [
+            "the last drill (test restore) failed, so expired backups are kept until one passes"
+        ]
+    }
+
+    /// For the dry run of a backup, which does not read the target.
+    var expiryNotes: [String] {
+        guard schedule?.spec.keep != nil, drillFailure == nil else { return heldExpiryNotes }
+        let command = "glustercli backup prune \(target) --dry-run"
+        return [
+            "a prune would follow and delete expired backups, including any that the new backup "
+                + "displaces; to list those that have already expired, run \(command)"
+        ]
     }
 }

@@ -63,7 +63,7 @@ struct BackupRestoration {
         if creation == nil { try records.requireCapacity(for: run) }
     }
 
-    var plan: DryRunInfo {
+    func plan() async -> DryRunInfo {
         guard let name = volume?.name.description ?? creation?.name, let restore = run.restore
         else {
             let text =
@@ -78,12 +78,33 @@ struct BackupRestoration {
                 in: name, "restoring \(restore.path) would overwrite files in volume \(name)")
             : PendingChange(
                 .create, "volume/\(name)", "\(restore.path) would be restored into volume \(name)")
-        return DryRunInfo(
+        var plan = DryRunInfo(
             changes: (creation == nil ? [] : [create]) + [write],
             notes: notes + [
                 "a dry run does not check that the path exists in the backup, "
                     + "that there is enough free space, or that any new bricks can be created"
             ])
+        if let creation {
+            let placement = await Self.placement(of: creation, core)
+            plan.changes += placement.changes
+            plan.notes += placement.notes
+        }
+        return plan
+    }
+
+    /// Returns what the bricks of a new volume would delete from the trash. A failure is only a
+    /// note, because the real run places the bricks again.
+    static func placement(of creation: VolCreateReq, _ core: any VolumeCore) async -> DryRunInfo {
+        guard let size = creation.size, size > 0 else { return DryRunInfo(changes: []) }
+        do throws(GD2Error) {
+            let spaces = try await DevicePlanner.plan(.create(creation), core)
+            return DryRunInfo(changes: spaces.losses, notes: spaces.notes)
+        } catch {
+            let note =
+                "cannot place the new bricks, so their effect on the trash is unknown "
+                + "(\(error.message))"
+            return DryRunInfo(changes: [], notes: [note])
+        }
     }
 
     mutating func start(for call: RouteCall) async throws(GD2Error) -> BackupJobInfo {

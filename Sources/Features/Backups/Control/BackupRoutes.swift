@@ -71,7 +71,7 @@ enum BackupRoutes {
             }
             return DryRunInfo(
                 changes: [PendingChange(.set, object(volume), text)] + losses,
-                notes: records.sharingNotes(for: plan))
+                notes: records.sharingNotes(for: plan) + plan.heldExpiryNotes)
         },
         answer: { body, _, core in
             try await BackupRecords.update(core) { records in
@@ -102,7 +102,10 @@ enum BackupRoutes {
             plan: { body, call, core in
                 let (run, volume, notes) = try await prepare(operation, body, call, core)
                 let change = PendingChange(.start, object(volume), "a job would \(run.action)")
-                return DryRunInfo(changes: [change], notes: notes)
+                let records = try await BackupRecords(core)
+                let plan = records[run.volume, run.target]
+                let expiry: [String] = operation == .backup ? plan.expiryNotes : []
+                return DryRunInfo(changes: [change], notes: notes + expiry)
             },
             answer: { body, call, core in
                 let (run, volume, notes) = try await prepare(operation, body, call, core)

@@ -59,7 +59,7 @@ enum BackupTargetRoutes {
     }
 
     private static let restore = API.backupRestore.change(
-        plan: { try await BackupRestoration($0, from: $1.target, $2).plan },
+        plan: { try await BackupRestoration($0, from: $1.target, $2).plan() },
         answer: { body, call, core in
             var restoration = try await BackupRestoration(body, from: call.target, core)
             return try await restoration.start(for: call)
