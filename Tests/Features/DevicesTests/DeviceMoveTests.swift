@@ -60,7 +60,7 @@ import Transaction
         site.state.withLock { $0.restored[MoveOrder.table.name] = [key] }
         try await work(site)
         #expect(try await bricks(site)["n1:/d1"] == 1)
-        #expect(try await moves(site)?.isEmpty == true)
+        #expect(try await moves(site)?.map(\.stopped) == [true])
         guard case .failed = try await Workflow.moves.state(key, site) else {
             Issue.record("the job did not fail")
             return
@@ -68,6 +68,19 @@ import Transaction
         try await order(site, "n1", "/d1")
         try await work(site)
         #expect(try await bricks(site)["n1:/d1"] == 0)
+    }
+
+    @Test func aHalfFinishedMoveFromAnEarlierEpochIsListed() async throws {
+        let site = try await DeviceSite(nodes: 1)
+        try await site.create("v", gib) { $0.replica = nil }
+        try await site.add(1, "/d2", 100 * gib)
+        try await order(site, "n1", "/d1")
+        try await BrickMover().run(on: DeviceSite.id(1), site)
+        let key = Device.key(DeviceSite.id(1), "/d1")
+        site.state.withLock { $0.restored[MoveOrder.table.name] = [key] }
+        let move = try await moves(site)?.first
+        #expect(move?.stopped == true)
+        #expect(move?.to == "n1:/d2")
     }
 
     @Test func anExplicitTargetWinsOverAnEmptierDevice() async throws {

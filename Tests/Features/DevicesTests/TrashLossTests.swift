@@ -47,13 +47,86 @@ import Testing
         #expect(longer.changes.map(\.object) == ["trash"])
     }
 
-    @Test(arguments: [gib / 2, 2 * gib] as [UInt64])
+    @Test(arguments: [gib / 2, 2 * gib, 12 * gib] as [UInt64])
     func aSmallerDeviceIsPreferredToAPurge(freeBytes: UInt64) async throws {
         let site = try await makeSite(freeBytes: freeBytes)
         try await site.add(1, "/d2", 10 * gib)
         let plan = try await site.plan("fresh", 5 * gib) { $0.replica = nil }
         #expect(site.places(plan.topology.bricks) == ["n1:/d2"])
         #expect(plan.losses.isEmpty)
+    }
+
+    @Test func newBricksOnOneDeviceAddUp() async throws {
+        let site = try await makeSite(freeBytes: 18 * gib)
+        let one = try await site.plan("one", 5 * gib) { $0.replica = nil }
+        #expect(one.notes.isEmpty)
+        let two = try await site.plan("two", 10 * gib) { ($0.replica, $0.distribute) = (nil, 2) }
+        #expect(two.notes.count == 1)
+        try await site.add(1, "/d2", 30 * gib)
+        let three = try await site.plan("three", 15 * gib) {
+            ($0.replica, $0.distribute) = (nil, 3)
+        }
+        #expect(site.places(three.topology.bricks) == ["n1:/d1", "n1:/d2", "n1:/d2"])
+    }
+
+    @Test(arguments: [1, 9] as [UInt64])
+    func growingInPlaceWarnsIfTheDeviceWouldFill(moreGiB: UInt64) async throws {
+        let site = try await makeSite(freeBytes: 18 * gib)
+        let volume = try await site.create("v", 20 * gib) { $0.replica = nil }
+        var request = VolExpandReq(bricks: [])
+        request.size = moreGiB * gib
+        let plan = try await SpacePlanning(core: site).plan(.grow(volume, request))
+        #expect(plan.notes.isEmpty == (moreGiB == 1))
+        #expect(plan.losses.isEmpty)
+    }
+
+    @Test func aSafeDeviceFromTheLastRoundIsUsed() async throws {
+        let site = try await makeSite()
+        for node in 2...6 { try await site.add(node, "/d1", UInt64(100 - node) * gib) }
+        for node in 2...4 {
+            let key = Device.key(DeviceSite.id(node), "/d1")
+            site.state.withLock { $0.usages[key] = DeviceUsage(problem: "not mounted") }
+        }
+        let plan = try await site.plan("fresh", 5 * gib) { $0.replica = nil }
+        #expect(site.places(plan.topology.bricks) == ["n5:/d1"])
+    }
+
+    /// Adds a volume, which avoids the trash and is therefore on /d2.
+    private func makeSiteWithVolume(freeBytes: UInt64) async throws -> DeviceSite {
+        let site = try await makeSite(freeBytes: freeBytes)
+        try await site.add(1, "/d2", 10 * gib)
+        try await site.create("v", 5 * gib) { $0.replica = nil }
+        return site
+    }
+
+    @Test func anEvacuationPlansTheTargetOfTheRealMove() async throws {
+        let site = try await makeSiteWithVolume(freeBytes: gib / 2)
+        var request = DeviceMoveReq()
+        (request.peer, request.device) = ("n1", "/d2")
+        let forced = try await MoveRoutes.planStart(request, site.call, site)
+        #expect(forced.losses.map(\.object) == ["brick/n1:/d1/b0", "trash/n1:/d1"])
+        try await site.add(1, "/d3", 10 * gib)
+        let plan = try await MoveRoutes.planStart(request, site.call, site)
+        #expect(plan.changes.last?.to == "n1:/d3")
+        #expect(plan.losses.isEmpty)
+    }
+
+    @Test func aPendingRebalanceShowsItsLossesAndIsNotComplete() async throws {
+        let site = try await makeSiteWithVolume(freeBytes: 12 * gib)
+        var request = DeviceMoveReq()
+        request.balance = true
+        let plan = try await MoveRoutes.planStart(request, site.call, site)
+        #expect(plan.losses.map(\.object) == ["trash/n1:/d1"])
+        #expect(throws: GD2Error.self) { try Moving.requireBalanced(plan) }
+        try Moving.requireBalanced(DryRunInfo(changes: []))
+    }
+
+    @Test func removingADeviceLosesItsTrash() async throws {
+        let site = try await makeSite()
+        let route = ControlPart.devices.routes.first { $0.description.name == "DeviceDelete" }
+        let call = RouteCall(caller: "test", parameters: ["peer": "n1", "path": "d1"])
+        let plan = try await route?.plan?((), call, site)
+        #expect(plan?.losses.count == 2)
     }
 
     @Test func anUnavoidablePurgeIsInThePlan() async throws {

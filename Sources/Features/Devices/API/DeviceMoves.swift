@@ -26,6 +26,9 @@ public struct DeviceMove: Hashable, Sendable, Codable {
     public var to: String?
     /// What the move is waiting for, or why its last attempt failed.
     public var obstacle: String?
+    /// True if the move was requested before the store was restored, recovered or moved. It
+    /// continues only if the request is repeated.
+    public var stopped: Bool?
 
     public init(volume: String, size: UInt64, from: String, to: String?, obstacle: String?) {
         self.volume = volume

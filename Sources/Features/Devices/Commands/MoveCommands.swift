@@ -42,6 +42,15 @@ struct Moving {
         }
     }
 
+    /// A stopped rebalance has no active moves either, so only a new plan proves the balance.
+    static func requireBalanced(_ plan: DryRunInfo) throws(GD2Error) {
+        if plan.changes.isEmpty { return }
+        throw GD2Error(
+            .conflict,
+            "the rebalance was stopped before the devices were balanced; "
+                + "see glustercli device moves, then repeat the command")
+    }
+
     /// A dry run cannot provide these, because the target device may not have been added yet.
     private func warnings() async throws -> [String] {
         // Nil means any volume. The device is gone if a finished removal is repeated.
@@ -57,8 +66,14 @@ struct Moving {
     }
 
     private func left() async throws -> [DeviceMove] {
-        let moves = try await common.client.get(API.deviceMoveList())
-        guard let node = request.peer else { return moves }
+        let moves = try await common.client.get(API.deviceMoveList()).filter { $0.stopped != true }
+        guard let node = request.peer else {
+            if moves.isEmpty {
+                let plan = try await common.client.dryRun(API.deviceMoveStart(body: request))
+                try Self.requireBalanced(plan)
+            }
+            return moves
+        }
         let devices = try await common.client.get(DeviceCommand.list(node, request.device))
         let own = moves.filter { move in devices.contains { $0.name == move.from } }
         // The last brick may have moved between the two responses, but bricks never move back.

@@ -69,11 +69,16 @@ enum DeviceRoutes {
     private static let remove = API.deviceDelete.change(
         plan: { call, core in
             let entry = try await removable(call, core)
-            let (name, trash) = (entry.name, try await trash(on: entry, core))
-            return DryRunInfo(
-                changes: [
-                    PendingChange(.delete, "device/\(name)", "device \(name) would be removed")
-                ], notes: trash.map { "\($0.path) would be deleted from the trash" })
+            let name = entry.name
+            var changes = [
+                PendingChange(.delete, "device/\(name)", "device \(name) would be removed")
+            ]
+            for brick in try await trash(on: entry, core) {
+                let place = core.name(of: brick)
+                let text = "brick \(place) would be deleted from the trash, including all its files"
+                changes.append(.loss(of: "brick/\(place)", text))
+            }
+            return DryRunInfo(changes: changes)
         },
         answer: { call, core in
             let entry = try await removable(call, core)

@@ -27,6 +27,8 @@ struct MovePlan: Sendable {
         var from: DeviceInventory.Entry
         /// Nil if the brick cannot move. `blocker` has the reason.
         var to: DeviceInventory.Entry?
+        /// The brick to create on `to`. Nil if the move has begun.
+        var planned: Brick?
         var blocker: String?
         /// Whether `to` is the only acceptable target.
         var isFixed = false
@@ -98,11 +100,12 @@ struct MovePlan: Sendable {
         var placer = DevicePlacer(inventory)
         if let space = move.brick.space { placer.filter.follow(space) }
         if let device { (placer.filter.device, placer.filter.peers) = (device, [move.brick.peer]) }
-        guard let key = placer.replace(move.brick, in: move.volume)?.deviceKey else {
+        guard let new = placer.replace(move.brick, in: move.volume), let key = new.deviceKey else {
             move.blocker = placer.failure("no suitable target device").message
             return nil
         }
         move.to = placer.inventory.entries[key]
+        move.planned = new
         return placer
     }
 

@@ -9,17 +9,7 @@ import Transaction
 /// The routes for evacuating and balancing devices. ``BrickMover`` runs the moves.
 enum MoveRoutes {
     static let all: [FeatureRoute] = [
-        API.deviceMoveList.read { _, core in
-            let plan = MovePlan(
-                try await MoveOrder.table.current(core), try await DeviceInventory(core))
-            let blockers = try await MoveOrder.blockers.all(core)
-            return plan.moves.map { shape($0, blockers["\($0.brick.id)"]) }
-                + plan.ending.map { old, from in
-                    DeviceMove(
-                        volume: "\(old.volume)", size: old.brick.space?.bytes ?? 0,
-                        from: from.name, to: nil, obstacle: old.blocker)
-                }
-        },
+        API.deviceMoveList.read { _, core in try await list(core) },
         API.deviceMoveStart.change(plan: planStart) { request, call, core in
             let start = try await Start(request, core)
             let known = try await MoveOrder.table.current(core)
@@ -53,6 +43,35 @@ enum MoveRoutes {
             }
         },
     ]
+
+    private static func list(_ core: any VolumeCore) async throws(GD2Error) -> [DeviceMove] {
+        let orders = try await MoveOrder.table.current(core)
+        let inventory = try await DeviceInventory(core)
+        let plan = MovePlan(orders, inventory)
+        let blockers = try await MoveOrder.blockers.all(core)
+        var moves: [DeviceMove] = plan.moves.map { shape($0, blockers["\($0.brick.id)"]) }
+        for (old, from) in plan.ending {
+            moves.append(
+                DeviceMove(
+                    volume: "\(old.volume)", size: old.brick.space?.bytes ?? 0, from: from.name,
+                    to: nil, obstacle: old.blocker))
+        }
+        var restored: [String: MoveOrder] = [:]
+        for key in try await core.restoredSettings(MoveOrder.table.name) {
+            restored[key] = MoveOrder()
+        }
+        let active = Set(plan.moves.map(\.brick.id))
+        for move in MovePlan(restored, inventory).moves where !active.contains(move.brick.id) {
+            var shown = shape(move)
+            shown.stopped = true
+            if !move.hasBegun { shown.to = nil }
+            shown.obstacle =
+                "stopped because the store (etcd) was restored, recovered or moved; "
+                + "repeat the command, or run glustercli device moves --stop"
+            moves.append(shown)
+        }
+        return moves
+    }
 
     private static func shape(_ move: MovePlan.Move, _ failure: String? = nil) -> DeviceMove {
         DeviceMove(
@@ -102,6 +121,32 @@ enum MoveRoutes {
             }
         }
 
+        /// Queries the target nodes, and returns the moves with the targets that ``SpacePlanning``
+        /// would choose now, and what they would delete from the trash.
+        func forecast(_ core: any VolumeCore) async throws(GD2Error)
+            -> (moves: [MovePlan.Move], trash: TrashForecast)
+        {
+            let all = try await MoveOrder.table.current(core).merging(orders) { $1 }
+            let ids = Set(moves.map(\.brick.id))
+            var (surveyed, expected) = (inventory, moves)
+            var queried: Set<PeerID> = []
+            for round in 1...SpacePlanning.roundsMax {
+                let targets: [PeerID] = expected.compactMap { $0.planned?.peer }
+                let peers = Set(targets).subtracting(queried)
+                if peers.isEmpty { break }
+                await surveyed.survey(peers, core)
+                queried.formUnion(peers)
+                // `BrickMover` chooses fixed targets without querying any node.
+                if round == SpacePlanning.roundsMax || moves.allSatisfy(\.isFixed) { break }
+                let next = MovePlan(all, surveyed).moves.filter { ids.contains($0.brick.id) }
+                // A move without a usable target is accepted, and waits for one.
+                if next.contains(where: { $0.to == nil }) { break }
+                expected = next
+            }
+            let bricks: [Brick] = expected.compactMap(\.planned)
+            return (expected, TrashForecast(bricks, from: [], surveyed, core))
+        }
+
         private static func orders(
             _ request: DeviceMoveReq, _ peer: Peer, _ inventory: DeviceInventory
         )
@@ -118,18 +163,25 @@ enum MoveRoutes {
         }
     }
 
-    private static func planStart(_ request: DeviceMoveReq, _: RouteCall, _ core: any VolumeCore)
+    static func planStart(_ request: DeviceMoveReq, _: RouteCall, _ core: any VolumeCore)
         async throws -> DryRunInfo
     {
         let start = try await Start(request, core)
         let disabled = start.inventory.sorted.filter {
             start.orders[$0.device.key] != nil && $0.device.state == .enabled
         }
-        let changes = start.moves.map { shape($0) }.map { move in
+        let (moves, trash) = try await start.forecast(core)
+        var changes: [PendingChange] = moves.map { shape($0) }.map { move in
             PendingChange(
                 .set, "volume/\(move.volume)",
                 "a \(ByteSize.text(move.size)) brick of volume \(move.volume) would move from "
                     + "\(move.from) to \(move.to ?? "")", from: move.from, to: move.to)
+        }
+        changes += trash.losses
+        // Unlike a new volume's brick, a moved brick fills as part of the change.
+        for name in trash.crowded {
+            let text = "bricks in the trash on \(name) may be deleted as the moved bricks fill"
+            changes.append(.loss(of: "trash/\(name)", text))
         }
         let warnings = start.moves.map(\.volume).filter { $0.topology.layout == .distribute }
             .flatMap { migrationWarnings(for: "\($0.name)", options: $0.options) }

@@ -19,6 +19,8 @@ struct DeviceInventory: Sendable {
         var usage: DeviceUsage?
         /// The device's bricks in the trash, oldest first.
         var trash: [Brick] = []
+        /// The gross size of the bricks that were added since `usage` was queried.
+        private(set) var plannedBytes: UInt64 = 0
 
         init(_ device: Device, node: String) { (self.device, self.node) = (device, node) }
 
@@ -29,14 +31,24 @@ struct DeviceInventory: Sendable {
         var trashBytes: UInt64 { trash.reduce(UInt64(0)) { $0 + ($1.space?.grossBytes ?? 0) } }
 
         /// Returns the bricks that the node would delete from the trash to create this brick.
+        /// Other planned bricks do not count, because they are sparse and still empty by then.
         func evictions(for space: BrickSpace) -> [Brick] {
-            guard let usage else { return [] }
+            guard let usage, usage.problem == nil else { return [] }
             let bytes = TrashEviction.shortage(grossBytes: space.grossBytes, freeBytes: usage.free)
             return TrashEviction.first(of: trash, freeing: bytes)
         }
 
+        /// Whether writing `bytes` would fill the device enough for ``TrashSweeper`` to purge.
+        func isCrowded(by bytes: UInt64) -> Bool {
+            guard let usage, usage.problem == nil else { return false }
+            let reserve = device.bytes / 100 * UInt64(100 - TrashSweeper.crowdedPercent)
+            return usage.percent >= TrashSweeper.crowdedPercent || usage.free <= bytes + reserve
+        }
+
         func trashRisk(of space: BrickSpace) -> TrashRisk {
-            guard !trash.isEmpty, let usage, usage.free < space.grossBytes else { return .kept }
+            guard !trash.isEmpty, isCrowded(by: plannedBytes + space.grossBytes) else {
+                return .kept
+            }
             return evictions(for: space).isEmpty ? .purgedAsBrickFills : .purgedAtOnce
         }
 
@@ -48,6 +60,7 @@ struct DeviceInventory: Sendable {
         fileprivate mutating func add(_ brick: Brick, of volume: VolumeName) {
             bricks.append((volume, brick))
             promised += brick.space?.promised ?? 0
+            if usage != nil { plannedBytes += brick.space?.grossBytes ?? 0 }
         }
 
         fileprivate mutating func remove(_ brick: Brick) {
@@ -104,6 +117,19 @@ struct DeviceInventory: Sendable {
                 entries[key]?.bricks.contains(where: { $0.brick.id == gone.brick.id }) == false
             else { continue }
             entries[key]?.departed.append(gone)
+        }
+    }
+
+    /// Queries the usage and the trash of the devices of `peers`.
+    mutating func survey(_ peers: Set<PeerID>, _ core: any VolumeCore) async {
+        let devices = entries.values.map(\.device).filter { peers.contains($0.peer) }
+        async let former = FormerSurvey(of: peers, core)
+        let usages = await core.deviceUsage(of: devices)
+        let trash = await former.records.flatMap(\.volume.trash)
+        let bricks: [Brick] = trash.sorted { $0.since < $1.since }.map(\.brick)
+        for (key, usage) in usages {
+            entries[key]?.usage = usage
+            entries[key]?.trash = bricks.filter { $0.deviceKey == key }
         }
     }
 
@@ -168,7 +194,7 @@ struct DeviceInventory: Sendable {
 }
 
 /// What a new brick does to the trash on its device, from best to worst.
-enum TrashRisk: Comparable { case kept, purgedAsBrickFills, purgedAtOnce }
+enum TrashRisk: Comparable { case kept, purgedAsBrickFills, purgedAtOnce, unknown }
 
 extension DepartedBrick {
     var blocker: String { "the old brick is being moved to its device's trash (job \(job))" }

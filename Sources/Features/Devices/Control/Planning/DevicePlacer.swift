@@ -12,6 +12,8 @@ struct DevicePlacer: Sendable {
     /// Whether a set may depend on one zone.
     var allowsOneZone = false
     var sparesTrash = true
+    /// With `sparesTrash`, whether devices with unknown usage rank last. This ends the search.
+    var avoidsUnknown = false
     /// The first reason that each device was rejected for a brick, by device key.
     private(set) var rejections: [String: String] = [:]
 
@@ -101,7 +103,8 @@ struct DevicePlacer: Sendable {
                 if rejections[key] == nil { rejections[key] = why }
                 continue
             }
-            let risk: TrashRisk = sparesTrash ? entry.trashRisk(of: space) : .kept
+            var risk: TrashRisk = sparesTrash ? entry.trashRisk(of: space) : .kept
+            if sparesTrash, avoidsUnknown, entry.usage == nil { risk = .unknown }
             let balance = (
                 onDevice[key, default: 0], onNode[peer, default: 0],
                 entry.share(with: space.promised), inventory.load[peer, default: 0], key

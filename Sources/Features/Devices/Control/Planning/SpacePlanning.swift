@@ -10,7 +10,7 @@ struct SpacePlanning: Sendable {
     let core: any VolumeCore
 
     /// Limited because each round can wait for unreachable nodes.
-    private static let roundsMax = 6
+    static let roundsMax = 6
     /// The additional rounds that may search for devices that can keep their trash.
     private static let trashRoundsMax = 4
 
@@ -143,7 +143,8 @@ struct SpacePlanning: Sendable {
         for round in 0..<(Self.roundsMax + Self.trashRoundsMax) {
             let hasTrash = start.inventory.entries.values.contains { !$0.trash.isEmpty }
             guard hasTrash || round < Self.roundsMax else { break }
-            start.sparesTrash = hasTrash && round <= Self.trashRoundsMax
+            start.sparesTrash = hasTrash
+            start.avoidsUnknown = round > Self.trashRoundsMax
             var placer = start
             let topology = try Self.place(&placer, attempt)
             let changed = topology.bricks.filter { !known.contains($0) }
@@ -154,23 +155,15 @@ struct SpacePlanning: Sendable {
                 var plan = SpacePlan(
                     topology, input: SpaceInput.encode(chosen.map(\.device)),
                     notes: isPlaced ? placer.reasons(without: changed).map { "skipped " + $0 } : [])
-                let existing = Set(old.bricks.map(\.id))
-                for brick in changed where !existing.contains(brick.id) {
-                    addEvictions(for: brick, start.inventory, to: &plan)
+                let forecast = TrashForecast(changed, from: old.bricks, start.inventory, core)
+                plan.losses = forecast.losses
+                for name in forecast.crowded {
+                    plan.notes.append(
+                        "bricks in the trash on \(name) may be deleted early as the volume fills")
                 }
                 return plan
             }
-            let devices = start.inventory.entries.values.map(\.device).filter {
-                unasked.contains($0.peer)
-            }
-            async let former = FormerSurvey(of: unasked, core)
-            for (key, usage) in await core.deviceUsage(of: devices) {
-                start.inventory.entries[key]?.usage = usage
-            }
-            let trash = await former.records.flatMap(\.volume.trash)
-            for entry in trash.sorted(by: { $0.since < $1.since }) {
-                start.inventory.entries[entry.brick.deviceKey ?? ""]?.trash.append(entry.brick)
-            }
+            await start.inventory.survey(unasked, core)
         }
         throw GD2Error(
             .unavailable,
@@ -190,27 +183,6 @@ struct SpacePlanning: Sendable {
         }
         placer.sparesTrash = false
         return try attempt(&placer)
-    }
-
-    /// The texts name no volumes, because the caller may have access only to the new brick's.
-    private func addEvictions(
-        for brick: Brick, _ inventory: DeviceInventory, to plan: inout SpacePlan
-    ) {
-        guard let space = brick.space, let entry = inventory.entries[brick.deviceKey ?? ""] else {
-            return
-        }
-        for old in entry.evictions(for: space) {
-            let name = core.name(of: old)
-            let loss = PendingChange.loss(
-                of: "brick/\(name)",
-                "brick \(name) would be deleted from the trash to free space, including all its "
-                    + "files (see glustercli trash list)")
-            if !plan.losses.contains(loss) { plan.losses.append(loss) }
-        }
-        let note = "bricks in the trash on \(entry.name) may be deleted early as the volume fills"
-        if entry.trashRisk(of: space) == .purgedAsBrickFills, !plan.notes.contains(note) {
-            plan.notes.append(note)
-        }
     }
 }
 
