@@ -70,7 +70,14 @@ no_output cli trash list -o name || fail "$(cli trash list)"
 must volume start sized
 intact sized
 delete sized
+refused "add a unit" cli trash retention 7
+plan=$(cli trash retention 1s --dry-run -o json)
+equal "the status of the dry run" 3 $?
+equal "the lost bricks" 1 "$(jq '[.changes[] | select(.lost and (.object | startswith("brick/")))] | length' <<<"$plan")"
+equal "the images after the dry run" 1 "$(images)"
 must trash empty sized --yes
+has_purge_event() { cli events -o name | grep -Fx trash.purged; }
+wait_for 20 "the event" has_purge_event || fail "$(cli events)"
 [ "$(images)" = 0 ] || fail "the image is left"
 refused "cannot find a restorable volume named sized" cli trash restore sized
 end_if_short
