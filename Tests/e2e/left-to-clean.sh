@@ -22,7 +22,9 @@ named() { # PATH: peer status and the job must report the pending cleanup
     says() { cli_on 1 peer status | grep -q "^h3: will clean up $1"; }
     wait_for 20 status says "$1" || { cli_on 1 peer status; fail "peer status does not name $1"; }
     local job; job=$(cli_on 1 peer show h3 -o json | jq -r '."left-to-clean"[0].job')
-    cli_on 1 job show "$job" | grep -q "node h3 will clean up" || { cli_on 1 job show "$job"; fail "job show does not name h3"; }
+    # A job shows the node as online until its lease expires.
+    job_names() { cli_on 1 job show "$1" | grep -q "node h3 will clean up"; }
+    wait_for 30 job job_names "$job" || { cli_on 1 job show "$job"; fail "job show does not name h3"; }
 }
 clean_on_3() { # true if no trace of a brick remains at /run/bricks/$1
     ! on 3 bash -c "[ -e /run/bricks/$1/.glusterfs ] || getfattr -n trusted.glusterfs.volume-id /run/bricks/$1 2>/dev/null" &&
@@ -41,7 +43,7 @@ back() { # BRICK
     mend 3
     on 3 node_release gd2-brickd
     wait_for 60 clean clean_on_3 "$1" || { cli_on 1 peer status; on 3 getfattr -d -m . "/run/bricks/$1"; fail "h3 has not cleaned up $1"; }
-    unnamed() { local said; said=$(cli_on 1 peer status) && ! grep -q "will clean up" <<<"$said"; }
+    unnamed() { local said; said=$(cli_on 1 peer status) && ! grep -qE "will clean up|has not finished cleaning up" <<<"$said"; }
     wait_for 20 status unnamed || fail "peer status still names h3"
     wait_for 30 peers sees_all || fail "h3 is not back"
     # A brief stall of the machine can trigger an election, but not on every return.

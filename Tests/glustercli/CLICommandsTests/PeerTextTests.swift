@@ -54,6 +54,9 @@ import Testing
             + "2026-11-21T17:00:00Z)\n"
         #expect(PeerText.status([dead]).hasSuffix("\nh3: " + line))
         #expect(PeerText.show(dead).contains("\nCleanup: " + line))
+        var online = Self.peer("h3", online: true)
+        online.leftToClean = dead.leftToClean
+        #expect(PeerText.show(online).contains("Cleanup: has not finished cleaning up /b/1, /b/2"))
     }
 
     @Test func statusListsFences() {

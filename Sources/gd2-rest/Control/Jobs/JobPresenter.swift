@@ -91,7 +91,7 @@ struct JobPresenter: Sendable {
                 progress = waiting(job, view)
             }
         }
-        let leftByIt = left.of(job.id, names)
+        let leftByIt = left.of(job.id, names) { view.isAlive($0) }
         if !leftByIt.isEmpty { progress.missing = (progress.missing ?? []) + leftByIt }
         var info = JobInfo(
             id: job.id.description, operation: job.operation, object: job.object, state: state,

@@ -27,12 +27,14 @@ struct ClusterCleanups {
     }
 
     /// Describes the pending cleanups of one job.
-    func of(_ job: JobID, _ names: ClusterNames) -> [String] {
+    func of(_ job: JobID, _ names: ClusterNames, isOnline: (PeerID) -> Bool) -> [String] {
         all.filter { $0.job == job }.map { left in
             let bricks = left.step.arguments.bricks.map(\.path.description)
                 .joined(separator: ", ")
-            return
-                "node \(names.name(of: left.peer)) will clean up \(bricks) when it is back online"
+            let node = names.name(of: left.peer)
+            return isOnline(left.peer)
+                ? "node \(node) has not finished cleaning up \(bricks)"
+                : "node \(node) will clean up \(bricks) when it is back online"
         }
     }
 

@@ -58,12 +58,16 @@ enum PeerText {
         }
     }
 
-    /// Describes the cleanup that is pending until the node is back online.
+    /// Describes the cleanup that the node has not finished.
     private static func left(_ peer: PeerInfo) -> [String] {
         (peer.leftToClean ?? []).map { left in
             let since = left.since.map { ", pending since \($0)" } ?? ""
-            return "will clean up \(left.bricks.joined(separator: ", ")) of volume "
-                + "\(left.volume) when the node is back online (job \(left.job)\(since))"
+            let bricks = "\(left.bricks.joined(separator: ", ")) of volume \(left.volume)"
+            let state =
+                peer.online
+                ? "has not finished cleaning up \(bricks)"
+                : "will clean up \(bricks) when the node is back online"
+            return "\(state) (job \(left.job)\(since))"
         }
     }
 

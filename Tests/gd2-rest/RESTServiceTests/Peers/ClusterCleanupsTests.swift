@@ -82,9 +82,11 @@ import Transaction
             try await Self.catchUp(node, cluster)
             let seen = ClusterCleanups(node.mirror.view)
             #expect(seen.of(Self.dead).first?.bricks == ["/bricks/gv0"])
-            #expect(
-                seen.of(job.id, ClusterNames(view: node.mirror.view))
-                    == ["node n2 will clean up /bricks/gv0 when it is back online"])
+            let names = ClusterNames(view: node.mirror.view)
+            let offline = seen.of(job.id, names) { _ in false }
+            #expect(offline == ["node n2 will clean up /bricks/gv0 when it is back online"])
+            let online = seen.of(job.id, names) { _ in true }
+            #expect(online == ["node n2 has not finished cleaning up /bricks/gv0"])
             #expect(try await cluster.count(cluster.keys.volumeNames) == 0)
         }
     }
