@@ -172,6 +172,17 @@ import Testing
         #expect(try await BackupHealth.examine(site).map(\.command) == ["unschedule"])
     }
 
+    @Test func aDamagedRecordKeepsOtherProblemsOpen() async throws {
+        let site = try await BackupSite()
+        try await site.setSettings(["a": "{"], BackupPlan.table.name)
+        #expect(try await BackupHealth.examine(site).first?.gap == CheckGap(isClusterWide: true))
+    }
+
+    @Test func aDeniedReadIsNotADamagedRecord() async throws {
+        let core = try FailingCore(GD2Error(.internal, "denied"))
+        await #expect(throws: GD2Error.self) { _ = try await BackupHealth.examine(core) }
+    }
+
     @Test func deletingTheVolumeStopsItsBackup() async throws {
         let site = try await BackupSite()
         let (key, runner) = (try await site.begin(), site.runner())

@@ -227,12 +227,20 @@ import Transaction
         #expect(try await BitrotHealth.examine(core).isEmpty)
         core.state.withLock { $0.failure = GD2Error(.timedOut, "timed out") }
         #expect(try await BitrotHealth.examine(core).map(\.code) == ["SCRUB_UNKNOWN"])
-        #expect(try await BitrotHealth.examine(core).first?.isCheckIncomplete == true)
+        #expect(try await BitrotHealth.examine(core).first?.gap == CheckGap())
         core.state.withLock { $0.isThirdOnline = false }
-        #expect(try await BitrotHealth.examine(core).isEmpty)
+        #expect(try await BitrotHealth.examine(core).map(\.isReported) == [false])
         core.state.withLock { $0.fault = .disconnected }
-        let commands = try await BitrotHealth.examine(core).map(\.command)
+        let commands = try await BitrotHealth.examine(core).filter(\.isReported).map(\.command)
         #expect(commands == ["glustercli volume bitrot gv0 scrub ondemand"])
+    }
+
+    @Test func stoppingAVolumeDoesNotResolveCorruption() async throws {
+        let core = try await Cluster()
+        core.state.withLock { $0.volume.head.state = .stopped }
+        let found = try await BitrotHealth.examine(core)
+        #expect(found.map(\.isReported) == [false])
+        #expect(found.first?.gap == CheckGap(hiding: ["FILES_CORRUPTED"]))
     }
 
     @Test func doctorUsesTheScrubberOfAnOlderNode() async throws {

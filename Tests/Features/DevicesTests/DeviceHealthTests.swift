@@ -56,6 +56,6 @@ import Testing
         #expect(finding.code == "NOT_CHECKED" && finding.node == "n1")
         #expect(finding.why == "cannot check the usage of device /d1 on n1: timed out")
         site.state.withLock { $0.offline = [DeviceSite.id(1)] }
-        #expect(try await findings(withFirst: unknown).isEmpty)
+        #expect(try await findings(withFirst: unknown) == [FeatureFinding.skipped(volume.name)])
     }
 }

@@ -52,6 +52,7 @@ import Testing
         try await site.setSettings(["export/a": "{"], "exports")
         #expect(await isRefused(.stop(try await site.volume("gv0")), site))
         #expect(try await ExportHealth.examine(site).map(\.code) == ["EXPORT_FAILED"])
+        #expect(try await ExportHealth.examine(site).first?.gap?.isClusterWide == true)
     }
 
     @Test func aClusterWithoutSharedStorageReadsNothing() async throws {
@@ -69,7 +70,9 @@ import Testing
             -> [String]
         {
             site.state.withLock { ($0.down, $0.reports) = (down, reports) }
-            return try await ExportHealth.examine(site).map { "\($0.code) \($0.volume)" }
+            return try await ExportHealth.examine(site).filter(\.isReported).map {
+                "\($0.code) \($0.volume)"
+            }
         }
         var failing = GatewayReport(.active)
         failing.failedExports = ["a": "no directory"]
@@ -81,5 +84,10 @@ import Testing
         #expect(try await codes([2: unready]) == ["GATEWAY_DEGRADED gv0"])
         #expect(try await codes([1: failing]) == ["EXPORT_FAILED gv0"])
         #expect(try await codes(down: [1], [2: unready, 3: unready]) == ["GATEWAY_DOWN gv0"])
+        let whileDown = try await ExportHealth.examine(site).compactMap { $0.gap }
+        #expect(whileDown == [CheckGap(hiding: ["EXPORT_FAILED", "GATEWAY_DEGRADED"])])
+        #expect(try await codes([1: failing, 2: unready]) == ["EXPORT_FAILED gv0"])
+        let whileFailing = try await ExportHealth.examine(site).compactMap { $0.gap }
+        #expect(whileFailing == [CheckGap(hiding: ["GATEWAY_DEGRADED"])])
     }
 }

@@ -192,5 +192,6 @@ import Testing
         #expect(core.current.queries.isEmpty)
         #expect(GeoSessions.requiredOptions(volume)["changelog.changelog"] != nil)
         #expect(try await SessionHealth.examine(core).map(\.code) == ["RECORD_UNREADABLE"])
+        #expect(try await SessionHealth.examine(core).first?.gap != nil)
     }
 }

@@ -44,6 +44,7 @@ private final class Core: QuietCore {
     /// Each node's record, keyed by node number.
     let records: [UInt64: FormerVolume]
     let attached = Mutex<Volume?>(nil)
+    let failure = Mutex<GD2Error?>(nil)
 
     init(_ records: [UInt64: FormerVolume], stored: [Volume] = []) {
         (self.records, self.stored) = (records, stored)
@@ -82,6 +83,7 @@ private final class Core: QuietCore {
         peers.reduce(into: [:]) { answers, peer in
             guard let record = records[peer.low] else { return }
             answers[peer] = ([record] as? Answer ?? record as? Answer).map { .success($0) }
+            if let error = failure.withLock({ $0 }) { answers[peer] = .failure(error) }
         }
     }
 }
@@ -95,6 +97,16 @@ private final class Core: QuietCore {
         let finding = try #require(try await UnownedBricks.examine(core).first)
         #expect(finding.why.hasSuffix("not part of any volume: h1:/b2, h2:/b3, h2:/b5"))
         #expect(try await core.attach() == newest)
+    }
+
+    @Test func aFailedQueryKeepsTheProblemOpen() async throws {
+        let core = Core([1: record(try gv0(), on: 1)])
+        core.failure.withLock { $0 = GD2Error(.timedOut, "timed out") }
+        let found = try await UnownedBricks.examine(core)
+        #expect(found.map(\.isReported) == [false])
+        #expect(found.first?.gap == CheckGap(isClusterWide: true))
+        core.failure.withLock { $0 = GD2Error(.conflict, "upgrade") }
+        #expect(try await UnownedBricks.examine(core).isEmpty)
     }
 
     @Test func bricksFollowNodesThatHaveNewIDs() async throws {

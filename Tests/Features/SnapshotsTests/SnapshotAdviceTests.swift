@@ -21,7 +21,7 @@ struct SnapshotAdviceTests {
     }
 
     private func commands(_ core: SnapshotVolumes) async throws -> [String] {
-        try await SnapshotHealth.examine(core).map(\.command)
+        try await SnapshotHealth.examine(core).filter(\.isReported).map(\.command)
     }
 
     @Test func onlyASnapshotThatIsLostForGoodIsDeleted() async throws {
@@ -40,6 +40,16 @@ struct SnapshotAdviceTests {
         #expect(try await commands(core).count == 2)
         core.state.withLock { $0.offline = [1] }
         #expect(try await commands(core).isEmpty)
+        #expect(try await SnapshotHealth.examine(core).first?.gap == CheckGap())
+    }
+
+    @Test(arguments: [10.0, 90.0])
+    func aFailedQueryHidesOnlyItsOwnCode(poolUse: Double) async throws {
+        let core = try await withSnapshot(poolUse: poolUse)
+        core.state.withLock { $0.isSecondNodeDown = true }
+        let found = try await SnapshotHealth.examine(core)
+        #expect(found.first?.gap == CheckGap(hiding: ["THIN_POOL_FILLS"]))
+        #expect(found.last?.gap == CheckGap(hiding: ["SNAPSHOT_INCOMPLETE"]))
     }
 
     @Test func aPoolIsExtendedIfItsGroupHasSpace() async throws {

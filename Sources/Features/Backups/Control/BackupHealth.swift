@@ -18,20 +18,27 @@ enum BackupHealth {
 
     @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
     {
-        var all: [FeatureFinding] = []
+        // Read before decoding, so that a failed read is not reported as a damaged record.
+        let plans = try await core.settings(BackupPlan.table.name)
+        guard !plans.isEmpty else { return [] }
+        let targets = try await core.settings(BackupTarget.table.name)
+        let runs = try await core.settings(BackupRun.table.name)
+        let records: BackupRecords
         do throws(GD2Error) {
-            guard try await !BackupPlan.all(core).isEmpty else { return [] }
-            let records = try await BackupRecords(core)
-            for (plan, volume) in try await records.existingPlans(core) {
-                all += findings(of: plan, volume, records, now: .unixSeconds)
-            }
+            records = try BackupRecords(
+                targets: BackupTarget.table.decode(targets), plans: BackupPlan.table.decode(plans),
+                runs: BackupRun.table.decode(runs))
         } catch {
-            guard error.code == .internal else { throw error }
             return finding(
                 code: "BACKUP_FAILED", isError: true, nil,
                 why: "backups cannot run: \(error.message)",
                 next: "repair or delete the damaged record in etcd",
-                command: "glustercli backup status")
+                command: "glustercli backup status"
+            ).map { $0.with(CheckGap(isClusterWide: true)) }
+        }
+        var all: [FeatureFinding] = []
+        for (plan, volume) in try await records.existingPlans(core) {
+            all += findings(of: plan, volume, records, now: .unixSeconds)
         }
         // A finding is identified by its code and volume.
         let groups = Dictionary(grouping: all) { "\($0.code) \($0.volume) \($0.isClusterWide)" }

@@ -17,11 +17,21 @@ enum BitrotHealth {
     {
         let volumes = try await core.volumes()
         let scrubbed = volumes.filter { $0.head.state == .started && BitrotOption.isOn($0) }
-        return await scrubbed.gather { volume in
+        let findings: [FeatureFinding] = await scrubbed.gather { volume in
             let answers = await reports(of: volume, core)
             let found = [corruption(answers, volume, core), gap(answers, volume, core)]
             return found.compactMap(\.self)
         }
+        return findings + volumes.compactMap { skipped($0, core) }
+    }
+
+    /// Corrupted files remain on a brick that is not running.
+    private static func skipped(_ volume: Volume, _ core: any VolumeCore) -> FeatureFinding? {
+        guard BitrotOption.isOn(volume) else { return nil }
+        let online = core.reportedOnline(of: volume)
+        let isRunning = volume.topology.bricks.allSatisfy { online.contains($0.id) }
+        if volume.head.state == .started, isRunning { return nil }
+        return FeatureFinding.skipped(volume.name, gap: CheckGap(hiding: ["FILES_CORRUPTED"]))
     }
 
     private typealias Answers = [(key: PeerID, value: Result<CorruptionReport, GD2Error>)]
@@ -103,7 +113,9 @@ enum BitrotHealth {
                 code: "SCRUB_UNKNOWN", isError: false, volume: volume.name,
                 why: "cannot check \(core.peerName(peer)) for corrupted files: \(cause)",
                 next: next, command: "glustercli volume bitrot \(volume.name) scrub \(action)")
-            finding.isCheckIncomplete = answers.contains { (try? $0.value.get()) == nil }
+            if answers.contains(where: { (try? $0.value.get()) == nil }) {
+                finding.gap = CheckGap()
+            }
             return finding
         }
         return nil

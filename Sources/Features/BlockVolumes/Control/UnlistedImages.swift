@@ -15,14 +15,22 @@ enum UnlistedImages {
         let hosts = Set(listed.values)
         return await core.findings(
             of: volumes.filter { hosts.contains($0.id) || BlockHosting.isAutomatic($0) }
-        ) { volume in
+        ) { volume -> FeatureFinding? in
             let peers = Set(volume.topology.bricks.map(\.peer))
-            // Unreachable nodes are reported in a separate finding.
-            let found = await core.query(BlockCalls.images, volume.id, on: peers).values.flatMap {
-                (try? $0.get()) ?? []
+            let answers = await core.query(BlockCalls.images, volume.id, on: peers)
+            var (found, isComplete) = ([String](), true)
+            for answer in answers.values {
+                switch answer {
+                case .success(let images): found += images
+                // Older versions do not support the query.
+                case .failure(let error): if error.code != .conflict { isComplete = false }
+                }
             }
             let names = Set(found).filter { listed[$0] != volume.id }.sorted()
-            guard let first = names.first else { return nil }
+            guard let first = names.first else {
+                // Unreachable nodes are reported in a separate finding.
+                return isComplete ? nil : FeatureFinding.skipped(volume.name)
+            }
             return FeatureFinding(
                 code: "IMAGE_UNLISTED", isError: false, volume: volume.name,
                 why: "the volume contains disk images that are not listed as block volumes: "

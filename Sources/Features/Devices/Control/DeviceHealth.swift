@@ -55,7 +55,9 @@ struct DeviceHealth {
             return finding
         }
         guard usage.isKnown else {
-            guard usage.didQueryFail == true || !isNodeDown else { return nil }
+            guard usage.didQueryFail == true || !isNodeDown else {
+                return FeatureFinding.skipped(volume)
+            }
             return FeatureFinding.notChecked(
                 "the usage of device \(entry.device.path)", of: volume, on: entry.node,
                 cause: usage.problem ?? "no usage was reported", command: showCommand)

@@ -21,7 +21,8 @@ enum ExportHealth {
                     code: "EXPORT_FAILED", isError: true, volume: storage.name, why: error.message,
                     next: "the gateways keep running with their previous configuration. To learn "
                         + "how to repair or delete the damaged etcd record, run",
-                    command: "glustercli explain EXPORT_FAILED")
+                    command: "glustercli explain EXPORT_FAILED"
+                ).with(CheckGap(isClusterWide: true))
             ]
         }
         guard !records.gateways.isEmpty else { return [] }
@@ -38,6 +39,7 @@ enum ExportHealth {
             var merged = same[0]
             merged.why = same.map(\.why).joined(separator: "; ")
             if Set(same.map(\.node)).count > 1 { merged.node = nil }
+            merged.gap = same.compactMap { $0.gap }.first
             return merged
         }
     }
@@ -57,7 +59,8 @@ enum ExportHealth {
                     why: "gateway \(name) is not active on any reachable node: "
                         + "\(state.summary(core))",
                     next: "the gateway needs at least one healthy node; to check its nodes, run",
-                    command: show)
+                    command: show
+                ).with(CheckGap(hiding: ["EXPORT_FAILED", "GATEWAY_DEGRADED"]))
             }
         }
         let failed = state.active.flatMap { state.reports[$0]?.failedExports } ?? [:]
@@ -71,7 +74,11 @@ enum ExportHealth {
             }
         }
         let unfit = nodes.filter { $0.problem != nil && $0.state != .maintenance }
-        guard broken.isEmpty, !unfit.isEmpty else { return broken }
+        guard !unfit.isEmpty else { return broken }
+        guard broken.isEmpty else {
+            let gap = CheckGap(hiding: ["GATEWAY_DEGRADED"])
+            return broken + volumes.map { FeatureFinding.skipped($0, gap: gap) }
+        }
         return volumes.map { volume -> FeatureFinding in
             var finding = FeatureFinding(
                 code: "GATEWAY_DEGRADED", isError: false, volume: volume,
@@ -80,7 +87,9 @@ enum ExportHealth {
                 command: show)
             if unfit.count == 1, unfit[0].state == .unknown { finding.node = unfit[0].name }
             // Only the active node reports failed exports.
-            finding.isCheckIncomplete = state.active == nil
+            if state.active == nil {
+                finding.gap = CheckGap(hiding: ["EXPORT_FAILED", "GATEWAY_DOWN"])
+            }
             return finding
         }
     }

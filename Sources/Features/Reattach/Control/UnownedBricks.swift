@@ -8,10 +8,12 @@ enum UnownedBricks {
 
     @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
     {
-        let peers = try await core.allPeers()
+        // A witness need not run gd2-brickd, so its query could fail forever.
+        let witnesses = try await core.peers().values.filter { $0.isWitness }.map(\.id)
+        let peers = try await core.allPeers().subtracting(witnesses)
         let volumes = try await core.volumes()
-        // Unreachable nodes are reported in a separate finding.
-        let lost = await FormerSurvey(of: peers, core).records.filter { $0.volume.unowned != nil }
+        let survey = await FormerSurvey(of: peers, core)
+        let lost = survey.records.filter { $0.volume.unowned != nil }
         var findings: [FeatureFinding] = []
         for (id, records) in Dictionary(grouping: lost, by: \.volume.id) {
             let stored = volumes.first { $0.id == id }
@@ -40,6 +42,10 @@ enum UnownedBricks {
                     next: "to recover the volume's latest brick list and options "
                         + "from its nodes, run",
                     command: "glustercli volume attach \(name)"))
+        }
+        // Unreachable nodes are reported in a separate finding. They may have bricks of any volume.
+        if !survey.failures.isEmpty, let name = try? VolumeName(validating: "store") {
+            findings.append(FeatureFinding.skipped(name, gap: CheckGap(isClusterWide: true)))
         }
         return findings
     }

@@ -126,8 +126,10 @@ public struct FeatureFinding: Hashable, Sendable {
     public var isClusterWide = false
     /// The node whose failure to respond is the only reason for this finding.
     public var node: String?
-    /// True if the check may have missed other problems of the volume.
-    public var isCheckIncomplete = false
+    /// The problems that the check may have missed.
+    public var gap: CheckGap?
+    /// False if the finding only carries a ``gap``, and is not shown.
+    public var isReported = true
 
     public init(
         code: String, isError: Bool, volume: VolumeName, why: String, next: String, command: String

@@ -21,7 +21,34 @@ public struct HealthCheck: Sendable {
     }
 }
 
+/// The problems that a check may have missed. They do not count as resolved.
+public struct CheckGap: Hashable, Sendable {
+    /// Nil stands for all codes of the check.
+    public let codes: Set<String>?
+    /// False if the gap is limited to the volume of its finding.
+    public let isClusterWide: Bool
+
+    public init(hiding codes: Set<String>? = nil, isClusterWide: Bool = false) {
+        self.codes = codes
+        self.isClusterWide = isClusterWide
+    }
+}
+
 extension FeatureFinding {
+    /// Keeps problems open without reporting a new one, for a cause that is reported separately.
+    public static func skipped(_ volume: VolumeName, gap: CheckGap = CheckGap()) -> FeatureFinding {
+        var finding = FeatureFinding(
+            code: "NOT_CHECKED", isError: false, volume: volume, why: "", next: "", command: "")
+        finding.isReported = false
+        return finding.with(gap)
+    }
+
+    public func with(_ gap: CheckGap) -> FeatureFinding {
+        var finding = self
+        finding.gap = gap
+        return finding
+    }
+
     /// Reports that a check failed for one volume. `node` is the node whose query failed, if any.
     public static func notChecked(
         _ subject: String, of volume: VolumeName, on node: String?, cause: String, command: String
@@ -33,7 +60,6 @@ extension FeatureFinding {
             why: "cannot check \(subject)\(place): \(cause)", next: advice + "for details, run",
             command: command)
         finding.node = node
-        finding.isCheckIncomplete = true
-        return finding
+        return finding.with(CheckGap())
     }
 }

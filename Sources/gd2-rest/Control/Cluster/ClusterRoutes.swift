@@ -25,8 +25,10 @@ struct ClusterRoutes: Sendable {
                 // With many volumes this can exceed the read timeout. Only doctor waits for it.
                 async let found = local.answer(within: local.waits.read) { await features.all() }
                 var info = try await summary().info
-                info.warnings +=
-                    (await found)?.findings.map { "volume \($0.volume): \($0.why)" } ?? []
+                if let checked = await found {
+                    info.warnings += checked.findings.map { "volume \($0.volume): \($0.why)" }
+                    info.warnings += checked.gaps.warnings
+                }
                 info.isDegraded = !info.warnings.isEmpty
                 return info
             },

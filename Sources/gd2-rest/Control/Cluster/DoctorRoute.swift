@@ -58,14 +58,19 @@ struct DoctorRoute: Sendable {
             info.add(plugins)
             info.addWebhooks(in: events.view)
         }
-        info.findings = Causes(info.findings, found.volumes, failed: found.failedBricks)
-            .link(info.findings)
+        let causes = Causes(
+            info.findings, found.volumes, failed: found.failedBricks,
+            withoutBrickd: facts.nodesWithoutBrickd)
+        info.findings = causes.link(info.findings)
         if let gap = found.gaps.finding(among: info.findings) { info.findings.append(gap) }
         if isThorough { info.notes = DefaultsNote.note(for: state.volumes.values).map { [$0] } }
         let byVolume = Dictionary(grouping: info.findings, by: \.volume)
+        let hidden: [String: Set<String>] =
+            found.gaps.isEmpty ? [:] : events.announcedHealth.codes(hiddenBy: found.gaps)
         info.volumes = found.volumes.filter { $0.volume.head.snapshot == nil }.map { surveyed in
             let codes = byVolume["\(surveyed.volume.name)"]?.map(\.code) ?? []
-            return surveyed.info(codes: Set(codes), now: facts.now)
+            let unchecked = hidden["\(surveyed.volume.name)"] ?? []
+            return surveyed.info(codes: Set(codes), unchecked: unchecked, now: facts.now)
         }
         return (info, found.volumes, found.gaps)
     }

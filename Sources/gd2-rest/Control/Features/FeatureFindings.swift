@@ -43,7 +43,7 @@ struct FeatureFindings: Sendable {
             found.gaps.record(outcome.result, of: outcome.check)
             guard case .success(let findings) = outcome.result else { continue }
             found.checks += 1
-            found.findings += findings
+            found.findings += findings.filter { $0.isReported }
         }
         let bricks = await ofBricks
         found.volumes = bricks.volumes

@@ -27,7 +27,11 @@ struct Causes {
     private var unresponsive: Set<String> = []
 
     /// `failed` has the ID of the finding that explains why a brick is offline, if there is one.
-    init(_ findings: [FindingInfo], _ surveyed: [SurveyedVolume], failed: [BrickID: String]) {
+    init(
+        _ findings: [FindingInfo], _ surveyed: [SurveyedVolume], failed: [BrickID: String],
+        withoutBrickd: Set<String> = []
+    ) {
+        unresponsive = withoutBrickd
         for code in Self.nodeCauses.reversed() {
             for finding in findings where finding.code == code {
                 nodes[finding.name ?? ""] = finding
@@ -81,5 +85,20 @@ struct Causes {
         let full = finding.code == "HEALS_PENDING" || finding.code == "HEAL_STALLED"
         return (Self.ofBrick.contains(finding.code) ? volumes[name] : nil)
             ?? (full ? fullVolumes[name] : nil)
+    }
+}
+
+extension HealthFacts {
+    /// The names of the nodes whose gd2-brickd is not responding.
+    var nodesWithoutBrickd: Set<String> {
+        let brickd = "gd2-brickd"
+        var names: Set<String> = []
+        for node in nodes where node.name != localNode {
+            if node.report?.silentPrograms.contains(brickd) == true { names.insert(node.name) }
+        }
+        if programs.contains(where: { $0.name == brickd && !$0.answers }) {
+            names.insert(localNode)
+        }
+        return names
     }
 }

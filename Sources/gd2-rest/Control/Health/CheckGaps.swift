@@ -13,11 +13,25 @@ struct CheckGaps: Sendable {
     private var codes: Set<String> = []
     private var codesByVolume: [String: Set<String>] = [:]
 
+    var isEmpty: Bool { codes.isEmpty && codesByVolume.isEmpty }
+
+    /// The warnings for the cluster's status, which reports a store outage separately.
+    var warnings: [String] {
+        errors.filter { $0.value.code == .internal }
+            .map { "cannot check \($0.key): \($0.value.message)" }.sorted()
+    }
+
     mutating func record(_ result: Result<[FeatureFinding], GD2Error>, of check: HealthCheck) {
         switch result {
         case .success(let findings):
-            for finding in findings where finding.isCheckIncomplete {
-                codesByVolume[finding.volume.description, default: []].formUnion(check.codes)
+            for finding in findings {
+                guard let gap = finding.gap else { continue }
+                let hidden = gap.codes ?? check.codes
+                if gap.isClusterWide {
+                    codes.formUnion(hidden)
+                } else {
+                    codesByVolume[finding.volume.description, default: []].formUnion(hidden)
+                }
             }
         case .failure(let error):
             errors[check.subject] = error

@@ -79,6 +79,21 @@ import Testing
         throw GD2Error(.timedOut, "timed out")
     }
 
+    @Sendable private static func damaged(_ core: any VolumeCore) async throws(GD2Error)
+        -> [FeatureFinding]
+    {
+        throw GD2Error(.internal, "damaged")
+    }
+
+    @Test func aDamagedRecordDegradesTheCluster() async throws {
+        let check = HealthCheck("devices", codes: [], examine: DoctorTests.damaged)
+        let part = ControlPart(Feature(name: "demo"), checks: [check])
+        try await RESTFixture.with(features: [part]) { rest in
+            let info = try await rest.send(.get, "/v1/cluster").value(ClusterInfo.self)
+            #expect(info.isDegraded && info.warnings.contains("cannot check devices: damaged"))
+        }
+    }
+
     @Test func checksThatCannotRunShareOneFinding() async throws {
         let checks = ["b", "a"].map { HealthCheck($0, codes: [], examine: DoctorTests.timeOut) }
         let part = ControlPart(Feature(name: "demo"), checks: checks)

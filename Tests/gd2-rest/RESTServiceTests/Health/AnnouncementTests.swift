@@ -81,6 +81,14 @@ private func deviceGaps(_ result: Result<[FeatureFinding], GD2Error>) -> CheckGa
         #expect(damaged?.code == "NOT_CHECKED" && damaged?.cause == nil)
     }
 
+    @Test func aStoppedBrickdExplainsAQueryWithoutStartedVolumes() {
+        let all = [
+            finding("PROGRAM_SILENT node h3"), finding("NOT_CHECKED volume gv0", node: "h3"),
+        ]
+        let linked = Causes(all, [], failed: [:], withoutBrickd: ["h3"]).link(all)
+        #expect(linked.last?.cause == "PROGRAM_SILENT node h3")
+    }
+
     @Test func aFailedDeviceExplainsItsBricks() throws {
         let device = finding("DEVICE_FAILED volume gv0")
         let found = try roots(
@@ -150,6 +158,27 @@ private func deviceGaps(_ result: Result<[FeatureFinding], GD2Error>) -> CheckGa
         #expect(AnnouncedHealth(log.events).problems.keys.sorted() == [ids[1]])
         _ = log.announce([], gaps: deviceGaps(.success([])))
         #expect(AnnouncedHealth(log.events).problems.isEmpty)
+    }
+
+    @Test func aGapIsLimitedToItsCodesAndVolumes() throws {
+        let name = try VolumeName(validating: "gv0")
+        let one = deviceGaps(.success([FeatureFinding.skipped(name, gap: CheckGap(hiding: ["A"]))]))
+        #expect(one.mayHide("A", ofVolume: "gv0") && !one.mayHide("A", ofVolume: "gv1"))
+        #expect(!one.mayHide("DEVICE_FILLS", ofVolume: "gv0"))
+        let all = FeatureFinding.skipped(name, gap: CheckGap(isClusterWide: true))
+        #expect(deviceGaps(.success([all])).mayHide("DEVICE_FILLS", ofVolume: "gv1"))
+    }
+
+    @Test func aVolumeWithAHiddenProblemIsNotHealthy() throws {
+        var log = Log()
+        let sample = try SurveyedVolume.sample()
+        let gap = CheckGap(hiding: ["FILES_CORRUPTED"])
+        let gaps = deviceGaps(.success([FeatureFinding.skipped(sample.volume.name, gap: gap)]))
+        #expect(AnnouncedHealth(log.events).codes(hiddenBy: gaps).isEmpty)
+        _ = log.announce([finding("FILES_CORRUPTED volume gv0")], "degraded")
+        let hidden = AnnouncedHealth(log.events).codes(hiddenBy: gaps)["gv0"] ?? []
+        #expect(sample.info(codes: [], now: 0).condition == "healthy")
+        #expect(sample.info(codes: [], unchecked: hidden, now: 0).condition == "unknown")
     }
 
     @Test func aSecondFailureOfTheSameKindIsAnnounced() {

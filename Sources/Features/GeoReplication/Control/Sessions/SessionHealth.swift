@@ -24,7 +24,8 @@ enum SessionHealth {
                 next:
                     "if other nodes run a newer version, upgrade this node; otherwise, "
                     + "restore the cluster configuration from a store (etcd) snapshot",
-                command: "glustercli cluster snapshot list")
+                command: "glustercli cluster snapshot list"
+            ).with(CheckGap())
         }
         let volumes = all.filter {
             $0.head.state == .started && !GeoSessions(of: $0).all.isEmpty

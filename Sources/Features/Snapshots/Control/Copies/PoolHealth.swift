@@ -41,12 +41,14 @@ enum PoolHealth {
             pools["\(name) on \(node)"] = Pool(
                 name: name, node: node, percent: percent, growth: offer.poolGrowth)
         }
+        let unchecked: FeatureFinding? = failure.map {
+            FeatureFinding.notChecked(
+                "the thin pools", of: volume.name, on: $0.node, cause: $0.cause, command: "lvs"
+            ).with(CheckGap(hiding: ["THIN_POOL_FILLS"]))
+        }
         let sorted = pools.sorted { $0.key < $1.key }
         guard let fullest = sorted.map(\.value).max(by: { $0.percent < $1.percent }) else {
-            return failure.map {
-                FeatureFinding.notChecked(
-                    "the thin pools", of: volume.name, on: $0.node, cause: $0.cause, command: "lvs")
-            }
+            return unchecked
         }
         let uses = sorted.map { "\($0.key) is \(Int($0.value.percent))% full" }
         var finding = FeatureFinding(
@@ -55,6 +57,10 @@ enum PoolHealth {
             next: "delete snapshots that you no longer need, or add a disk to the volume group "
                 + "on \(fullest.node) (vgextend) so that the thin pool can grow",
             command: "glustercli snapshot list \(volume.name)")
+        if let unchecked {
+            finding.why += "; \(unchecked.why)"
+            finding.gap = unchecked.gap
+        }
         if let growth = fullest.growth {
             finding.next = "extend the thin pool by running this command on \(fullest.node)"
             finding.command = command(growth, pool: fullest.name)

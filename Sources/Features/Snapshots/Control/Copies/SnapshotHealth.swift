@@ -45,7 +45,8 @@ enum SnapshotHealth {
                 findings.append(
                     FeatureFinding.notChecked(
                         "the snapshot data", of: volume.name, on: failure.node,
-                        cause: failure.cause, command: list))
+                        cause: failure.cause, command: list
+                    ).with(CheckGap(hiding: ["SNAPSHOT_INCOMPLETE"])))
             }
         } catch {
             findings.append(
@@ -53,6 +54,7 @@ enum SnapshotHealth {
                     "the volume's snapshots", of: volume.name, on: nil, cause: error.message,
                     command: list))
         }
+        if !down.isEmpty { findings.append(FeatureFinding.skipped(volume.name)) }
         return findings
     }
 

@@ -92,13 +92,15 @@ struct SurveyedVolume: Sendable {
         }
     }
 
-    /// `codes` are those of the volume's findings.
-    func info(codes: Set<String>, now: Int64) -> VolumeHealthInfo {
+    /// `codes` are those of the volume's findings, and `unchecked` those of its open problems that
+    /// could not be checked again.
+    func info(codes: Set<String>, unchecked: Set<String> = [], now: Int64) -> VolumeHealthInfo {
         var info = VolumeHealthInfo(
             id: "\(volume.id)", name: "\(volume.name)", state: "\(volume.head.state)")
         guard !bricks.isEmpty else { return info }
         let state = max(self.state, codes.compactMap { Self.effects[$0] }.max() ?? .healthy)
-        let isCertain = unread.isEmpty && bricks.allSatisfy(\.hasAnswered)
+        let mayBeAffected = unchecked.contains { Self.effects[$0] != nil }
+        let isCertain = !mayBeAffected && unread.isEmpty && bricks.allSatisfy(\.hasAnswered)
         info.condition = state == .healthy && !isCertain ? Self.unknown : state.rawValue
         info.toleratedFailures = state == .unavailable ? 0 : toleratedFailures
         let capacity = VolumeCapacity(of: self)

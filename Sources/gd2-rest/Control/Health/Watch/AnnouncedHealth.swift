@@ -35,6 +35,16 @@ struct AnnouncedHealth: Hashable, Sendable {
         }
     }
 
+    /// The codes of the open problems that `gaps` may hide, by volume name.
+    func codes(hiddenBy gaps: CheckGaps) -> [String: Set<String>] {
+        var hidden: [String: Set<String>] = [:]
+        for data in problems.values {
+            guard let code = data["code"], let volume = data["volume.name"] else { continue }
+            if gaps.mayHide(code, ofVolume: volume) { hidden[volume, default: []].insert(code) }
+        }
+        return hidden
+    }
+
     /// A difference between the announced and the current health.
     struct Change: Sendable {
         /// The same in every examination that finds this difference.
