@@ -10,7 +10,7 @@ test_dispersed() {
     must volume set "$V" features.shard on features.shard-block-size 4MB disperse.eager-lock-timeout 60
     start
     head -c 5M /dev/urandom >"$B/image"
-    truncate -s 12M "$M"/sparse{{1..6},$'\xe4'} && touch -d @1500000000.01234 "$M"/sparse* || fail "cannot create sparse files"
+    truncate -s 12M "$M"/sparse{1..6} "$M"/sparse$'\xe4' && touch -d @1500000000.01234 "$M"/sparse* || fail "cannot create sparse files"
     mkdir "$M/vm" && dd if="$B/image" of="$M/vm/image" bs=1M conv=fsync status=none && umount "$M" || fail "cannot write"
     disk ext4 50M "$B/disk"
     must backup target add disk "$B/disk/repository" --credentials "$CREDENTIALS"
