@@ -6,22 +6,22 @@ import Testing
 @testable import CLICommands
 
 @Suite struct UserSetTests {
-    private func volumes(_ arguments: [String]) throws -> [String]? {
+    private func volumes(_ arguments: [String]) async throws -> [String]? {
         let ann = UserInfo(name: "ann", role: .viewer, volumes: ["web-*"], tokens: [])
-        let command = try UserSet.parse(arguments + ["--role", "operator"])
+        let command = try await UserSet.asyncParse(arguments + ["--role", "operator"])
         return command.user.volumes(existing: [ann])
     }
 
-    @Test func omittedVolumesAreKept() throws {
-        #expect(try volumes(["Ann"]) == ["web-*"])
-        #expect(try volumes(["ann", "--volume", "a,b"]) == ["a", "b"])
-        #expect(try volumes(["ann", "--all-volumes"]) == nil)
-        #expect(try volumes(["bob"]) == nil)
+    @Test func omittedVolumesAreKept() async throws {
+        #expect(try await volumes(["Ann"]) == ["web-*"])
+        #expect(try await volumes(["ann", "--volume", "a,b"]) == ["a", "b"])
+        #expect(try await volumes(["ann", "--all-volumes"]) == nil)
+        #expect(try await volumes(["bob"]) == nil)
     }
 
     @Test(arguments: [[], ["--all-volumes"], ["--volume", "a"]] as [[String]])
-    func serverKeepsOnlyOmittedVolumes(flags: [String]) throws {
-        let command = try UserSet.parse(["ann", "--role", "admin"] + flags)
+    func serverKeepsOnlyOmittedVolumes(flags: [String]) async throws {
+        let command = try await UserSet.asyncParse(["ann", "--role", "admin"] + flags)
         let keeps = command.user.request(role: .admin, existing: []).keepVolumes ?? false
         #expect(keeps == flags.isEmpty)
     }
@@ -39,9 +39,9 @@ import Testing
         #expect(help.contains("(default: 120)"))
     }
 
-    @Test func allVolumesExcludesAList() {
-        #expect(throws: (any Error).self) {
-            try volumes(["ann", "--all-volumes", "--volume", "a"])
+    @Test func allVolumesExcludesAList() async {
+        await #expect(throws: (any Error).self) {
+            try await volumes(["ann", "--all-volumes", "--volume", "a"])
         }
     }
 }
