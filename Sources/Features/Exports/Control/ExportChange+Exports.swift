@@ -322,7 +322,7 @@ extension Export {
 
     /// Whether this version of an export permits more than the previous one.
     func widensAccess(from before: Export) -> Bool {
-        // NFS ignores the list of users in both versions, so that is no change.
+        // NFS ignores the list of users in both versions, so that is not a change.
         var withoutNFS = self
         withoutNFS.nfs = false
         return withoutNFS.permitsMore(than: before) || (before.rootSquash && !rootSquash)

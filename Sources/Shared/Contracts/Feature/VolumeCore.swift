@@ -90,7 +90,7 @@ public protocol VolumeCore: Sendable {
     /// The feature's cluster-wide settings.
     func settings(_ feature: String) async throws(GD2Error) -> [String: String]
     /// The keys of the settings that were last written in an earlier epoch of the store. Work that
-    /// they describe may have finished or been cancelled since, and must not resume by itself.
+    /// they describe may have finished or been cancelled since, so only a user may resume it.
     func restoredSettings(_ feature: String) async throws(GD2Error) -> Set<String>
     /// Changes several settings at once. Nil removes a setting.
     func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error)
