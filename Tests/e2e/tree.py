@@ -4,6 +4,7 @@
     tree.py show ROOT [d]        prints the metadata of every entry, or only of the directories
     tree.py use ROOT MODEL       walks ROOT and creates directories in both trees, until MODEL.stop exists
 """
+import errno
 import os
 import random
 import stat
@@ -62,19 +63,31 @@ def show(root, kind=None):
 
 
 def use(root, model):
-    """No error is retried. New directories appear only while MODEL.growing exists."""
+    """New directories appear only while MODEL.growing exists."""
     known = [path for path in entries(model) if os.path.isdir(model + path)]
     end = time.monotonic() + 1200
 
     def is_wanted():
         return time.monotonic() < end and not os.path.exists(model + ".stop")
 
+    def list_directory(path):
+        # A directory offset encodes the position of a brick in the client's graph. If the graph shrinks between two reads
+        # of a listing, a dispersed set rejects the offset (ec-dir-read.c, ec_deitransform). Only that listing is repeated.
+        with os.scandir(path) as listing:
+            try:
+                list(listing)
+            except OSError as error:
+                if error.errno != errno.EINVAL or not os.path.exists(model + ".shrinking"):
+                    raise
+                os.remove(model + ".shrinking")
+                os.listdir(path)
+
     def walk():
         while True:
             for path in known:
                 if not is_wanted():
                     return
-                os.listdir(root + path)
+                list_directory(root + path)
                 time.sleep(0.02)
 
     with ThreadPoolExecutor() as pool:
