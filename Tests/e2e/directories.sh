@@ -30,6 +30,7 @@ rebalance() { must volume rebalance "$V" start force; eventually 200 has_state r
 remove() { # BRICK...
     must volume remove-brick "$V" "$@" start
     eventually 200 has_state remove-brick completed
+    touch "$B/model.shrinking"
     must volume remove-brick "$V" "$@" commit
 }
 matches() { # ROOT [d]
@@ -99,18 +100,20 @@ test_saved_mode() {
 }
 
 # The old set fails when a rebalance has fixed the layout of a directory, but not yet those of its children.
-test_outage() {
-    create "$H/a"; must volume start "$V"; mount_at "$M"
+outage() { # FORCED-MODE
+    create "$H/a"; must volume set "$V" storage.force-directory-mode "0$1"; must volume start "$V"; mount_at "$M"
     mkdir -p "$M"/top/{1..8} && chown 5:6 "$M"/top/* || fail "cannot create directories"
     add "$H/b"
     ls -d "$M"/top/{1..8} && setfattr -n distribute.fix.layout -v 1 "$M/top" || fail "cannot fix the layout"
     node_hold gd2-brickd; kill -9 "$(pgrep -f -- "[-]-brick-name $B/a ")"
-    is_reset() { ls -d "$M"/top/{1..8}; prints '^0$' stat -c %a "$B"/b/top/*; }
-    at_exit 'node_release gd2-brickd'; eventually 10 is_reset; node_release gd2-brickd
+    is_reset() { ls -d "$M"/top/{1..8}; prints "^$1$" stat -c %a "$B"/b/top/*; }
+    at_exit 'node_release gd2-brickd'; eventually 10 is_reset "$1"; node_release gd2-brickd
     eventually 30 connected_to_all "$M"
     is_restored() { ls -d "$M"/top/{1..8}; equal "owners and modes" "5:6 755" "$(stat -c '%u:%g %a' "$B"/{a,b}/top/* | sort -u)"; }
     eventually 20 after_task directory-scan is_restored
 }
+test_outage() { outage 0; }
+test_outage_forced() { outage 700; }
 
 # The marks of some directories leave with a brick, and no client is mounted to set them again.
 test_after_shrinking() {

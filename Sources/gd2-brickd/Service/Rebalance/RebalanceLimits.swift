@@ -28,6 +28,8 @@ enum RebalanceLimits {
     static let walkTurn = Duration.seconds(20)
     static let walkPause = Duration.milliseconds(100)
     static let walkRetryMax = Duration.seconds(30)
+    /// The longest time between two walks for a directory that stays damaged.
+    static let repairRestMax = Duration.seconds(3_600)
     static let walkWait = Duration.seconds(24 * 3_600)
     static let stalledSeconds: UInt32 = 300
     /// How long add-brick waits for ACLs to be copied.

@@ -38,6 +38,21 @@ import Testing
         #expect(verdict(0, group: 0, times: (20, 1)) == .doubtful)
     }
 
+    @Test func aResetToTheForcedModeNeedsAnUnchangedCtime() {
+        let forced = ["storage.force-directory-mode": "0770"]
+        #expect(verdict(0o770, group: 0, options: forced) == .damaged)
+        #expect(verdict(0o770, group: 0, times: (20, 20), options: forced) == .intact)
+        #expect(verdict(0o770, group: 0) == .intact)
+    }
+
+    @Test func walksForLastingDamageSlowDownToOneAnHour() {
+        var scan = DirectoryScan()
+        let start = ContinuousClock.now
+        let minutes = (0..<600).filter { scan.claimWalk(at: start + .seconds($0 * 60)) }
+        #expect(minutes.starts(with: [0, 1]))
+        #expect(minutes.count { $0 >= 300 } == 5)
+    }
+
     @Test func aResetKeepsALaterACL() {
         #expect(verdict(0, group: 0, acl: 1) == .doubtful)
     }

@@ -21,6 +21,8 @@ struct DirectoryScan: Sendable {
     private(set) var hasUnmarked = false
     /// Whether a walk can restore a directory that the last turn has found.
     private var canRestore = false
+    private var walkDue = ContinuousClock.now
+    private var walkRest = Duration.seconds(1)
     /// Whether the volume has grown or migrated recently, which is when DHT resets directories.
     private var hasNewRecords = false
 
@@ -63,8 +65,10 @@ struct DirectoryScan: Sendable {
         (hasUnmarked, canRestore) = (false, false)
         next = try directories.visitBuckets(from: next) { bucket in
             try directories.forEach(in: bucket) { directory in
-                if try Self.isReset(directory) {
-                    if reset.count < RebalanceLimits.resetSample { reset.insert(directory.id) }
+                if try modes.mayBeReset(directory) {
+                    if reset.count < RebalanceLimits.resetSample, try Self.isReset(directory) {
+                        reset.insert(directory.id)
+                    }
                     if try modes.verdict(on: directory, of: directories) == .damaged {
                         canRestore = true
                     }
@@ -80,6 +84,14 @@ struct DirectoryScan: Sendable {
             return .now < end
         }
         spent += .now - start
+    }
+
+    /// A walk cannot restore a directory in split-brain, so repeated walks become rarer.
+    mutating func claimWalk(at now: ContinuousClock.Instant) -> Bool {
+        guard walkDue <= now else { return false }
+        walkDue = now + walkRest
+        walkRest = min(walkRest * 2, RebalanceLimits.repairRestMax)
+        return true
     }
 
     private static func isReset(_ directory: BrickDirectories.Directory) throws -> Bool {
@@ -109,6 +121,7 @@ struct DirectoryScan: Sendable {
             let key = "\(volume.head.generation) \(ProcessPlan.key(RebalanceDaemon(), volume))"
             if scan.key != key {
                 (scan.key, scan.next, scan.due) = (key, 0, .now)
+                (scan.walkDue, scan.walkRest) = (.now, .seconds(1))
             }
             guard .now < end, scan.due <= .now,
                 await node.onlineBricks(of: volume).contains(brick.index)
@@ -128,8 +141,9 @@ struct DirectoryScan: Sendable {
                 scan.due = .now + scan.spent * (rest * ids.count)
                 (scan.next, scan.spent, scan.hasNewRecords) = (0, .zero, false)
             }
+            let needsWalk = scan.canRestore && scan.claimWalk(at: .now)
             scans.withLock { $0[brick.id] = scan }
-            if scan.canRestore { try startWalk(volume.id) }
+            if needsWalk { try startWalk(volume.id) }
         }
     }
 }

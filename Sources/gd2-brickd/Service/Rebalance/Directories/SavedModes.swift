@@ -40,13 +40,24 @@ struct SavedModes: Sendable, Codable {
         forcedMode = number(option("storage.force-directory-mode")) ?? 0
     }
 
+    /// The brick adds its forced mode to DHT's zero (posix-inode-fd-ops.c, `posix_do_chmod`).
+    func mayBeReset(_ directory: BrickDirectories.Directory) throws -> Bool {
+        let status = try directory.file.status()
+        return [0, forcedMode].contains(status.st_mode & 0o7777) && status.st_uid == 0
+            && status.st_gid == 0 && !directory.holdsShards
+    }
+
     func verdict(on now: ModeRecord, saved: ModeRecord, _ inherited: Inheritance) -> Verdict {
         let isUnchanged = hasTimes && now.changed != 0 && now.changed == saved.changed
         // An interrupted restore has set only the owner.
         let isHalfRestored =
             isUnchanged && now.mode == 0 && saved.mode != 0
             && (now.owner, now.group) == (saved.owner, saved.group)
-        let isReset = now.isReset && !saved.isReset || isHalfRestored
+        // Users also give directories to root, so a forced mode needs the proof of the ctime.
+        let isForced =
+            isUnchanged && (now.mode, now.group, now.owner) == (forcedMode, 0, 0)
+            && (saved.group, saved.owner) != (0, 0)
+        let isReset = now.isReset && !saved.isReset || isHalfRestored || isForced
         guard isReset || saved.isAtRisk && isUnfinished(now, saved: saved, inherited) else {
             return .intact
         }
@@ -67,7 +78,7 @@ struct SavedModes: Sendable, Codable {
         guard let saved = ModeRecord(storedIn: brick.attributes(of: directory)),
             case let now = try ModeRecord(of: directory.file),
             (now.mode, now.group, now.owner) != (saved.mode, saved.group, saved.owner),
-            try now.isReset || directory.file.isMDS()
+            try now.isReset || mayBeReset(directory) || directory.file.isMDS()
         else { return .intact }
         return try verdict(
             on: now, saved: saved, Self.inheritance(of: directory, below: brick.root))
