@@ -26,9 +26,13 @@ test_corrupted_copy() {
     eventually 60 cli volume bitrot "$V" scrub ondemand
     echo precious >"$M/file"
     eventually 200 getfattr -n trusted.bit-rot.signature "$B/b/file"
-    printf X | dd of="$B/b/file" conv=notrunc status=none
-    eventually 60 cli volume bitrot "$V" scrub ondemand
-    eventually 90 prints "$B/b/file" cli volume bitrot "$V" scrub status -o name
+    # A restarted signer signs the damaged file again, so each attempt writes new damage.
+    is_detected() {
+        echo $RANDOM | dd of="$B/b/file" conv=notrunc status=none
+        eventually 60 cli volume bitrot "$V" scrub ondemand
+        eventually 3 prints "$B/b/file" cli volume bitrot "$V" scrub status -o name
+    }
+    eventually 150 is_detected
     refused "1 corrupted file" cli volume remove-brick "$V" replica 1 "$H"/{a,c} commit --yes
     refused "1 corrupted file" cli volume replace-brick "$V" "$H/a" "$H/d" force --yes
     refused "1 corrupted file" cli volume reset-brick "$V" "$H/a" start

@@ -157,10 +157,14 @@ gd2 backup restore disk sized --to dist --path /file
 await "the file is not restored" 'grep first /mnt/dist/file'
 
 say "Bitrot, continued"
-await "the file is not signed" 'getfattr -n trusted.bit-rot.signature /data/rep1/signed'
-check damage 'printf X | dd of=/data/rep1/signed conv=notrunc status=none'
-await "no scrub starts" 'glustercli volume bitrot rep scrub ondemand'
-await "the damage is not found" 'glustercli volume bitrot rep scrub status -o name | grep /data/rep1/signed'
+# gd2 restarts a signer that gets no events from the other brick. A new signer signs every file again, even a damaged one
+# (bit-rot.c, bitd_oneshot_crawl), so each attempt writes new damage.
+is_detected() {
+    run 'echo $RANDOM | dd of=/data/rep1/signed conv=notrunc status=none; glustercli volume bitrot rep scrub ondemand'
+    wait_for 3 run 'glustercli volume bitrot rep scrub status -o name | grep /data/rep1/signed'
+}
+wait_for 150 is_detected ||
+    fail "the damage is not found: $(run 'getfattr -d -m bit-rot -e hex /data/rep?/signed; glustercli volume bitrot rep scrub status' | tr -s '\n' ' ')"
 
 say "store snapshot and support bundle"
 gd2 cluster snapshot save

@@ -90,7 +90,12 @@ package enum BitrotAction: Equatable {
         return switch self {
         case .status:
             try ReportOperation(reading: API.bitrotScrubStatus(name)) { status in
-                Report(status, names: status.corruptedPaths, table: status.text)
+                // An empty list of names would otherwise pass for a volume without corruption.
+                for node in status.missing {
+                    writeError(
+                        "warning: cannot get the scrub status of \(node.name): \(node.message)")
+                }
+                return Report(status, names: status.corruptedPaths, table: status.text)
             }
         case .enable: try change(API.bitrotEnable(name), "bitrot detection is enabled")
         case .disable: try change(API.bitrotDisable(name), "bitrot detection is disabled")

@@ -8,7 +8,7 @@ import Synchronization
 /// - A brick has no signing thread (``StubThreads``). Its signatures are queued until it has one.
 /// - A brick that connects back to the bitrot daemon may put the connection on the wrong list
 ///   (changelog-ev-handle.c, `changelog_ev_connector`), and then never reports written files.
-///   A new bitrot daemon gets new connections, and signs what the old one did not.
+///   A new bitrot daemon gets new connections, and signs all files again.
 /// - A bitrot daemon that connects before the brick has read its new volfile skips that brick
 ///   (bit-rot.c, `br_brick_connect`), and has no thread for it.
 final class SigningReconciler: Sendable {
