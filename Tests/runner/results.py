@@ -51,7 +51,7 @@ class Results:
         """With a time limit, the steps that have waited longest come first. Otherwise the slowest do, so that all jobs end together."""
         def key(step: Step) -> tuple[float, bool, float, bool]:
             result = self.of(step)
-            return result.ended if has_time_limit else 0, step.alone, -result.seconds, step.name.startswith("e2e/")
+            return result.ended if has_time_limit else 0, not step.alone, -result.seconds, step.name.startswith("e2e/")
         return sorted(steps, key=key)
 
 
