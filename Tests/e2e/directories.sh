@@ -115,6 +115,19 @@ outage() { # FORCED-MODE
 test_outage() { outage 0; }
 test_outage_forced() { outage 700; }
 
+# The chown and chmod on the bricks imitate DHT's reset, which keeps the ctime that clients see.
+test_changed_after_growth() {
+    create "$H/a"; start
+    mkdir "$M"/{locked,given} && chown 5:6 "$M"/{locked,given} || fail "cannot create directories"
+    add "$H/b"
+    chown 0:0 "$M/locked" && chmod 0 "$M/locked" && touch "$M/locked" && chown 7:8 "$M/given" || fail "cannot change the owners"
+    eventually 30 after_task directory-scan prints ' 7 0"$' find "$B/a/.glusterfs" -lname '*/given' -exec getfattr -h -n trusted.gd2.mode {} +
+    chmod 0 "$B"/{a,b}/given && chown 0:0 "$B"/{a,b}/given || fail "cannot reset the directory"
+    eventually 30 after_task directory-scan prints '^7:8 755$' stat -c '%u:%g %a' "$B/a/given"
+    eventually 60 omits acls ls /var/lib/gd2/brickd/migrations
+    equal "the locked directory" "0:0 0" "$(stat -c '%u:%g %a' "$B/a/locked")"
+}
+
 # The marks of some directories leave with a brick, and no client is mounted to set them again.
 test_after_shrinking() {
     create "$H"/{a,b,c}; populate; umount "$M"

@@ -32,9 +32,9 @@ import Testing
         #expect(verdict(0o777, times: (20, 1)) == .doubtful)
     }
 
-    @Test func aResetIsDamageUnlessTheCtimeShowsAChmod() {
+    @Test func aResetIsDamageUnlessTheCtimeHasChanged() {
         #expect(verdict(0, group: 0, age: 1_000_000) == .damaged)
-        #expect(verdict(0, group: 0, times: (20, 20), age: 600) == .damaged)
+        #expect(verdict(0, group: 0, times: (20, 20), age: 600) == .doubtful)
         #expect(verdict(0, group: 0, times: (20, 1)) == .doubtful)
     }
 

@@ -73,11 +73,11 @@ struct DirectoryScan: Sendable {
                         canRestore = true
                     }
                 }
-                if !hasNewRecords,
-                    let saved = ModeRecord(storedIn: directories.attributes(of: directory))
+                if let saved = ModeRecord(storedIn: directories.attributes(of: directory)),
+                    abs(time(nil) - saved.takenSeconds) < RebalanceLimits.restoringSeconds
                 {
-                    hasNewRecords =
-                        abs(time(nil) - saved.takenSeconds) < RebalanceLimits.restoringSeconds
+                    hasNewRecords = true
+                    try modes.refresh(saved, for: directory, of: directories)
                 }
                 if try directory.file.needsMark() { hasUnmarked = true }
             }

@@ -66,6 +66,8 @@ struct SavedModes: Sendable, Codable {
         // DHT keeps the ctime. chmod sets only the ctime, and a new entry sets both times.
         if isUnchanged { return .damaged }
         if hasTimes, now.changed != 0, now.changed != now.modified { return .doubtful }
+        // A new entry can hide a chown, so the saved owner may have lost access on purpose.
+        if hasTimes, now.changed != 0, isReset { return .doubtful }
         let widens = !isReset && saved.mode & ~now.mode & 0o777 != 0
         let limit = widens ? RebalanceLimits.wideningSeconds : RebalanceLimits.restoringSeconds
         return (0...limit).contains(now.takenSeconds - saved.takenSeconds) ? .damaged : .doubtful
@@ -88,9 +90,27 @@ struct SavedModes: Sendable, Codable {
         var record = try ModeRecord(of: directory.file)
         // The previous record may be the only copy of the old values.
         guard !record.isReset else { return }
+        if try mayBeReset(directory),
+            let saved = ModeRecord(storedIn: brick.attributes(of: directory)),
+            (saved.owner, saved.group) != (0, 0)
+        {
+            return
+        }
         let inherited = try Self.inheritance(of: directory, below: brick.root)
         record.isAtRisk = unfinishedModes(of: record.mode, inherited) != [record.mode]
         record.store(in: brick.attributes(of: directory))
+    }
+
+    /// Follows the changes of users, because a reset is undone only from a current record.
+    func refresh(
+        _ saved: ModeRecord, for directory: BrickDirectories.Directory, of brick: BrickDirectories
+    ) throws {
+        var now = try ModeRecord(of: directory.file)
+        guard !saved.isAtRisk, now.mode != 0, (now.changed, now.acl) != (saved.changed, saved.acl),
+            try !mayBeReset(directory)
+        else { return }
+        now.takenSeconds = saved.takenSeconds
+        now.store(in: brick.attributes(of: directory))
     }
 
     func restore(
