@@ -134,6 +134,14 @@ test_offline() {
     equal "complete backups" 0 "$(cli backup list "$V" -o json | jq 'map(select(.complete)) | length')"
 }
 
+test_grown() {
+    volume; on_disk; slow_backup 500K
+    must volume add-brick "$V" "$H/added" force
+    ended failed "bricks were added"
+    equal "complete backups" 0 "$(cli backup list "$V" -o json | jq 'map(select(.complete)) | length')"
+    backup || fail "the next backup"
+}
+
 test_interrupted() {
     disk btrfs 1G "$B/btrfs"; volume "$H/btrfs/brick"; on_disk
     slow_backup 500K

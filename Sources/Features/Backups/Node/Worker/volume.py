@@ -34,6 +34,7 @@ class Mount:
         self._log = job.scratch + "/client.log"
         self._kept_log = f"{job.node['logs']}/{self._spec['name']}-backup-mnt.log"
         self._position, self._graph = 0, b"0"
+        self._is_writable, self._brick_count = is_writable, 0
 
     def __enter__(self) -> "Mount":
         os.makedirs(self.path, exist_ok=True)
@@ -52,6 +53,7 @@ class Mount:
                     raise Failure("the volume cannot be mounted", f"{self._advice}, and see {self._kept_log}")
                 time.sleep(0.05)
             self._position = os.path.getsize(self._log)
+            self._brick_count = self._count_bricks()
             if not self._has_all_sets():
                 raise Failure("some of the volume's files are on offline bricks", self._advice)
         except BaseException:
@@ -91,6 +93,9 @@ class Mount:
             outage = rb"\] " + self._graph + rb"-\S*" + SET_DOWN[self._spec["layout"]]
             if re.search(outage, line) or (switch and not self._has_all_sets()):
                 raise Failure("bricks of the volume went offline", self._advice)
+            # Directory offsets depend on this number (gf-dirent.c, `gf_itransform`), so a listing may have skipped entries.
+            if switch and not self._is_writable and self._count_bricks() != self._brick_count:
+                raise Failure("bricks were added to or removed from the volume", "start the backup again")
 
     @property
     def _advice(self) -> str:
@@ -101,6 +106,9 @@ class Mount:
             return os.stat(self.path).st_dev != os.stat(os.path.dirname(self.path)).st_dev
         except OSError as error:
             raise Failure(f"the volume cannot be read ({error.strerror})", self._advice) from error
+
+    def _count_bricks(self) -> int:
+        return sum(bool(re.search(r"-client-\d+$", name)) for name in os.listdir(self.path + "/.meta/graphs/active"))
 
     def _has_all_sets(self) -> bool:
         graph = self.path + "/.meta/graphs/active"
