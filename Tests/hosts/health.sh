@@ -75,7 +75,12 @@ fault rest h2 PROGRAM_SILENT error GlusterError - "gd2-rest stopped"
 inject_rest() { stop_daemon h2 gd2-rest; }
 
 fault maintenance h3 PEER_IN_MAINTENANCE warning GlusterWorkUnfinished degraded "node left in maintenance"
-inject_maintenance() { gd2 peer maintenance enter h3; v=rep add_files in-maintenance; }
+inject_maintenance() {
+    # After the power cut, the client may have written before it reconnected to h3.
+    await "h3 is not healed" 'glustercli volume heal ec; glustercli peer maintenance enter h3 --check-only'
+    gd2 peer maintenance enter h3
+    v=rep add_files in-maintenance
+}
 
 fault brickd h2 PROGRAM_SILENT error GlusterError - "gd2-brickd stopped"
 inject_brickd() { stop_daemon h2 gd2-brickd; }
