@@ -134,9 +134,10 @@ test_offline() {
     equal "complete backups" 0 "$(cli backup list "$V" -o json | jq 'map(select(.complete)) | length')"
 }
 
-test_grown() {
-    volume; on_disk; slow_backup 500K
-    must volume add-brick "$V" "$H/added" force
+# An added set could be offline when the client loads it, which fails the backup for another reason.
+test_more_bricks() {
+    volume replica 2 "$H"/{0,1}; on_disk; slow_backup 500K
+    must volume add-brick "$V" replica 3 "$H/2" force
     ended failed "bricks were added"
     equal "complete backups" 0 "$(cli backup list "$V" -o json | jq 'map(select(.complete)) | length')"
     backup || fail "the next backup"
