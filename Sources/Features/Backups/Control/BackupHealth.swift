@@ -6,7 +6,7 @@ import GlusterModel
 
 extension ControlPart {
     static let backups = ControlPart(
-        .backups, routes: BackupTargetRoutes.all + BackupRoutes.all,
+        .backups, dependents: nil, routes: BackupTargetRoutes.all + BackupRoutes.all,
         reconcilers: [BackupScheduler().reconciler],
         workflows: BackupRun.Operation.allCases.map(BackupRunner.shared.workflow),
         checks: [BackupHealth.healthCheck])

@@ -3,6 +3,6 @@ import FeatureModel
 
 extension ControlPart {
     static let blockVolumes = ControlPart(
-        .blockVolumes, routes: BlockRoutes.all, admission: BlockAdmission(),
+        .blockVolumes, dependents: nil, routes: BlockRoutes.all, admission: BlockAdmission(),
         checks: [UnlistedImages.healthCheck])
 }

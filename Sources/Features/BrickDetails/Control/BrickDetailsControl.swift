@@ -3,6 +3,7 @@ import FeatureModel
 
 extension ControlPart {
     static let brickDetails = ControlPart(
-        .brickDetails, routes: [BrickDetailRoutes.details, BrickDetailRoutes.daemons],
+        .brickDetails, dependents: nil,
+        routes: [BrickDetailRoutes.details, BrickDetailRoutes.daemons],
         admission: TrashDirectoryAdmission())
 }

@@ -6,7 +6,7 @@ import GlusterModel
 
 extension ControlPart {
     static let exports = ControlPart(
-        .exports, routes: ExportRoutes.all, admission: ExportAdmission(),
+        .exports, dependents: nil, routes: ExportRoutes.all, admission: ExportAdmission(),
         checks: [ExportHealth.healthCheck])
 }
 

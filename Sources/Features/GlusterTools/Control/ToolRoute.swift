@@ -6,7 +6,7 @@ import GlusterModel
 import RESTAPI
 
 extension ControlPart {
-    static let glusterTools = ControlPart(.glusterTools, routes: [ToolRoute.route])
+    static let glusterTools = ControlPart(.glusterTools, dependents: nil, routes: [ToolRoute.route])
 }
 
 enum ToolRoute {

@@ -3,6 +3,6 @@ import FeatureModel
 
 extension ControlPart {
     static let glusterdImport = ControlPart(
-        .glusterdImport,
+        .glusterdImport, dependents: nil,
         routes: [ImportCheckRoute.route, ImportVolumesRoute.route] + TakeOverRoutes.all)
 }

@@ -6,7 +6,7 @@ import GlusterModel
 import RESTAPI
 
 extension ControlPart {
-    static let locks = ControlPart(.locks, routes: [ClearLocks.route])
+    static let locks = ControlPart(.locks, dependents: nil, routes: [ClearLocks.route])
 }
 
 enum ClearLocks {

@@ -2,5 +2,5 @@ import Feature
 import FeatureModel
 
 extension ControlPart {
-    static let profile = ControlPart(.profile, routes: ProfileRoutes.all)
+    static let profile = ControlPart(.profile, dependents: nil, routes: ProfileRoutes.all)
 }

@@ -2,5 +2,6 @@ import Feature
 import FeatureModel
 
 extension ControlPart {
-    static let quota = ControlPart(.quota, routes: QuotaRoutes.all + LimitRoutes.all)
+    static let quota = ControlPart(
+        .quota, dependents: nil, routes: QuotaRoutes.all + LimitRoutes.all)
 }

@@ -5,7 +5,7 @@ import RESTAPI
 
 extension ControlPart {
     static let reattach = ControlPart(
-        .reattach, routes: ReattachRoutes.all, checks: [UnownedBricks.healthCheck])
+        .reattach, dependents: nil, routes: ReattachRoutes.all, checks: [UnownedBricks.healthCheck])
 }
 
 enum ReattachRoutes {

@@ -6,7 +6,7 @@ import GlusterModel
 
 extension ControlPart {
     static let repair = ControlPart(
-        .repair, routes: RepairRoutes.all + [WhatIf.route],
+        .repair, dependents: nil, routes: RepairRoutes.all + [WhatIf.route],
         reconcilers: [RepairRunner().reconciler],
         checks: [RepairHealth.healthCheck, RepairHealth.layoutCheck])
 }

@@ -5,7 +5,8 @@ import GD2Error
 
 extension ControlPart {
     static let rollout = ControlPart(
-        .rollout, routes: RolloutRoutes.all, reconcilers: [NodeUpgrade().reconciler],
+        .rollout, dependents: nil, routes: RolloutRoutes.all,
+        reconcilers: [NodeUpgrade().reconciler],
         workflows: [.rollout])
 }
 

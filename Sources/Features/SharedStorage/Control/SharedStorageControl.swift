@@ -4,7 +4,8 @@ import GD2Error
 import GlusterModel
 
 extension ControlPart {
-    static let sharedStorage = ControlPart(.sharedStorage, admission: SharedStorageAdmission())
+    static let sharedStorage = ControlPart(
+        .sharedStorage, dependents: nil, admission: SharedStorageAdmission())
 }
 
 private struct SharedStorageAdmission: Admission {

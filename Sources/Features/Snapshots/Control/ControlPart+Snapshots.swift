@@ -3,7 +3,8 @@ import FeatureModel
 
 extension ControlPart {
     static let snapshots = ControlPart(
-        .snapshots, routes: SnapshotRoutes.all + ScheduleRoutes.all + BarrierRoutes.all,
+        .snapshots, dependents: nil,
+        routes: SnapshotRoutes.all + ScheduleRoutes.all + BarrierRoutes.all,
         admission: SnapshotAdmission(), reconcilers: [ScheduledSnapshots().reconciler],
         roles: ScheduledSnapshots.roles,
         checks: [

@@ -3,6 +3,6 @@ import FeatureModel
 
 extension ControlPart {
     static let statedump = ControlPart(
-        .statedump, routes: [StatedumpRoute.route, LogRotateRoute.route],
+        .statedump, dependents: nil, routes: [StatedumpRoute.route, LogRotateRoute.route],
         admission: StatedumpPathAdmission())
 }

@@ -29,6 +29,8 @@ public struct Feature: Sendable {
 /// The part of a feature that runs in gd2-rest.
 public struct ControlPart: Sendable {
     public let feature: Feature
+    /// Nil if the feature attaches nothing to volumes, nodes or devices.
+    public let dependents: (any Dependents)?
     public let routes: [FeatureRoute]
     public let admission: (any Admission)?
     public let reconcilers: [ControlReconciler]
@@ -38,11 +40,13 @@ public struct ControlPart: Sendable {
     public let checks: [HealthCheck]
 
     public init(
-        _ feature: Feature, routes: [FeatureRoute] = [], admission: (any Admission)? = nil,
+        _ feature: Feature, dependents: (any Dependents)?, routes: [FeatureRoute] = [],
+        admission: (any Admission)? = nil,
         reconcilers: [ControlReconciler] = [], roles: (@Sendable (Volume) -> [RoleDemand])? = nil,
         workflows: [Workflow] = [], checks: [HealthCheck] = []
     ) {
         self.feature = feature
+        self.dependents = dependents
         self.routes = routes
         self.admission = admission
         self.reconcilers = reconcilers

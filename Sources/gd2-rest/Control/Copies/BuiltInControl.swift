@@ -8,11 +8,11 @@ import VolumeData
 enum BuiltInControl {
     static let parts = [
         ControlPart(
-            .selfHeal, routes: HealRoutes.all,
+            .selfHeal, dependents: nil, routes: HealRoutes.all,
             reconcilers: [FillWatcher().reconciler, DirectoryTimes().reconciler],
             roles: FullHeal.roles),
         ControlPart(
-            .rebalance, routes: RebalanceRoutes.all + ShrinkRoutes.all,
+            .rebalance, dependents: nil, routes: RebalanceRoutes.all + ShrinkRoutes.all,
             reconcilers: [AddedSets().reconciler, MDSMarks.shared.reconciler]),
     ]
 

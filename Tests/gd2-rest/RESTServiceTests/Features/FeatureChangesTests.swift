@@ -12,7 +12,7 @@ import Testing
 /// Transactions of a feature that stores named records for volumes.
 @Suite struct FeatureChangesTests {
     private static let controller = ControlPart(
-        Feature(name: "keeper"),
+        Feature(name: "keeper"), dependents: nil,
         routes: [
             APIRoute<(String, String), Void, Void>(
                 "Keep", .post, "/v1/volumes/{volume}/keep/{name}", ""
