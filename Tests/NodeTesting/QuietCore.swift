@@ -15,6 +15,11 @@ extension QuietCore {
         _ places: [BrickReq], of volume: Volume
     ) async throws(GD2Error) -> [Brick] { [] }
     public func emit(_ events: [FeatureEvent], of volume: Volume?) async throws(GD2Error) {}
+    public func effects(of change: PlannedChange) async throws(GD2Error) -> DryRunInfo {
+        DryRunInfo(changes: [])
+    }
+    public func reportLosses(in plan: DryRunInfo, of volume: Volume?) async {}
+    public func dependents(of device: DeviceUse) async throws(GD2Error) -> [DependentInfo] { [] }
     public func reportedOnline(of volume: Volume) -> Set<BrickID> {
         Set(volume.topology.allBricks.filter(volume.isUp).map(\.id))
     }

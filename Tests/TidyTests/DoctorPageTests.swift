@@ -20,7 +20,8 @@ import Testing
     @Test func theChecksOfFeaturesDeclareEveryCode() throws {
         let lines = try SourceTree.files(below: "Sources/Features").flatMap(\.lines)
         let used = lines.compactMap { $0.firstMatch(of: /code: "([A-Z_]+)"/).map { String($0.1) } }
-        let declared = lines.filter { $0.contains("codes: [") }
+        let declared = lines.indices.filter { lines[$0].contains("codes: [") }
+            .map { lines[$0...].prefix(10).joined().prefix { $0 != "]" } }
             .flatMap { $0.matches(of: /"([A-Z_]+)"/).map { String($0.1) } }
         #expect(Set(used) == Set(declared))
     }

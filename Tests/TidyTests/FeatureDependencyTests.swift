@@ -6,13 +6,16 @@ import Testing
     /// Each feature, and the features that it may use.
     private static let allowed: [String: Set<String>] = [
         "Backups": ["Devices", "Quota", "Snapshots"],
+        "BlockVolumes": ["Devices"],
         "Devices": ["Reattach", "Snapshots"],
         "Exports": ["SharedStorage"],
         "GlusterTools": ["GeoReplication"],
         "GlusterdImport": ["GeoReplication", "Snapshots"],
         "Hooks": ["GlusterdImport"],
+        "Reattach": ["Quota"],
         "Repair": ["Devices"],
         "SharedStorage": ["Snapshots"],
+        "Snapshots": ["GeoReplication"],
     ]
 
     private static let keywords: Set<Substring> = [

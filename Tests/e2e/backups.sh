@@ -87,6 +87,7 @@ must job wait "$JOB"
 eventually 60 no_output ls /run/gluster/gd2-backups/workers
 umount $M; mounted gv0
 echo "newer work" >$M/large && umount $M || fail "cannot write"
+must backup schedule gv0 --every 1d --keep-last 9; must backup create gv0
 # Exit status 7 means that the outcome is unknown.
 cli cluster snapshot restore "$snapshot" --yes || [ $? = 7 ] || fail "cannot restore the store"
 eventually 60 takes_changes; settle
@@ -94,3 +95,16 @@ eventually 120 job '.state == "failed"'
 prints "was restored, recovered or moved" cli job show "$JOB" -o json
 mounted gv0
 cmp $M/large <<<"newer work" || fail "the newer file was overwritten"
+
+say "the restored retention is held until it is confirmed, also after a rename"
+must volume rename gv0 photos
+must backup create photos
+count() { cli backup list disk "$1" -o json | jq length; }
+before=$(count photos)
+# A scheduled prune may be running.
+eventually 60 cli backup prune disk
+equal "backups under the former name" "$before" "$(count gv0)"
+exits '[01]' BACKUP_RETENTION_HELD cli doctor -o json
+must backup schedule photos --every 1d --keep-last 1
+eventually 60 cli backup prune disk
+equal "backups after the confirmation" 1 "$(count photos)"

@@ -39,6 +39,12 @@ damaged head '{'
 said=$(cli volume create gv1 localhost:/run/bricks/a force 2>&1) && fail "the brick was given away"
 [[ $said == *"configuration in the store (etcd) is unreadable"* ]] || fail "another reason: $said"
 mended head
+say "a damaged snapshot record is reported as not checked"
+name=$prefix/features/names/snapshots/s1 record=$prefix/features/volumes/$id/snapshots/s1
+etcd put "$record" '{' && etcd put "$name" "$id" || fail "cannot write the snapshot's records"
+is_unchecked() { jq -en --argjson report "$(cli doctor -o json)" 'any($report.findings[]; .code == "NOT_CHECKED" and (.why | contains("record s1")))'; }
+wait_for 20 NOT_CHECKED is_unchecked || fail "$(cli doctor)"
+etcd del "$name" && etcd del "$record" || fail "cannot delete the snapshot's records"
 umount /run/mnt
 
 say "a volume that was repaired starts without a word of what was"

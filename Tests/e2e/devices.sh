@@ -93,6 +93,14 @@ must volume stop alone --yes
 must volume delete alone --yes
 on 1 umount /run/mnt
 must volume stop gv0 --yes
+# A pending heal survives a restore under a new name.
+brick=$(cli_on 1 device show h1 /run/a -o json | jq -r '.bricks[] | select(.volume == "gv0").path')
+pending=0x000000000000000700000000
+on 1 setfattr -n trusted.afr.gv0-client-1 -v $pending "$brick" || fail setfattr
+on 1 touch "$brick/.glusterfs/indices/xattrop/00000000-0000-0000-0000-000000000001" || fail "no heal index"
 must volume delete gv0 --yes
+must trash restore gv0 --as again
+on 1 getfattr -e hex -n trusted.afr.again-client-1 "$brick" | grep $pending || fail "the pending heal is lost"
+must volume delete again --yes
 must trash empty --yes
 for i in 1 2 3; do [ -z "$(leftovers $i)" ] || fail "left on h$i: $(leftovers $i)"; done

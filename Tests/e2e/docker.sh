@@ -60,8 +60,12 @@ in_docker whole 'grep -x whole /d/file' || fail "no mount without the REST API"
 node_release gd2-rest; node_release gd2-etcd
 settle
 
+say "claims follow a rename"
+cli volume rename pool shared && cli volume rename docker-whole renamed || fail rename
+for name in whole my.small; do in_docker $name "grep -x $name /d/file" || fail "$name is lost"; done
+
 say "an unavailable volume is not replaced with an empty directory"
-cli volume stop docker-whole --yes || fail stop
+cli volume stop renamed --yes || fail stop
 exits '@(1|12[567])' 'cannot mount gd2 volume whole' in_docker whole true
 exits '@(1|12[567])' 'cannot mount gd2 volume whole' in_podman whole true
 
@@ -69,7 +73,7 @@ say "removal"
 docker volume create -d gd2 -o volume=pool old && in_docker old 'echo old >/d/kept' || fail "no existing volume"
 docker volume rm whole old && podman volume rm my.small || fail "cannot remove"
 no_output docker volume ls -q || fail "Docker still has $(docker volume ls -q)"
-[ "$(cli volume list -o json | jq -r '.[].name')" = pool ] && grep -q old /run/bricks/pool/kept || fail "volumes: $(cli volume list)"
+[ "$(cli volume list -o json | jq -r '.[].name')" = shared ] && grep -q old /run/bricks/pool/kept || fail "volumes: $(cli volume list)"
 left=$(find /run/bricks/pool/claims /run/{gd2-docker,other}/volumes -mindepth 1)
 [ -z "$left" ] || fail "left: $left"
 say "done"

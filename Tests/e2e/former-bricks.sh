@@ -62,6 +62,9 @@ wait_for 10 doctor behind "" || fail "$(cli doctor)"
 
 say "a deleted volume waits in the trash"
 delete() { must volume stop "$1" --yes; must volume delete "$1" --yes; }
+equal "the dependents" brick "$(cli device dependents "$node" $B/pool -o json | jq -r '.[].kind')"
+must volume quota sized enable
+must volume quota sized limit-usage /d 10MB
 delete sized
 cli trash list | grep "sized .* volume deleted" || fail "$(cli trash list)"
 grep /brick- /proc/mounts && fail "a brick in the trash is mounted"
@@ -69,6 +72,8 @@ must trash restore sized
 no_output cli trash list -o name || fail "$(cli trash list)"
 must volume start sized
 intact sized
+has_limit() { cli volume quota "$1" list -o name | grep -Fx /d; }
+wait_for 30 "the quota limit" after_task quota-limits has_limit sized || fail "$(cli task list)"
 delete sized
 refused "add a unit" cli trash retention 7
 plan=$(cli trash retention 1s --dry-run -o json)
@@ -82,9 +87,18 @@ wait_for 20 "the event" has_purge_event || fail "$(cli events)"
 refused "cannot find a restorable volume named sized" cli trash restore sized
 end_if_short
 
-say "and expires"
+say "it can return under a new name, and expires"
 must volume create brief --size 300M
-must volume delete brief --yes
+must volume start brief
+fill brief
+delete brief
+must volume create brief $H/brief force --create-brick-dir
+must volume start brief
+refused "as NAME" cli trash restore brief
+must trash restore brief --as earlier
+must volume start earlier
+intact earlier
+delete earlier
 [ "$(images)" = 1 ] || fail "the image is gone"
 must trash keep 1s
 is_empty() { [ "$(images)" = 0 ]; }

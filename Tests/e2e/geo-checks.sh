@@ -206,6 +206,33 @@ test_emptied_secondary() {
 # The status file of the first session must not count for the second.
 test_checkpoint_of_second_session() { first_session; second_session; checkpoint; is_copied old; }
 
+test_snapshot_restore() {
+    files() { (cd "$1" && find ./* -printf '%p %y %m\n' -type f -exec md5sum {} + | sort); }
+    is_same() { diff <(files "$M") <(files "$M-copy"); }
+    has_resync() { equal resync "$1" "$(cli geo-replication status "$V" -o json | jq -r '.[0].resync')"; }
+    disk btrfs 1G "$B/pool"
+    for name in a b; do btrfs subvolume create "$B/pool/$name" || fail "cannot create a subvolume"; done
+    volumes "$H"/pool/{a,b}; write old; write moved; session
+    eventually 90 is_same
+    must snapshot create "$V" "$V"
+    write new
+    (cd "$M" && mv moved renamed && rm old/1 old/2 && mkdir old/2 && echo x >old/3) || fail "cannot change the files"
+    eventually 90 is_same
+
+    umount "$M" || fail "cannot unmount"
+    must volume stop "$V" --yes
+    must snapshot restore "$V" --yes
+    start
+    has_resync needed || fail "the session does not need a resync"
+    refused "out of sync" geo resume
+    is_copied new || fail "the secondary lost the newer files"
+    geo resync --yes || fail "cannot resync"
+    eventually 120 has_resync null
+    is_same || fail "the secondary differs after the resync"
+    write later
+    eventually 90 is_same
+}
+
 test_reset_sync_time() {
     volumes "$H/a"
     geo create || fail "cannot create the session"

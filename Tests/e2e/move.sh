@@ -9,7 +9,9 @@ on 1 python3 Tests/e2e/writer.py /run/old/w /run/enough & writer=$!
 
 say "rename"
 pids=$(on 2 brick_pids)
+must volume edit-metadata gv0 --key claim.pool --value gv0
 must volume rename gv0 photos
+[ "$(cli_on 1 volume dependents photos -o name)" = claim-pool/photos ] || fail "the pool did not follow the rename"
 [ "$(on 2 brick_pids)" = "$pids" ] || fail "processes were restarted"
 must_not "renamed to photos" volume info gv0
 must_not "former name of volume photos" volume create gv0 h1:$B/x force

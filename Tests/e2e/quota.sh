@@ -60,6 +60,7 @@ quota remove /home/ann || fail remove
 exits 5 "no quota limit of the requested type" quota remove /home/ann
 no_match '^/home/ann$' quota list -o name || fail "the limit is still listed"
 on 1 bash -c 'head -c 5M /dev/urandom >/run/mnt/home/ann/big' || fail "the limit still holds"
+exits 2 "limit on /home/bob" on 1 script -qec "$BIN/glustercli volume quota gv0 disable" /dev/null <<<n
 quota disable || fail disable
 wait_for 60 removed counted false || { quota status; fail "what was counted is not removed"; }
 for i in 1 2 3; do

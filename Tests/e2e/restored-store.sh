@@ -136,4 +136,24 @@ test_evacuated_device() {
     attach; intact "$M/d"
 }
 
+# The later rebalance replaces the node's result of the removal, and puts files on the brick again.
+test_cancelled_removal() {
+    create "$H/a" "$H/b"; start; write d
+    must volume remove-brick "$V" "$H/b" start; save
+    eventually 60 has_state remove-brick completed
+    must volume remove-brick "$V" "$H/b" stop
+    must volume rebalance "$V" start force
+    eventually 60 has_state rebalance completed
+    local files; files=$(ls "$B/b/d")
+    [ -n "$files" ] || fail "the rebalance moved no files"
+    exits 3 "would not resume" cli cluster snapshot restore "$snapshot" --dry-run
+    restore
+    eventually 20 has_state remove-brick stopped
+    refused "migration was stopped" cli volume remove-brick "$V" "$H/b" commit --yes
+    equal "files on the leaving brick" "$files" "$(ls "$B/b/d")"
+    drain "$H/b"
+    must volume remove-brick "$V" "$H/b" commit --yes
+    remount; intact "$M/d"
+}
+
 run_cases

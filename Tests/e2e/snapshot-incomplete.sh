@@ -71,6 +71,16 @@ case_disk() {
     for i in 0 1 2; do brick_is_old $B/disk-$i; done
 }
 
+case_single() {
+    begin replica 3 h1:$B/single-{0,1,2}
+    lose_copy 0
+    lose_copy 1
+    activate_and_clone
+    must volume replace-brick of-single h1:$B/of-single-1 h1:$B/third force --yes
+    healed of-single
+    brick_is_old $B/third
+}
+
 case_dispersed() {
     begin disperse 3 h1:$B/dispersed-{0,1,2}
     lose_copy 0
@@ -108,7 +118,16 @@ case_quota() {
     must volume quota quota limit-usage / 1GB
     uses() { cli_on 1 volume quota quota list / -o json | jq -e ".[0].size == $1 * 512"; }
     wait_for 30 usage uses 15 || fail "$(cli_on 1 volume quota quota list -o json)"
+    for path in /d1 /late; do must volume quota quota limit-usage $path 1GB; done
+    must volume stop quota --yes
+    exits 3 "limit on /late would be dropped because" cli_on 1 snapshot restore quota --dry-run
+    must volume start quota
     restore
+    has_limits() {
+        cli_on 1 volume quota quota list -o json | jq -e 'map(.path) == ["/", "/d1"]' &&
+            on 1 getfattr -m limit-set $B/quota-0/d1 | grep limit-set
+    }
+    wait_for 30 limits has_limits || fail "limits after the restore: $(cli_on 1 volume quota quota list)"
     wait_for 30 usage uses 8 || fail "after the restore: $(cli_on 1 volume quota quota list -o json)"
 }
 
@@ -139,7 +158,7 @@ case_node() {
 }
 
 failed=
-for v in ${CASES:-disk dispersed replicas sets quota stale node}; do
+for v in ${CASES:-disk single dispersed replicas sets quota stale node}; do
     say "case $v"
     isolated "case_$v" || failed+=" $v"
 done

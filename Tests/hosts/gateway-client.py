@@ -3,6 +3,7 @@
 libnfs 4 speaks only NFS 4.0 and does not reclaim locks, so `Session` is a minimal client for 4.1 and 4.2 (RFC 8881).
 """
 import collections
+import contextlib
 import ctypes
 import hashlib
 import itertools
@@ -234,6 +235,32 @@ def lookup(address, export):
     session.handle(export)
 
 
+@contextlib.contextmanager
+def brief_session(address):
+    """Leaves no client record, for which a later grace period would wait."""
+    session = Session(address, b"brief", 2)
+    session.complete()
+    try:
+        yield session
+    finally:
+        session.call(numbers(44) + session.id)  # DESTROY_SESSION
+        session.call(numbers(57) + session.client)  # DESTROY_CLIENTID
+
+
+def print_handle(address, export, name):
+    with brief_session(address) as session:
+        print(session.handle(export, name).hex())
+
+
+def read_handle(address, handle):
+    """Prints the start of a file, given the output of `print_handle`. Checks the cached size too."""
+    with brief_session(address) as session:
+        size = struct.unpack(">Q", session.run(bytes.fromhex(handle), numbers(9, 1, 1 << 4))[-8:])[0]  # GETATTR
+        reply = session.run(bytes.fromhex(handle), numbers(25) + bytes(16) + numbers(0, 0, BLOCK))[20:]  # READ
+        assert reply[:4] == numbers(min(size, BLOCK)), "the size is stale"
+        sys.stdout.buffer.write(reply[4:4 + min(size, BLOCK)])
+
+
 def throughput(address, export, name, mebibytes):
     """Writes a file in large requests and commits it, then reads it with libnfs. Prints both speeds in MiB/s."""
     session, count, size = Session(address, b"throughput", 2), int(mebibytes) * 2, 512 << 10
@@ -267,4 +294,5 @@ def write_on_request(address, export, name):
     time.sleep(3600)
 
 
-globals()[sys.argv[1].replace("-", "_")](*sys.argv[2:])
+if __name__ == "__main__":
+    globals()[sys.argv[1].replace("-", "_")](*sys.argv[2:])

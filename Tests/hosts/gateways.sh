@@ -21,6 +21,17 @@ has_left() { is_held "$VIP" && [ "$(holders)" != "$1" ]; }
 moves_from() { wait_for 60 has_left "$1" || fail "the address does not leave $1, or reaches no other host"; }
 other() { local host; for host in $NODES; do [[ " $* " == *" $host "* ]] || { echo "$host"; return; }; done; }
 each() { local host; for host in $NODES; do [ -z "$(boot pid "$host")" ] || on "$host" "$@" || fail "$* on $host"; done; }
+# Opens an SMB connection that lists the share until it fails.
+connect() {
+    on h4 systemd-run -q --collect --unit "client-$1" -p "StandardOutput=truncate:/data/$1" \
+        sh -c "while echo ls; do sleep 0.3; done | stdbuf -oL smbclient -A ${3:-/data/ann} //$VIP/$2 2>&1"
+    wait_for 30 grep -q 'blocks available' "$DATA/$1" || fail "cannot connect to $2"
+}
+is_cut() { wait_for 30 grep -q NT_STATUS "$DATA/$1"; }
+# COUNT: waits until this many exports are paused on every node.
+all_paused() { local host; for host in $NODES; do wait_for 60 has_paused "$host" "$1" || fail "$host does not have $1 paused exports"; done; all_ready; }
+has_paused() { on "$1" jq -e ".paused | length == $2" /run/gluster-gateway/office/status.json; }
+server_pids() { on "$(active)" systemctl show -P MainPID gluster-gateway{,-nfs,-smb}@office; }
 # Sampling takes time, so the address must be on the same two hosts twice.
 watch_start() {
     while sleep 0.2; do
@@ -53,7 +64,6 @@ gd2 export create gv0 --gateway office --nfs --clients "$NET.0/24"
 gd2 export create gv0/projects --gateway office --smb --name projects
 printf '%s\r\n' "$PASSWORD" | gd2 smb-user create Ann || exit 1
 nfs_put gv0/locked && smb projects 'put /etc/hostname first' || fail "the first commands give no working exports"
-refused "exports gv0, projects" cluster_cli --yes volume stop gv0
 
 if wanted clients; then
     gd2 export create gv0/private --gateway office --nfs --smb --clients "$NET.4"
@@ -67,14 +77,56 @@ if wanted clients; then
     not on h4 nfs-ls "$(url private)" && not smb private ls || fail "a deleted export is reachable"
 fi
 
+if wanted pause-one; then
+    gd2 volume create gv1 replica 3 h{1,2,3}:/data/disk/gv1 force
+    gd2 volume start gv1
+    gd2 export create gv1/docs --gateway office --smb
+    gd2 export set docs --nfs --clients "$NET.4"
+    smb docs 'put /etc/hostname file' || fail put
+    gd2 snapshot create before gv1
+    smb docs 'put /etc/passwd file' && handle=$(client print-handle "$VIP" docs file) || fail "the added protocol does not work"
+    pids=$(server_pids)
+    connect bystander projects
+    gd2 volume rename gv1 gv2
+    client read-handle "$VIP" "$handle" | grep ^root: || fail "a rename breaks the export"
+    gd2 volume stop gv2
+    all_paused 1
+    check "the pause is not shown" 'glustercli export list | grep "gv2/docs.*paused" && glustercli gateway show office | grep "docs is paused"'
+    not smb docs ls && on h4 nfs-ls "$(url gv0)" >/dev/null || fail "the wrong exports are paused"
+    wait_for 40 no_finding 'GATEWAY_\|EXPORT_' || fail "doctor reports a pause: $(finding_codes)"
+    gd2 export set docs --read-only
+    gd2 snapshot restore before
+    gd2 volume start gv2
+    all_paused 0
+    [ "$(client read-handle "$VIP" "$handle")" = h4 ] || fail "the file handle does not return the restored file"
+    [ "$(smb docs 'get file -' 2>/dev/null)" = h4 ] && not smb docs 'put /etc/hostname more' || fail "the share has old files or options"
+    gd2 volume stop gv2
+    for snapshot in $(on h1 glustercli snapshot list -o name); do gd2 snapshot delete "$snapshot"; done
+    refused "export docs" cluster_cli --yes volume delete gv2
+    gd2 export delete docs
+    gd2 volume delete gv2
+    progress bystander
+    ! grep NT_STATUS "$DATA/bystander" && [ "$pids" = "$(server_pids)" ] || fail "a pause interrupted another volume's export"
+    on h4 systemctl stop client-bystander
+fi
+
+if long pause-all; then
+    # Like a hard mount, this client waits for a missing server, and fails at any NFS error.
+    client_start lock hold-lock "$VIP" gv0 locked 2
+    wait_for 60 grep -q locked "$DATA/lock" || fail "NFS 4.2 cannot lock"
+    gd2 volume stop gv0
+    all_paused 2
+    gd2 gateway move office "$(other "$(active)")"
+    each systemctl restart gluster-gateway@office
+    all_paused 2
+    gd2 volume start gv0
+    all_paused 0
+    wait_for 60 grep -q reclaimed "$DATA/lock" && client is-locked "$VIP" gv0 locked || fail "the lock does not survive the pause"
+    smb projects 'get first -' >/dev/null || fail "the share does not resume"
+    on h4 systemctl stop client-lock || fail "the lock's client has failed"
+fi
+
 if long access; then
-    # Opens an SMB connection that lists the share until it fails.
-    connect() {
-        on h4 systemd-run -q --collect --unit "client-$1" -p "StandardOutput=truncate:/data/$1" \
-            sh -c "while echo ls; do sleep 0.3; done | stdbuf -oL smbclient -A ${3:-/data/ann} //$VIP/$2 2>&1"
-        wait_for 30 grep -q 'blocks available' "$DATA/$1" || fail "cannot connect to $2"
-    }
-    is_cut() { wait_for 30 grep -q NT_STATUS "$DATA/$1"; }
     client_start lock hold-lock "$VIP" gv0 locked 1
     wait_for 30 grep -q locked "$DATA/lock" || fail "NFS 4.1 cannot lock"
     connect steady projects
@@ -123,7 +175,7 @@ if long access; then
 fi
 
 if long product; then
-    refused "exports gv0, projects" cluster_cli --yes volume stop gv0 --dry-run
+    exits 3 "export projects would pause" cluster_cli --yes volume stop gv0 --dry-run
     refused "gateway office stores its state" cluster_cli --yes volume set all cluster.enable-shared-storage disable --dry-run
     refused "gateway office stores its state" cluster_cli --yes volume stop gluster_shared_storage
     refused "it serves exports" cluster_cli --yes gateway delete office
@@ -144,10 +196,10 @@ if long product; then
     done
     no_match "$VIP" cluster_cli peer list -o json || fail "the address is published as a node's own"
     wait_for 40 no_finding 'GATEWAY_\|EXPORT_\|FAILOVER_' || fail "doctor reports a problem: $(finding_codes)"
-    pids=$(on "$(active)" systemctl show -P MainPID gluster-gateway{,-nfs,-smb}@office)
+    pids=$(server_pids)
     each systemctl restart gd2.target
     settle $NODES
-    [ "$pids" = "$(on "$(active)" systemctl show -P MainPID gluster-gateway{,-nfs,-smb}@office)" ] || fail "a restart of gd2 restarts the servers"
+    [ "$pids" = "$(server_pids)" ] || fail "a restart of gd2 restarts the servers"
 fi
 
 if long versions; then

@@ -49,6 +49,26 @@ class Retention(unittest.TestCase):
                     mock.patch("time.time", return_value=NOW):
                 self.assertEqual(catalog.list_backups(job), {"expiring": lost})
 
+    def test_a_newer_policy_holds_only_where_it_keeps_more(self):
+        for tag, confirmed_days_ago, held in (
+                ("last:1+daily:7", 3, {"last": 1, "daily": 7}), ("all", 3, {}), ("last:1", 3, None),
+                ("yearly:5", 3, None), ("all", 1, None)):
+            backups = [backup("old", 4), backup("newer", 2), backup("since", 0)]
+            for entry, keep in zip(backups, ("last:1", tag, "last:1")):
+                entry["tags"]["keep"] = keep
+            policy = {"origin": "own", "keep": {"last": 1}, "confirmedSeconds": NOW - confirmed_days_ago * DAY}
+            self.assertEqual(catalog.newer_keep(backups, policy, NOW), held, tag)
+            self.assertEqual(catalog.expired(backups, policy, NOW), backups[:2] if held is None else [], tag)
+
+    def test_either_name_lists_all_backups_of_a_renamed_volume(self):
+        backups = [{**backup(host, 1, origin=origin), "host": host}
+                   for host, origin in (("old", "own"), ("new", "own"), ("gv1", "other"))]
+        for host in ("old", "new"):
+            job = mock.Mock(spec=["spec"])
+            job.spec = {"host": host}
+            with mock.patch("catalog.Restic"), mock.patch("catalog.read", return_value=(backups, [])):
+                self.assertEqual(catalog.list_backups(job), {"backups": backups[:2]})
+
     def test_a_backup_from_the_future_displaces_none(self):
         self.assertEqual(expired([backup("real", 1), backup("future", -400)], last=1), set())
 

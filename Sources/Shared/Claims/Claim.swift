@@ -16,6 +16,8 @@ package struct Claim: Hashable, Sendable {
     /// The hosts of the volume's bricks.
     package var servers: [String]
     package var origin: ClaimOrigin?
+    /// The volume's current name. The handle keeps the name from when the claim was created.
+    package var volumeName: String?
 }
 
 /// The claim or snapshot that a new claim is copied from.

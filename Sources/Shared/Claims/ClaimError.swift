@@ -1,6 +1,7 @@
 import GD2Error
 import Glibc
 import HostSystem
+import RESTAPI
 
 /// A failed operation on a claim or a mount.
 package struct ClaimError: Error, Equatable, CustomStringConvertible {
@@ -18,6 +19,8 @@ package struct ClaimError: Error, Equatable, CustomStringConvertible {
 
     package var kind: Kind
     package var description: String
+    /// True if the requested volume exists, but has a new name that the plugin cannot follow.
+    package var isRenamed = false
 
     package init(_ kind: Kind, _ description: String) {
         self.kind = kind
@@ -34,6 +37,12 @@ package struct ClaimError: Error, Equatable, CustomStringConvertible {
         }
     }
 
+    static func renamed(_ kind: Kind, _ description: String) -> ClaimError {
+        var error = ClaimError(kind, description)
+        error.isRenamed = true
+        return error
+    }
+
     /// Whether a retry would fail in the same way.
     package var isFinal: Bool { kind != .busy && kind != .unavailable }
 
@@ -41,7 +50,8 @@ package struct ClaimError: Error, Equatable, CustomStringConvertible {
         switch error.code {
         case .invalid, .tooLarge: .invalid
         case .unauthenticated, .notAllowed: .denied
-        case .notFound: .notFound
+        // The volume was renamed during the operation.
+        case .notFound: error.fields[VolumeInfo.renamedField] == nil ? .notFound : .busy
         // Only the conflict with a lock has this field (`ObjectLock.Holder`).
         case .conflict: error.fields["operation"] == nil ? .refused : .busy
         case .dependency: .refused

@@ -35,7 +35,7 @@ package enum ClaimHandle: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The volume that holds the files.
+    /// The volume that holds the files. After a rename, this is a former name, which still mounts.
     package var volume: String {
         switch self {
         case .existing(let name, _), .volume(let name, _): name

@@ -73,13 +73,16 @@ package struct Provisioner: Sendable {
     }
 
     /// Searches the whole volumes and all pools. Returns nil only if the claim definitely does not
-    /// exist.
-    package func claim(named name: String) async throws -> Claim? {
+    /// exist. `last` is the handle that the caller has on record.
+    package func claim(named name: String, last: ClaimHandle? = nil) async throws -> Claim? {
         let key = try owner.key(name)
         if let claim = try await api.volume(key).flatMap(volumes.claim), claim.name == name {
             return claim
         }
-        return try await pools.claim(named: name)
+        if let claim = try await pools.claim(named: name) { return claim }
+        // This throws if the pool was not searched because the plugin has lost access to it.
+        if let last { _ = try await api.volume(last.volume) }
+        return nil
     }
 
     /// Returns the claims in all phases, sorted by handle.
@@ -158,12 +161,13 @@ package struct Provisioner: Sendable {
         do { volume = try await api.volume(handle.volume) } catch {
             let error = ClaimError(error)
             // The volume is outside the token's patterns, so it does not exist for this plugin.
-            throw error.kind == .denied ? ClaimError(.notFound, error.description) : error
+            guard error.kind == .denied, !error.isRenamed else { throw error }
+            throw ClaimError(.notFound, error.description)
         }
         return volume.map {
             Claim(
                 handle: handle, name: $0.name, phase: .ready, bytes: $0.capacity ?? 0,
-                servers: $0.servers)
+                servers: $0.servers, volumeName: $0.name)
         }
     }
 

@@ -56,7 +56,7 @@ struct ControllerService: CSIController.SimpleServiceProtocol {
     {
         try await serving(context, log) {
             let claim = try await provisioner.ready(ClaimHandle(volumeID: request.volumeID))
-            return CSIVolumeResponse(claim, try await provisioner.health(of: claim.handle.volume))
+            return CSIVolumeResponse(claim, try await provisioner.health(of: claim.volumeName))
         }
     }
 

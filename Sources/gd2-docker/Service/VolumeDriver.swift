@@ -82,9 +82,8 @@ struct VolumeDriver: Sendable {
                         + "gd2-docker release \(name) \(marks.host)")
             }
             try await mounter.unpublish(mountPoint(name))
-            if try known.get(name)?.isExisting != true,
-                let claim = try await provisioner.claim(named: name)
-            {
+            let saved = try known.get(name)
+            if saved?.isExisting != true, let claim = try await lookUp(name, saved) {
                 try await delete(claim)
             }
             try uses.set(name, nil)
@@ -129,7 +128,7 @@ struct VolumeDriver: Sendable {
         let claim: Claim?
         do {
             claim = try await within(saved == nil ? Limits.listTime : Limits.lookupTime) {
-                try await provisioner.claim(named: name)
+                try await lookUp(name, saved)
             }
         } catch {
             guard let saved else { throw error }
@@ -141,6 +140,10 @@ struct VolumeDriver: Sendable {
         if claim?.phase == .deleted { volume?.isHalfRemoved = true }
         if volume != saved { try known.set(name, volume) }
         return volume
+    }
+
+    private func lookUp(_ name: String, _ saved: KnownVolume?) async throws -> Claim? {
+        try await provisioner.claim(named: name, last: saved.flatMap { ClaimHandle($0.handle) })
     }
 
     private func delete(_ claim: Claim) async throws {

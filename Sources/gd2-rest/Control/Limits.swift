@@ -7,6 +7,8 @@ enum Limits {
     static let comparedDepth = 5
     /// The maximum number of ignored fields that a response lists.
     static let ignoredFieldsListed = 16
+    /// The maximum number of dependents that a plan names for each kind and effect.
+    static let dependentsListed = 10
     /// The TTL of a session's lease, and so the time for which a dead gd2-rest's locks remain.
     static let sessionTTL: Duration = .seconds(8)
     /// How long an idle session is kept. In a large cluster, `sessionsStanding` never expire.

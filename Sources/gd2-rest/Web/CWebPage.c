@@ -160,6 +160,9 @@ static const gd2_web_file files[] = {
     {"widgets/charts.js", TEXT {
 #embed "Page/widgets/charts.js"
     , 0}},
+    {"widgets/dependents.js", TEXT {
+#embed "Page/widgets/dependents.js"
+    , 0}},
     {"widgets/dialog.js", TEXT {
 #embed "Page/widgets/dialog.js"
     , 0}},

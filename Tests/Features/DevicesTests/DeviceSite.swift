@@ -29,6 +29,10 @@ final class DeviceSite: QuietCore {
         var departed: [DepartedBrick] = []
         var offline: Set<PeerID> = []
         var former: [FormerVolume] = []
+        /// Whether each device has a snapshot.
+        var hasDependents = false
+        /// The objects of the reported losses.
+        var lost: [String] = []
     }
 
     let state = Mutex(State())
@@ -98,6 +102,15 @@ final class DeviceSite: QuietCore {
     }
 
     // MARK: VolumeCore
+
+    func effects(of change: PlannedChange) async throws(GD2Error) -> DryRunInfo {
+        let isUsed = state.withLock { $0.hasDependents }
+        return DryRunInfo(changes: isUsed ? [PendingChange.loss(of: "snapshot/s", "")] : [])
+    }
+
+    func reportLosses(in plan: DryRunInfo, of volume: Volume?) async {
+        state.withLock { $0.lost += plan.losses.map(\.object) }
+    }
 
     func volume(_ name: String) async throws(GD2Error) -> Volume {
         guard

@@ -22,7 +22,8 @@ import Testing
                 device: number < 2 ? "/a" : "/b", provisioner: "loop", bytes: 1)
             return FormerVolume.TrashedBrick(brick, since: Int64(number * 100))
         }
-        let found = TrashSweeper.due(trash, keeping: 1_000, now: now) { $0 == "/a" ? percent : 0 }
+        let policy = TrashPolicy(keepSeconds: 1_000)
+        let found = TrashSweeper.due(trash, keeping: policy, now: now) { $0 == "/a" ? percent : 0 }
         #expect(found.map(\.low).sorted() == due)
     }
 

@@ -136,4 +136,35 @@ import Testing
         // `--discard-data` prompts for a loss of files even without a terminal.
         #expect(plan.losses.first?.isLoss == false)
     }
+
+    @Test func aRebalancePrefersADeviceThatKeepsItsTrash() async throws {
+        let site = try await makeSiteWithVolume(freeBytes: 12 * gib)
+        try await site.add(1, "/d3", 60 * gib)
+        var request = DeviceMoveReq()
+        request.balance = true
+        #expect(try await MoveRoutes.planStart(request, site.call, site).losses.isEmpty)
+        _ = try await site.send("DeviceMoveStart", request)
+        try await BrickMover().run(on: DeviceSite.id(1), site)
+        let bricks = try await site.volume("v").topology.bricks
+        #expect(site.places(bricks) == ["n1:/d2", "n1:/d3"])
+    }
+
+    @Test(arguments: [true, false])
+    func aRestoredStoreDoesNotShortenTheRetention(hasSetting: Bool) async throws {
+        let site = try await makeSite()
+        let short = TrashConfig(keepSeconds: 60)
+        if hasSetting {
+            _ = try await site.send("TrashConfigure", short)
+            site.state.withLock { $0.restored[TrashConfig.table.name] = [TrashConfig.key] }
+        }
+        site.state.withLock { $0.former[0].trash[0].keepSeconds = 604_800 }
+        let trash = site.state.withLock { $0.former[0].trash }
+        let restored = try await TrashPolicy(site)
+        let due = TrashSweeper.due(trash, keeping: restored, now: 100_000) { _ in 0 }
+        #expect(due == [trash[1].brick.id])
+        let plan = try await TrashRoutes.planRetention(short, site, now: 100_000)
+        #expect(plan.losses.first?.object == "brick/n1:/d1/b1")
+        _ = try await site.send("TrashConfigure", short)
+        #expect(try await TrashPolicy(site).seconds(for: trash[0]) == 60)
+    }
 }

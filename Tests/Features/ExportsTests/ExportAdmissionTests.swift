@@ -13,28 +13,22 @@ import Testing
         (try? await ExportAdmission().review(change, site)) == nil
     }
 
-    @Test func anExportedVolumeKeepsRunning() async throws {
+    @Test func anExportKeepsItsSnapshotsAndGateway() async throws {
         let site = try await ExportSite.withGateway()
-        let volume = try await site.volume("gv0")
-        let changes: [VolumeChange] = [.stop(volume), .deletion(volume), .rename(volume)]
-        for change in changes { #expect(await !isRefused(change, site)) }
         try await site.add(ExportSite.share("/a") { $0.previousVersions = true })
-        for change in changes { #expect(await isRefused(change, site)) }
         #expect(await isRefused(.options(try await site.volume("gv0"), after: [:]), site))
         #expect(await site.refusal { try $0.deleteGateway("office") }.contains("export a"))
     }
 
-    @Test func aGatewayKeepsItsStorageAndNodes() async throws {
+    @Test func aGatewayKeepsTheQuorumOfItsStorage() async throws {
         let site = try await ExportSite.withGateway()
         let storage = try await site.volume(SharedStorage.volumeName)
         let changes: [VolumeChange] = [
-            .stop(storage), .deletion(storage), .peerRemoval(ExportSite.id(2)),
             .options(storage, after: ["cluster.quorum-type": "none"]),
             .brickRemoval(
                 BrickRemoval(.fewerCopies, of: [storage.topology.bricks[0]], from: storage)),
         ]
         for change in changes { #expect(await isRefused(change, site)) }
-        #expect(await !isRefused(.peerRemoval(ExportSite.id(4)), site))
         try await site.apply { try $0.deleteGateway("office") }
         for change in changes { #expect(await !isRefused(change, site)) }
     }
@@ -50,7 +44,8 @@ import Testing
     @Test func aDamagedRecordIsNotTakenForAbsent() async throws {
         let site = try await ExportSite.withGateway()
         try await site.setSettings(["export/a": "{"], "exports")
-        #expect(await isRefused(.stop(try await site.volume("gv0")), site))
+        let volume = try await site.volume("gv0")
+        await #expect(throws: GD2Error.self) { _ = try await ExportDependents().of(volume, site) }
         #expect(try await ExportHealth.examine(site).map(\.code) == ["EXPORT_FAILED"])
         #expect(try await ExportHealth.examine(site).first?.gap?.isClusterWide == true)
     }
@@ -58,7 +53,8 @@ import Testing
     @Test func aClusterWithoutSharedStorageReadsNothing() async throws {
         let site = ExportSite()
         site.state.withLock { $0.volumes.removeLast(1) }
-        #expect(await !isRefused(.stop(try await site.volume("gv0")), site))
+        let volume = try await site.volume("gv0")
+        #expect(try await ExportDependents().of(volume, site).isEmpty)
         #expect(try await ExportHealth.examine(site).isEmpty)
         #expect(site.state.withLock { $0.reads == 0 && $0.calls.isEmpty })
     }

@@ -6,6 +6,7 @@ import GD2Error
 import GlusterModel
 import NodeTesting
 import RESTAPI
+import StoreSchema
 import Synchronization
 
 @testable import FeatureControl
@@ -19,6 +20,8 @@ final class ExportSite: QuietCore {
         var events: [FeatureEvent] = []
         var calls: [String] = []
         var reads = 0
+        var schema = 5
+        var removed: Set<PeerID> = []
         var down: Set<UInt64> = []
         /// Overrides for a node's report, and for its response to the site query.
         var reports: [UInt64: GatewayReport] = [:]
@@ -97,15 +100,30 @@ final class ExportSite: QuietCore {
         try await apply { try await $0.createExport(request) }
     }
 
+    /// Renames gv0.
+    func rename(to text: String) throws {
+        let name = try VolumeName(validating: text)
+        state.withLock { state in
+            let former = state.volumes[0].allNames
+            state.volumes[0].head.formerNames = former
+            state.volumes[0].head.name = name
+        }
+    }
+
     // MARK: VolumeCore
 
+    func require(_ gate: FeatureGate) async throws(GD2Error) {
+        if gate.schema > state.withLock({ $0.schema }) { throw GD2Error(.conflict, "upgrade h2") }
+    }
     func peers() async throws(GD2Error) -> [PeerID: Peer] {
         (1...4).reduce(into: [:]) { (all, number: UInt64) in
             all[Self.id(number)] = Peer(
                 id: Self.id(number), name: "h\(number)", addresses: [], clientAddresses: [])
         }
     }
-    func allPeers() async throws(GD2Error) -> Set<PeerID> { Set(try await peers().keys) }
+    func allPeers() async throws(GD2Error) -> Set<PeerID> {
+        Set(try await peers().keys).subtracting(state.withLock { $0.removed })
+    }
     func peerName(_ peer: PeerID) -> String { "h\(peer.low)" }
     func place(of brick: Brick) -> String { name(of: brick) }
     func volumes() async throws(GD2Error) -> [Volume] { state.withLock { $0.volumes } }
@@ -174,7 +192,8 @@ final class ExportSite: QuietCore {
             let gateways = (try? ExportRecords(state.settings).gateways) ?? [:]
             return .success(
                 gateways.mapValues { gateway in
-                    var report = GatewayReport(gateway.members[0].peer == peer ? .active : .standby)
+                    var report = GatewayReport(
+                        gateway.members.first?.peer == peer ? .active : .standby)
                     report.revision = gateway.revision
                     return state.reports[peer.low] ?? report
                 })

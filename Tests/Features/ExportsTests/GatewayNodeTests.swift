@@ -1,3 +1,4 @@
+import EventLoops
 import Feature
 import FeatureAPI
 import FeatureModel
@@ -141,6 +142,53 @@ import Testing
             #expect(node.commands.withLock { $0.last } == "disable gluster-gateway@office")
             #expect(!files.exist)
         }
+    }
+
+    @Test func aNodePausesARenamedVolumeAndResumesWithoutTheStore() async throws {
+        try await TemporaryFolder.with { directory in
+            let site = try await ExportSite.withGateway()
+            var request = ExportSite.share("/a") { $0.clients = ["10.0.0.9"] }
+            request.nfs = true
+            try await site.add(request)
+            try site.rename(to: "new")
+            let (node, pauses) = (Node(site, in: directory), GatewayPauses())
+            var files = GatewayFiles(node)
+            files.runDirectory = directory + "/run"
+            try await GatewaySync(node: node, files: files, pauses: pauses).run()
+            let served = files.bundle("office")
+            let lead = await setState(.stopped, node, pauses)
+            #expect(lead == ExportLimits.pauseLead)
+            // A restarted gd2-brickd has no view yet.
+            for known in [pauses, GatewayPauses()] {
+                try await GatewaySync(node: node, files: files, pauses: known).run()
+                let paused = try #require(files.bundle("office"))
+                #expect(paused.exports.isEmpty && paused.paused == served?.exports)
+                #expect(paused.files["ganesha.conf"] == nil && paused.files["smb.conf"] == nil)
+                #expect(paused.ports(of: "office").count == 2)
+            }
+            site.state.withLock { $0.settings = [:] }
+            let delay = await setState(.started, node, pauses)
+            #expect(delay == .zero)
+            #expect(files.bundle("office") == served)
+        }
+    }
+
+    /// Starts or stops the first volume. Returns for how long the node delayed its bricks.
+    private func setState(_ state: VolumeState, _ node: Node, _ pauses: GatewayPauses) async
+        -> Duration
+    {
+        let site = node.site
+        let before = site.state.withLock { $0 }
+        site.state.withLock { $0.volumes[0].head.state = state }
+        let (old, all) = (before.volumes[0], site.state.withLock { $0.volumes })
+        let update = VolumeUpdate(old: [old.id: old], new: [old.id: all[0]], peers: [:]) {
+            all.contains(where: $0)
+        }
+        let clock = ServiceClock(
+            now: { .zero }, unixMs: { 0 },
+            sleep: { time in site.state.withLock { $0.elapsed += time } })
+        await pauses.see(update, on: node, clock: clock)
+        return site.state.withLock { $0.elapsed } - before.elapsed
     }
 
     @Test func damagedConfigurationIsNotAnEmptyListOfPorts() throws {

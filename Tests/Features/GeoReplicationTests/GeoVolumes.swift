@@ -24,6 +24,7 @@ final class GeoVolumes: QuietCore {
         var freeBytes: UInt64 = 1 << 40
         var isRemoteStarted = true
         var mountError: String?
+        var filled: Set<Int> = [0, 1, 2, 3]
     }
 
     let state: Mutex<State>
@@ -98,6 +99,9 @@ final class GeoVolumes: QuietCore {
         _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         state.withLock { $0.queries.append(call.name) }
+        if call.name == GeoCalls.filled.name, let indices = current.filled as? Answer {
+            return peers.reduce(into: [:]) { $0[$1] = .success(indices) }
+        }
         if call.name == GeoCalls.contents.name, let why = current.mountError {
             return peers.reduce(into: [:]) { $0[$1] = .failure(GD2Error(.unavailable, why)) }
         }

@@ -33,6 +33,70 @@ struct SessionRoutesTests {
     private let spec = GeorepCreateReq(
         volume: "gv0", remoteHosts: [GeorepHost("Far2 ")], remoteVolume: "copy")
 
+    private func restored() throws -> GeoVolumes {
+        let core = try GeoVolumes([GeoVolumes.session()])
+        let tasks = try SessionResync.tasks(afterRestoring: core.current.volume)
+        core.state.withLock { $0.volume.head.tasks = tasks }
+        return core
+    }
+
+    @Test func aRestoredVolumeIsOutOfSyncUntilEverySetIsCrawled() async throws {
+        let core = try restored()
+        #expect(GeoSessions(of: core.current.volume).all.first?.state == .paused)
+        #expect(await refusal("GeorepResume", core)?.contains("resync gv0") == true)
+        core.state.withLock { $0.filled = [0, 1, 2] }
+        #expect(await refusal("GeorepResync", core) != nil)
+        core.state.withLock { $0.filled = [0, 1, 2, 3] }
+        let session = try await run("GeorepResync", core) as? GeorepSession
+        #expect(session?.resync == "pending")
+        #expect(core.current.queries.contains(GeoCalls.resetSyncTime.name))
+        for brick in [0, 3] {
+            let codes = try await SessionHealth.examine(core).map(\.code)
+            #expect(codes == ["GEO_REPLICATION_DIVERGED"])
+            var worker = GeorepWorker(host: "", peerID: "", brick: "", status: "Active")
+            worker.lastSynced = 1
+            let line = GeoCalls.WorkerLine(
+                remote: GeoVolumes.remoteID, brick: brick, worker: worker)
+            core.state.withLock { $0.workers.append(line) }
+            _ = try await SessionResync.recordFinished(of: core.current.volume, core)
+        }
+        #expect(try await SessionHealth.examine(core).isEmpty)
+    }
+
+    @Test(arguments: [true, false])
+    func aNewSessionNeedsTheResyncUnlessTheSecondaryIsEmpty(isEmpty: Bool) async throws {
+        let core = try restored()
+        core.state.withLock { $0.remoteFiles = isEmpty ? [] : ["newer"] }
+        _ = try await run("GeorepDelete", core)
+        var forced = spec
+        forced.force = true
+        _ = try await run("GeorepCreateByName", core, forced)
+        let message = await refusal("GeorepStart", core)
+        #expect((message == nil) == isEmpty)
+    }
+
+    @Test(arguments: [true, false])
+    func deletingTheSessionDoesNotHideARestore(isRecreatedFirst: Bool) async throws {
+        let core = try GeoVolumes([GeoVolumes.session()])
+        core.state.withLock { $0.remoteFiles = ["newer"] }
+        var forced = spec
+        forced.force = true
+        _ = try await run("GeorepDelete", core)
+        if isRecreatedFirst { _ = try await run("GeorepCreateByName", core, forced) }
+        let tasks = try SessionResync.tasks(afterRestoring: core.current.volume)
+        core.state.withLock { $0.volume.head.tasks = tasks }
+        if !isRecreatedFirst { _ = try await run("GeorepCreateByName", core, forced) }
+        #expect(await refusal("GeorepStart", core)?.contains("resync gv0") == true)
+    }
+
+    @Test func aResyncIsRefusedDuringAMigration() async throws {
+        let core = try restored()
+        let topology = core.current.volume.topology
+        let task = VolumeTask(id: "1", command: "start", startedMs: 0, for: topology)
+        core.state.withLock { $0.volume.head.tasks?[MigrationCalls.task] = task }
+        #expect(await refusal("GeorepResync", core)?.contains("rebalance") == true)
+    }
+
     @Test func aSessionGoesThroughItsStates() async throws {
         let core = try GeoVolumes()
         let made = try await run("GeorepCreateByName", core, spec) as? GeorepSession

@@ -183,10 +183,11 @@ import Testing
         let volume = core.current.volume
         let removal = BrickRemoval(
             .wholeSets, of: Array(volume.topology.bricks[2...]), from: volume)
-        for change in [VolumeChange.brickRemoval(removal), .rename(volume)] {
-            await #expect(throws: GD2Error.self) {
-                try await SessionAdmission().review(change, core)
-            }
+        await #expect(throws: GD2Error.self) {
+            try await SessionAdmission().review(.brickRemoval(removal), core)
+        }
+        await #expect(throws: GD2Error.self) {
+            _ = try await SessionDependents().of(volume, core)
         }
         await #expect(throws: GD2Error.self) { try await create(core) }
         #expect(core.current.queries.isEmpty)

@@ -20,6 +20,29 @@ struct QuotaRoutesTests {
         return try await route.answer(body.map { $0 as any Sendable } ?? (), call, core)
     }
 
+    @Test func removedLimitsAreReported() async throws {
+        let core = try QuotaVolumes()
+        for route in ["QuotaRemove", "QuotaDisable"] {
+            _ = try await call("QuotaLimit", core, QuotaLimitReq(path: "/home", size: "1KB"))
+            _ = try await call(route, core, query: ["path": "/home"])
+        }
+        #expect(core.current.lost == ["quota/gv0:/home", "quota-limits/gv0"])
+    }
+
+    @Test func aRestoredVolumeGetsItsLimitsFromTheBricks() async throws {
+        let core = try QuotaVolumes(options: [:])
+        _ = try await call("QuotaEnable", core)
+        _ = try await call("QuotaLimit", core, QuotaLimitReq(path: "/home", size: "1KB"))
+        var volume = core.current.volume
+        _ = try await LimitRecovery.request(for: &volume, core)
+        core.state.withLock { [volume] in $0.volume = volume }
+        core.state.withLock { $0.records = [:] }
+        await #expect(throws: GD2Error.self) { try await call("QuotaList", core) }
+        try await LimitRecovery.recover(volume, core)
+        #expect(try core.limits("id-home")?.size?.hard == 1_024)
+        _ = try await call("QuotaList", core)
+    }
+
     @Test func eachTimeItIsEnabledItCountsAnew() async throws {
         let core = try QuotaVolumes(options: [:])
         _ = try await call("QuotaEnable", core)

@@ -4,6 +4,7 @@ import FoundationEssentials
 import GD2Error
 import GlusterModel
 import NodeTesting
+import RESTAPI
 import Synchronization
 
 @testable import FeatureModel
@@ -15,6 +16,8 @@ final class QuotaVolumes: QuietCore, QuietNode {
         var records: [String: [UInt8]] = [:]
         /// The limits that were last sent to the bricks.
         var applied: [String: QuotaLimits] = [:]
+        /// The objects of the reported losses.
+        var lost: [String] = []
     }
 
     let state: Mutex<State>
@@ -66,6 +69,10 @@ final class QuotaVolumes: QuietCore, QuietNode {
     func peerName(_ peer: PeerID) -> String { "h\(peer.low)" }
     func place(of brick: Brick) -> String { "h\(brick.peer.low):\(brick.path)" }
 
+    func reportLosses(in plan: DryRunInfo, of volume: Volume?) async {
+        state.withLock { $0.lost += plan.losses.map(\.object) }
+    }
+
     func setOptions(
         _ changes: [String: String?], of volume: Volume, for call: RouteCall
     ) async throws(GD2Error) {
@@ -110,6 +117,10 @@ final class QuotaVolumes: QuietCore, QuietNode {
     private func answer(to argument: Any) -> Any? {
         switch argument {
         case let place as LimitCalls.Place: return gfids[place.path] ?? ""
+        case let scan as LimitCalls.Scan:
+            var page = LimitCalls.ScanPage(next: scan.start + LimitCalls.Scan.buckets / 2)
+            if scan.start > 0 { page.limits = current.applied }
+            return page
         case let spec as LimitCalls.Spec:
             if let problem { return spec.limits.mapValues { _ in problem } }
             state.withLock { $0.applied = spec.limits }

@@ -44,16 +44,17 @@ private final class Core: QuietCore {
     /// Each node's record, keyed by node number.
     let records: [UInt64: FormerVolume]
     let attached = Mutex<Volume?>(nil)
+    let down = Mutex<UInt64?>(nil)
     let failure = Mutex<GD2Error?>(nil)
 
     init(_ records: [UInt64: FormerVolume], stored: [Volume] = []) {
         (self.records, self.stored) = (records, stored)
     }
 
-    func attach(discardsData: Bool = false) async throws -> Volume? {
+    func attach(as name: String? = nil, discardsData: Bool = false) async throws -> Volume? {
         let call = RouteCall(caller: "test", parameters: [:])
         _ = try await SavedVolume("gv0", self).attach(
-            fence: nil, discardsData: discardsData, for: call)
+            as: name, fence: nil, discardsData: discardsData, for: call)
         return attached.withLock(\.self)
     }
 
@@ -81,7 +82,7 @@ private final class Core: QuietCore {
         _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         peers.reduce(into: [:]) { answers, peer in
-            guard let record = records[peer.low] else { return }
+            guard let record = records[peer.low], down.withLock({ $0 }) != peer.low else { return }
             answers[peer] = ([record] as? Answer ?? record as? Answer).map { .success($0) }
             if let error = failure.withLock({ $0 }) { answers[peer] = .failure(error) }
         }
@@ -188,5 +189,61 @@ private final class Core: QuietCore {
             stored: [try gv0(bricks: 4, generation: 2)])
         let error = await #expect(throws: GD2Error.self) { try await core.attach() }
         #expect(error?.message.contains("h2:/b3 from the volume, but clients may have") == true)
+    }
+
+    private func trashed(_ original: Volume) -> [UInt64: FormerVolume] {
+        var volume = original
+        for place in volume.topology.bricks.indices {
+            volume.topology.bricks[place].space = BrickSpace(
+                device: "/d", provisioner: "btrfs", bytes: 1)
+        }
+        return [1: record(volume, on: 1, isLost: false), 2: record(volume, on: 2, isLost: false)]
+    }
+
+    @Test func aNewNameReplacesAllOldNames() async throws {
+        var (volume, other) = (try gv0(), try gv0())
+        volume.head.formerNames = [try VolumeName(validating: "first")]
+        volume.options = ["cluster.read-subvolume": "gv0-client-1"]
+        other.head.id = VolumeID(high: 0, low: 2)
+        other.head.name = try VolumeName(validating: "first")
+        let core = Core(trashed(volume), stored: [other])
+        for name in [nil, "first", "a b"] as [String?] {
+            await #expect(throws: GD2Error.self) { try await core.attach(as: name) }
+        }
+        let restored = try #require(try await core.attach(as: "new"))
+        #expect(restored.allNames.map(\.description) == ["new"])
+        #expect(restored.head.volfileName == restored.name)
+        #expect(restored.options == ["cluster.read-subvolume": "new-client-1"])
+    }
+
+    @Test func aNewNameNeedsEveryReplica() async throws {
+        var records = trashed(try gv0())
+        records[2]?.definition = nil
+        let core = Core(records)
+        let error = await #expect(throws: GD2Error.self) { try await core.attach(as: "new") }
+        #expect(error?.code == .unavailable)
+    }
+
+    @Test func anInterruptedRenameNeedsEveryReplica() async throws {
+        var records = trashed(try gv0())
+        records[1]?.healNames = [try VolumeName(validating: "new")]
+        let core = Core(records)
+        core.down.withLock { $0 = 2 }
+        let error = await #expect(throws: GD2Error.self) { try await core.attach() }
+        #expect(error?.message.contains("would never heal") == true)
+        #expect(try await core.attach(discardsData: true) != nil)
+    }
+
+    @Test func aVolumeFromTheTrashResumesNoWork() async throws {
+        var volume = try gv0()
+        let task = VolumeTask(id: "3", command: "", startedMs: 0, for: volume.topology)
+        volume.head.tasks = [
+            "quota": task, "rebalance": task, "geo-replication": task, "snapshot-schedules": task,
+        ]
+        volume.options = ["features.quota": "on"]
+        let restored = try #require(try await Core(trashed(volume)).attach())
+        #expect(restored.head.tasks?.keys.sorted() == ["quota", "rebalance"])
+        #expect(restored.head.tasks?["rebalance"]?.isStopped == true)
+        #expect(restored.quotaVersion == 3 && LimitRecovery.isPending(restored))
     }
 }

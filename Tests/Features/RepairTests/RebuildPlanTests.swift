@@ -99,4 +99,34 @@ import Testing
         try await BrickMover().run(on: DeviceSite.id(1), site)
         #expect(site.state.withLock { $0.fences } == [["\(DeviceSite.id(3))"]])
     }
+
+    @Test func aPurgeIsShownUnlessAnotherDeviceAvoidsIt() async throws {
+        let site = try await RepairSite(nodes: 4)
+        let volume = try await site.create("v", size: 5 * gib)
+        var brick = volume.topology.bricks[0]
+        brick.peer = DeviceSite.id(4)
+        var old = FormerVolume(id: VolumeID(high: 0, low: 7), name: volume.name)
+        old.trash = [FormerVolume.TrashedBrick(brick, since: 0)]
+        let key = Device.key(brick.peer, "/d1")
+        site.devices.state.withLock { [old] in $0.former = [old] }
+        site.devices.state.withLock { $0.usages[key] = DeviceUsage(free: gib / 2, percent: 80) }
+        site.setDown(3)
+        let forced = try await RepairRoutes.plan(site)
+        #expect(forced.losses?.first?.object == "brick/n4:\(brick.path)")
+        try await site.devices.add(4, "/d2", 10 * gib)
+        let plan = try await RepairRoutes.plan(site)
+        #expect(plan.bricks.first?.to == "n4:/d2")
+        #expect(plan.losses == nil)
+    }
+
+    @Test func aRebuildThatWasRemovedIsNotStoredAgain() async throws {
+        let site = try await RepairSite(nodes: 3)
+        let volume = try await site.create("v")
+        var old = volume.topology.bricks[0]
+        old.id = BrickID(high: 0, low: 7)
+        let tracker = RebuildTracker(survey: try await FailureSurvey(site), core: site)
+        _ = try await tracker.advance([RepairRecord.Rebuild(volume: volume.id, old: old)])
+        #expect(site.events.isEmpty)
+        #expect(site.state.withLock { $0.writes } == 0)
+    }
 }

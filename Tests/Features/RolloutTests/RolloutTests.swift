@@ -21,6 +21,9 @@ import Testing
             var settings: [String: String] = [:]
             /// The keys of the settings from an earlier epoch.
             var restored: Set<String> = []
+            var isLocked = false
+            /// The state that another node stores just before the lock is acquired.
+            var racingState: String?
             var isHealing = false
             var isOffline = false
             /// Keyed by node name. Nodes without an entry finish immediately.
@@ -69,7 +72,21 @@ import Testing
         func restoredSettings(_ feature: String) async throws(GD2Error) -> Set<String> {
             state.withLock { $0.restored }
         }
+        func exclusively<Value: Sendable>(_ feature: String, _ body: () async throws -> Value)
+            async throws(GD2Error) -> Value
+        {
+            state.withLock { state in
+                state.isLocked = true
+                if let racing = state.racingState { state.settings["state"] = racing }
+            }
+            defer { state.withLock { $0.isLocked = false } }
+            do { return try await body() } catch {
+                throw error as? GD2Error ?? GD2Error(.internal, "\(error)")
+            }
+        }
         func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error) {
+            let isLocked = state.withLock { $0.isLocked }
+            #expect(isLocked)
             state.withLock { for (key, value) in changes { $0.settings[key] = value } }
             state.withLock { $0.restored.subtract(changes.keys) }
         }
@@ -148,6 +165,25 @@ import Testing
         try await cluster.tick()
         cluster.state.withLock { $0.restored = Set($0.settings.keys) }
         #expect(try await cluster.info().state == .done)
+    }
+
+    @Test func recordsArePlainTextAndADamagedOneIsKept() async throws {
+        try await RolloutVerb.start.execute(cluster)
+        try await cluster.tick()
+        let settings = cluster.state.withLock { $0.settings }
+        #expect(settings["state"] == "running")
+        #expect(settings["version/\(PeerID(high: 1, low: 9))"] == "11.1")
+        cluster.state.withLock { $0.settings["state"] = "runn" }
+        await #expect(throws: GD2Error.self) { try await RolloutVerb.start.execute(cluster) }
+        let kept = cluster.state.withLock { $0.settings["state"] }
+        #expect(kept == "runn")
+    }
+
+    @Test func noNodeStopsIfTheRolloutIsPausedDuringItsCheck() async throws {
+        try await RolloutVerb.start.execute(cluster)
+        cluster.state.withLock { $0.racingState = "paused" }
+        try await cluster.tick()
+        #expect(cluster.diary.isEmpty)
     }
 
     @Test func noNodeStopsIfAProgramCannotBeRun() async throws {

@@ -54,6 +54,45 @@ struct IncompleteSnapshotTests {
         await #expect(throws: GD2Error.self) { try await restore(take()) }
     }
 
+    /// Takes a snapshot of three replicas, of which only the last keeps its copy.
+    private func takeLeavingOne(isHealed: Bool?, isArbiter: Bool) async throws -> SnapshotCreation {
+        let third = Brick(
+            id: BrickID(high: 0, low: 3), peer: PeerID(high: 0, low: 3),
+            path: try BrickPath(validating: "/e/gv0"), index: 2, isArbiter: isArbiter)
+        let topology = Topology(
+            layout: .replicate(copies: isArbiter ? 2 : 3, arbiter: isArbiter),
+            bricks: core.current.volume.topology.bricks + [third])
+        core.state.withLock {
+            $0.volume.topology = topology
+            $0.volume.head.state = .started
+            $0.members = [1, 2, 3]
+            $0.goneCopies = [0, 1]
+            $0.isHealed = isHealed
+        }
+        return try await take()
+    }
+
+    @Test func oneCompleteReplicaGivesACloneWithQuorum() async throws {
+        let taken = try await takeLeavingOne(isHealed: true, isArbiter: false)
+        let clone = try await SnapshotClone(
+            SnapCloneReq(name: "c"), of: taken.snapshot, taken.name, core)
+        #expect(clone.volume.head.resetting == [1])
+        #expect(clone.input.copies[0] == clone.input.copies[2])
+        #expect("\(clone.volume.topology.bricks[0].path)" == "/e/c-0")
+        #expect(try await SnapshotHealth.examine(core).map(\.isError) == [false])
+    }
+
+    @Test(arguments: [(false, false), (nil, false), (true, true)] as [(Bool?, Bool)])
+    func oneDoubtfulReplicaIsNotCloned(isHealed: Bool?, isArbiter: Bool) async throws {
+        let taken = try await takeLeavingOne(isHealed: isHealed, isArbiter: isArbiter)
+        await #expect(throws: GD2Error.self) {
+            _ = try await SnapshotClone(
+                SnapCloneReq(name: "c"), of: taken.snapshot, taken.name, core)
+        }
+        let commands = try await SnapshotHealth.examine(core).map(\.command)
+        #expect(commands.contains("glustercli snapshot delete s1") == isArbiter)
+    }
+
     @Test func newerSetsAreEmptied() async throws {
         let bricks = core.current.volume.topology.bricks
         core.change { $0.topology = Topology(layout: .distribute, bricks: [bricks[0]]) }

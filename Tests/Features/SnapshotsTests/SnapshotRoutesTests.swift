@@ -118,7 +118,9 @@ struct SnapshotRoutesTests {
         let core = try SnapshotVolumes()
         _ = try await create("s1", core)
         let kept = await refusal {
-            try await SnapshotRoutes.checkDeletion(core.current.volume, core)
+            for dependent in try await SnapshotDependents().of(core.current.volume, core) {
+                if case .blocks(let error) = dependent.effect(.delete) { throw error }
+            }
         }
         #expect(kept?.contains("glustercli snapshot delete s1") == true)
         _ = try await route("SnapshotDelete").answer((), call("s1"), core)
@@ -126,7 +128,7 @@ struct SnapshotRoutesTests {
         #expect(change.steps.map(\.peer.low) == [1] && change.released == ["s1"])
         #expect(SnapshotOperation(rawValue: change.operation)?.event.name == "snapshot.deleted")
         #expect(core.current.records.isEmpty)
-        try await SnapshotRoutes.checkDeletion(core.current.volume, core)
+        #expect(try await SnapshotDependents().of(core.current.volume, core).isEmpty)
     }
 
     @Test func rejectsASnapshotWhenAThinPoolIsNearlyFull() async throws {
@@ -242,8 +244,14 @@ struct SnapshotRoutesTests {
         // The second node of the fixture has already left the cluster.
         let core = try SnapshotVolumes()
         _ = try await create("s1", core)
-        let removal = VolumeChange.peerRemoval(PeerID(high: 0, low: peer))
-        let message = await refusal { _ = try await SnapshotAdmission().review(removal, core) }
+        let message = await refusal {
+            for dependent in try await SnapshotDependents().of(PeerID(high: 0, low: peer), core) {
+                if case .blocks(let error) = dependent.effect(.replace) {
+                    #expect(!error.message.contains("--force"))
+                }
+                if case .blocks(let error) = dependent.effect(.remove) { throw error }
+            }
+        }
         #expect(message?.contains("snapshot s1 cannot be read") == (isRefused ? true : nil))
     }
 }

@@ -90,6 +90,30 @@ struct SnapshotScheduleTests {
         }
     }
 
+    @Test func aStoppedVolumeGetsNoSnapshots() async throws {
+        let core = try SnapshotVolumes(.stopped)
+        try await ScheduledSnapshots().take(
+            try schedule("1h"), core.current.volume, place: 0, core, now: christmasEve)
+        #expect(core.current.records.isEmpty)
+    }
+
+    @Test(arguments: [60.0, 1_000.0])
+    func aStartedVolumeHasTimeToCatchUp(secondsAgo: Double) async throws {
+        let core = try SnapshotVolumes(.stopped)
+        var schedules = SnapshotSchedules()
+        schedules.all = [try schedule("1h")]
+        schedules.all[0].sinceMs = 0
+        let task = try schedules.task(for: core.current.volume, now: .now)
+        let scheduler = ScheduledSnapshots()
+        scheduler.recentlyStopped(among: [core.current.volume], now: Date.now - secondsAgo)
+        core.change {
+            $0.head.tasks = [SnapshotSchedules.kind: task]
+            $0.head.state = .started
+        }
+        let findings = try await scheduler.healthCheck.examine(core)
+        #expect(findings.isEmpty == (secondsAgo < ScheduleHealth.gracePeriod))
+    }
+
     @Test func missedSnapshotsAreFound() throws {
         let volume = try SnapshotVolumes().current.volume
         let schedule = try schedule("1h")

@@ -81,6 +81,28 @@ private final class DockerHost: Sendable {
         }
     }
 
+    @Test(arguments: [true, false]) func aRenameNeverHidesAVolume(inPool: Bool) async throws {
+        try await Self.with(inPool: inPool) { site, first, second in
+            site.cluster.change {
+                $0.rename(inPool ? "pool" : "docker-data", to: "new")
+                $0.denied = ["new"]
+            }
+            try await first.mount()
+            try await first.unmount()
+            #expect(await first.remove() == .denied)
+            #expect(await failure { try await second.create(inPool: false) } == .denied)
+            #expect(await failure { try await second.mount() } == .denied)
+            let response = await PluginProtocol(driver: try (inPool ? first : second).driver())
+                .respond(to: "/VolumeDriver.Get", body: Array(#"{"Name": "data"}"#.utf8))
+            #expect(response.status == 200)
+
+            site.cluster.change { $0.denied = [] }
+            #expect(try await second.driver().list() == ["data"])
+            #expect(await second.remove() == nil)
+            #expect(site.leftovers == (inPool ? ["new"] : []))
+        }
+    }
+
     @Test(arguments: [true, false]) func aRebootWhileGD2IsDownLosesNothing(inPool: Bool)
         async throws
     {

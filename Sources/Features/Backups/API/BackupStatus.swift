@@ -8,6 +8,8 @@ public struct BackupStatus: Hashable, Sendable, Codable {
     public var schedule: BackupSchedule?
     /// When the next backup is due (RFC 3339, UTC). Absent without a schedule.
     public var next: String?
+    /// True while the schedule waits for the volume to be started. Absent otherwise.
+    public var paused: Bool?
     /// The newest complete backup. Absent if there is none.
     public var lastGood: BackupResult?
     /// The newest drill that passed. Absent if there is none.
@@ -25,7 +27,7 @@ public struct BackupStatus: Hashable, Sendable, Codable {
     }
 
     enum CodingKeys: String, CodingKey {
-        case volume, target, schedule, next, failures, job, notes
+        case volume, target, schedule, next, paused, failures, job, notes
         case lastGood = "last-good"
         case lastDrill = "last-drill"
     }

@@ -13,7 +13,8 @@ struct BackupScheduleCommand: AsyncParsableCommand {
             --keep-monthly 12
             Without --keep-* flags, all backups are kept. Otherwise, only the backups that \
             the flags select are kept: the volume's other backups in this target are deleted, \
-            including manual backups. The last good backup is always kept.
+            including manual backups. The last good backup is always kept. When you change a \
+            schedule, repeat every --keep-* flag that should still apply.
             """)
 
     @OptionGroup var common: CommonOptions

@@ -81,10 +81,11 @@ extension BackupStatus {
         let drills = schedule?.drillEvery.map {
             $0 == "never" ? ", no drills" : ", drill every \($0)"
         }
+        let due: String? = paused == true ? "paused until the volume is started" : next
         let lines =
             [
                 "schedule: " + (schedule?.text ?? "none") + (drills ?? ""),
-                job.map { "running: job \($0)" } ?? next.map { "next backup: \($0)" },
+                job.map { "running: job \($0)" } ?? due.map { "next backup: \($0)" },
                 "last good backup: " + (lastGood.map { "\($0.age); \($0.text)" } ?? "never"),
                 "last good drill: " + (lastDrill.map { "\($0.age); \($0.text)" } ?? "never"),
             ].compactMap(\.self) + failures.map { "\($0.operation) FAILED \($0.age): \($0.text)" }

@@ -1,4 +1,5 @@
 import Feature
+import FeatureAPI
 import FeatureModel
 import Formats
 import GD2Error
@@ -6,7 +7,7 @@ import GlusterModel
 
 extension ControlPart {
     static let backups = ControlPart(
-        .backups, dependents: nil, routes: BackupTargetRoutes.all + BackupRoutes.all,
+        .backups, dependents: BackupDependents(), routes: BackupTargetRoutes.all + BackupRoutes.all,
         reconcilers: [BackupScheduler().reconciler],
         workflows: BackupRun.Operation.allCases.map(BackupRunner.shared.workflow),
         checks: [BackupHealth.healthCheck])
@@ -14,14 +15,16 @@ extension ControlPart {
 
 enum BackupHealth {
     static let healthCheck = HealthCheck(
-        "backups", codes: ["BACKUP_FAILED", "BACKUP_OVERDUE"], examine: BackupHealth.examine)
+        "backups",
+        codes: ["BACKUP_FAILED", "BACKUP_OVERDUE", "BACKUP_RETENTION_HELD", "BACKUP_TARGET_LOST"],
+        examine: BackupHealth.examine)
 
     @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
     {
         // Read before decoding, so that a failed read is not reported as a damaged record.
         let plans = try await core.settings(BackupPlan.table.name)
-        guard !plans.isEmpty else { return [] }
         let targets = try await core.settings(BackupTarget.table.name)
+        guard !plans.isEmpty || !targets.isEmpty else { return [] }
         let runs = try await core.settings(BackupRun.table.name)
         let records: BackupRecords
         do throws(GD2Error) {
@@ -36,8 +39,19 @@ enum BackupHealth {
                 command: "glustercli backup status"
             ).map { $0.with(CheckGap(isClusterWide: true)) }
         }
-        var all: [FeatureFinding] = []
-        for (plan, volume) in try await records.existingPlans(core) {
+        let peers = try await core.allPeers()
+        let lost = records.targets.filter { $0.value.hasNoNode(among: peers) }
+        var all: [FeatureFinding] = lost.values.sorted { $0.name < $1.name }.flatMap { target in
+            finding(
+                code: "BACKUP_TARGET_LOST", isError: true, nil,
+                why: "all nodes that used backup target \(target.name) were removed, so no backup "
+                    + "to it can run",
+                next: "make \(target.url) available on another node and assign that node; if the "
+                    + "backups are gone, run glustercli backup unschedule for each schedule, then "
+                    + "glustercli backup target remove \(target.name)",
+                command: target.moveCommand)
+        }
+        for (plan, volume) in try await records.existingPlans(core) where lost[plan.target] == nil {
             all += findings(of: plan, volume, records, now: .unixSeconds)
         }
         // A finding is identified by its code and volume.
@@ -65,7 +79,8 @@ enum BackupHealth {
             .backup: "create \(arguments)", .drill: "drill \(arguments)",
             .prune: "prune \(plan.target)",
         ]
-        let failures = plan.failures(records)
+        let isPaused = plan.schedule != nil && volume.pausesBackups
+        let failures = plan.failures(records).filter { !isPaused || $0.0 != .backup }
         var all = failures.flatMap { operation, outcome in
             finding(
                 code: "BACKUP_FAILED", isError: operation != .prune, volume,
@@ -74,7 +89,8 @@ enum BackupHealth {
                 command: outcome.command ?? "glustercli backup \(commands[operation] ?? "")")
         }
         let late: [(BackupRun.Operation, Bool)] = [
-            (.backup, plan.isBackupOverdue(at: now)), (.drill, plan.isDrillOverdue(at: now)),
+            (.backup, !isPaused && plan.isBackupOverdue(at: now)),
+            (.drill, plan.isDrillOverdue(at: now)),
         ]
         for (operation, isLate) in late
         where isLate && !failures.contains(where: { $0.0 == operation }) {
@@ -85,7 +101,27 @@ enum BackupHealth {
                     + "(see glustercli job list), or start the \(operation) now",
                 command: "glustercli backup \(commands[operation] ?? "")")
         }
-        return all
+        return all + heldRetention(of: plan, volume, place: place, arguments: arguments)
+    }
+
+    private static func heldRetention(
+        of plan: BackupPlan, _ volume: Volume?, place: String, arguments: String
+    ) -> [FeatureFinding] {
+        guard let spec = plan.schedule?.spec, let newer = plan.schedule?.newerKeep else {
+            return []
+        }
+        var command = ["glustercli backup schedule \(arguments) --every \(spec.every)"]
+        if let at = spec.at { command.append("--at \(at)") }
+        if let drills = spec.drillEvery { command.append("--drill-every \(drills)") }
+        if let limit = spec.limit { command.append("--limit \(limit)") }
+        let stored = (spec.keep?.flags ?? []).joined(separator: " ")
+        return finding(
+            code: "BACKUP_RETENTION_HELD", isError: false, volume,
+            why: "no backups \(place) expire, because the stored retention (\(stored)) would "
+                + "delete backups that a newer retention kept",
+            next: "set the schedule again with the --keep flags that you want; "
+                + "this command returns to the newer retention",
+            command: (command + newer.flags).joined(separator: " "))
     }
 
     private static func finding(

@@ -19,6 +19,12 @@ struct BackupNodes {
             !peer.isWitness && (target.nodes.isEmpty || target.nodes.contains(peer.id))
         }
         let all = Set(peers.map(\.id))
+        guard !target.hasNoNode(among: all) else {
+            throw GD2Error(
+                .conflict,
+                "all nodes that used target \(target.name) were removed; make \(target.url) "
+                    + "available on another node, then run \(target.moveCommand)")
+        }
         let node = try await first(of: all, preferring: volume?.topology.bricks.map(\.peer) ?? [])
         guard isForStore else { return node }
         let names = try await call(BackupSpec(.voters, target), on: node).voters ?? []

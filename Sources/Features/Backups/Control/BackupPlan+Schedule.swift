@@ -81,6 +81,7 @@ extension BackupPlan {
         }
         var status = BackupStatus(volume: volume?.name.description, target: target)
         (status.schedule, status.next) = (schedule?.spec, backupDue(at: now)?.utcText)
+        if schedule != nil, volume.pausesBackups { status.paused = true }
         status.lastGood = good.map { result("backup", $0.seconds, goodText) }
         status.lastDrill = drill.map { result("drill", $0.seconds, $0.text) }
         status.failures = failures(records).map { result($0.rawValue, $1.seconds, $1.advised) }

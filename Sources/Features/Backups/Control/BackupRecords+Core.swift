@@ -96,14 +96,28 @@ extension BackupRecords {
     func policies(of target: String) -> [BackupSpec.Policy] {
         plans.values.filter { $0.target == target && $0.drillFailure == nil }.compactMap { plan in
             guard let good = plan.good, let keep = plan.schedule?.spec.keep else { return nil }
-            return BackupSpec.Policy(good, keep: keep)
+            var policy = BackupSpec.Policy(good, keep: keep)
+            policy.confirmedSeconds = plan.schedule?.confirmedSeconds ?? 0
+            return policy
         }
+    }
+
+    /// Omits deleted volumes, whose plans remain until the scheduler's next pass.
+    func policies(of target: String, _ core: any VolumeCore) async throws(GD2Error) -> [BackupSpec
+        .Policy]
+    {
+        let existing = Set(try await existingPlans(core).map(\.0.key))
+        var records = self
+        records.plans = plans.filter { existing.contains($0.key) }
+        return records.policies(of: target)
     }
 }
 
 extension Optional where Wrapped == Volume {
     /// `volume gv0`, or `the store`.
     var backupSubject: String { map { "volume \($0.name)" } ?? "the store" }
+
+    var pausesBackups: Bool { map { $0.head.state != .started } ?? false }
 }
 
 extension Int64 {

@@ -163,7 +163,7 @@ struct BackupRestoration {
             throw GD2Error(
                 .conflict, "volume \(name) is read-only; choose another volume with --to")
         }
-        if !restore.appliesDefinition { _ = try await core.startedVolume(name) }
+        if !restore.appliesDefinition { _ = try await core.startedVolume("\(volume.id)") }
     }
 
     /// Returns the last complete backup up to `moment`, or the one with the requested ID. The
@@ -235,11 +235,14 @@ struct BackupRestoration {
         return Int64(date.timeIntervalSince1970)
     }
 
+    /// Accepts a former name, which older backups have.
     static func find(_ name: String?, _ core: any VolumeCore) async throws(GD2Error) -> Volume? {
         guard let name else { return nil }
         do { return try await core.volume(name) } catch {
             guard error.code == .notFound else { throw error }
-            return nil
+        }
+        return try await core.volumes().first { volume in
+            volume.allNames.contains { "\($0)" == name }
         }
     }
 }

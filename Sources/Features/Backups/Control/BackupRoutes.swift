@@ -4,6 +4,7 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 import RESTAPI
+import StoreSchema
 
 /// The routes for the backups of a volume or of the store.
 enum BackupRoutes {
@@ -24,8 +25,10 @@ enum BackupRoutes {
     }
 
     /// Until the gate opens, there are no backups.
-    static func isAvailable(_ core: any VolumeCore) async throws(GD2Error) -> Bool {
-        do { try await core.require(.backups) } catch {
+    static func isAvailable(_ core: any VolumeCore, gate: FeatureGate = .backups)
+        async throws(GD2Error) -> Bool
+    {
+        do { try await core.require(gate) } catch {
             guard error.code == .conflict else { throw error }
             return false
         }
@@ -58,16 +61,20 @@ enum BackupRoutes {
             var records = try await BackupRecords(core)
             let old = records.plans
             let (plan, volume) = try await scheduling(body, &records, core)
-            guard old[plan.key]?.schedule?.spec != plan.schedule?.spec else {
+            let before = old[plan.key]?.schedule
+            let isHeld = before?.newerKeep != nil
+            guard isHeld || before?.spec != plan.schedule?.spec else {
                 return DryRunInfo(changes: [])
             }
             let text =
                 "\(volume.backupSubject) would be backed up to \(plan.target) every "
                 + (plan.schedule?.spec.every ?? "")
-            var losses: [PendingChange] = []
-            if old[plan.key]?.schedule?.spec.keep != plan.schedule?.spec.keep {
+            var losses = plan.droppedRules(of: before).map {
+                PendingChange.loss(of: "backup-retention/\(plan.target)", $0)
+            }
+            if isHeld || before?.spec.keep != plan.schedule?.spec.keep {
                 let expiry = BackupExpiry(target: try records.target(plan.target), core: core)
-                losses = await expiry.losses(after: plan, now: .unixSeconds)
+                losses += await expiry.losses(after: plan, now: .unixSeconds)
             }
             return DryRunInfo(
                 changes: [PendingChange(.set, object(volume), text)] + losses,
@@ -75,9 +82,11 @@ enum BackupRoutes {
         },
         answer: { body, _, core in
             try await BackupRecords.update(core) { records in
+                let old = records.plans
                 let (plan, volume) = try await scheduling(body, &records, core)
                 var status = plan.status(of: volume, records, now: .unixSeconds)
-                let notes = records.sharingNotes(for: plan)
+                let notes =
+                    records.sharingNotes(for: plan) + plan.droppedRules(of: old[plan.key]?.schedule)
                 status.notes = notes.isEmpty ? nil : notes
                 return status
             }
@@ -159,17 +168,10 @@ enum BackupRoutes {
         _ request: BackupScheduleReq, _ records: inout BackupRecords, _ core: any VolumeCore
     ) async throws(GD2Error) -> (BackupPlan, Volume?) {
         try requireOneSubject(request.volume, store: request.store == true)
-        var schedule = try BackupPlan.Schedule(request.schedule, now: .unixSeconds)
+        let schedule = try BackupPlan.Schedule(request.schedule, now: .unixSeconds)
         let volume = try await subject(request.volume, core)
         var plan = records[volume?.id, try records.target(request.target, for: volume).name]
-        // Repeating the command must neither start a backup nor hide that one is overdue.
-        if let old = plan.schedule {
-            schedule.sinceSeconds = min(old.sinceSeconds, schedule.sinceSeconds)
-        }
-        plan.schedule = schedule
-        // The plans of deleted volumes are ignored, and removed only here.
-        let existing = Set(try await records.existingPlans(core).map(\.0.key))
-        records.remove { !existing.contains($0.key) }
+        plan.replaceSchedule(with: schedule, now: .unixSeconds)
         records.plans[plan.key] = plan
         return (plan, volume)
     }
@@ -241,8 +243,10 @@ extension BackupRecords {
         ]
     }
 
-    /// One transaction of the store has room for 128 changes. Plans that remain are ignored.
+    /// Plans beyond the limit are ignored until the scheduler removes them.
     mutating func remove(plansWhere isObsolete: (BackupPlan) -> Bool) {
-        for plan in plans.values.filter(isObsolete).prefix(100) { plans[plan.key] = nil }
+        for plan in plans.values.filter(isObsolete).prefix(BackupLimits.plansPerWrite) {
+            plans[plan.key] = nil
+        }
     }
 }

@@ -28,16 +28,21 @@ final class BackupScheduler: Sendable {
     }
 
     static func startDue(_ core: any VolumeCore, now: Int64) async throws(GD2Error) {
-        guard try await BackupPlan.all(core).values.contains(where: { $0.schedule != nil }) else {
-            return
-        }
+        guard try await !BackupPlan.all(core).isEmpty else { return }
+        let peers = Set(try await core.peers().values.filter { !$0.isInMaintenance }.map(\.id))
         let volumes = Dictionary(try await core.volumes().map { ($0.id, $0) }) { $1 }
         let call = RouteCall(caller: "backup schedule", parameters: [:])
         var records = try await BackupRecords(core)
         // The lock is a write to the store, so it is taken only if something is due.
-        for _ in 0..<BackupLimits.runs where next(records, volumes, now: now) != nil {
+        if await followVolumes(&records, core, now: now) {
             records = try await BackupRecords.update(core) { records in
-                guard let run = next(records, volumes, now: now) else { return records }
+                _ = await followVolumes(&records, core, now: now)
+                return records
+            }
+        }
+        for _ in 0..<BackupLimits.runs where next(records, volumes, on: peers, now: now) != nil {
+            records = try await BackupRecords.update(core) { records in
+                guard let run = next(records, volumes, on: peers, now: now) else { return records }
                 let volume = run.volume.flatMap { volumes[$0] }
                 try await records.begin(run, of: volume, core, for: call, now: now)
                 return records
@@ -45,15 +50,43 @@ final class BackupScheduler: Sendable {
         }
     }
 
-    /// Returns a run that is due and for which its target has room.
-    static func next(_ records: BackupRecords, _ volumes: [VolumeID: Volume], now: Int64)
+    /// Removes the plans of deleted volumes and targets, and notes pauses. Returns true after a
+    /// change.
+    private static func followVolumes(
+        _ records: inout BackupRecords, _ core: any VolumeCore, now: Int64
+    ) async -> Bool {
+        var changes = 0
+        for (key, old) in records.plans where changes < BackupLimits.plansPerWrite {
+            var plan: BackupPlan? = records.targets[old.target] == nil ? nil : old
+            if let id = old.volume {
+                do throws(GD2Error) {
+                    let isStarted = try await core.volume("\(id)").head.state == .started
+                    if isStarted, old.isPaused == true { plan?.resumedSeconds = now }
+                    plan?.isPaused = isStarted ? nil : true
+                } catch {
+                    // An unreadable volume keeps its plan, and has its own finding.
+                    if error.code == .notFound { plan = nil }
+                }
+            }
+            if plan != old { changes += 1 }
+            records.plans[key] = plan
+        }
+        return changes > 0
+    }
+
+    /// Returns a run that is due, and whose target has room and one of the `peers`.
+    static func next(
+        _ records: BackupRecords, _ volumes: [VolumeID: Volume], on peers: Set<PeerID> = [],
+        now: Int64
+    )
         -> BackupRun?
     {
         // Half of the runs are reserved for users.
         guard records.runs.count < BackupLimits.runs / 2 else { return nil }
         let plans = records.plans.values.filter { $0.volume.map { volumes[$0] != nil } ?? true }
         let byTarget = Dictionary(grouping: plans, by: \.target)
-        return records.targets.values.sorted { $0.name < $1.name }.lazy.compactMap { target in
+        let targets = records.targets.values.filter { !$0.hasNoNode(among: peers) }
+        return targets.sorted { $0.name < $1.name }.lazy.compactMap { target in
             next(of: target, byTarget[target.name] ?? [], records, volumes, now: now)
         }.first
     }
@@ -68,11 +101,13 @@ final class BackupScheduler: Sendable {
         else { return nil }
         var due: [(seconds: Int64, run: BackupRun)] = []
         for plan in plans where !runs.contains(where: { $0.volume == plan.volume }) {
+            let volume = plan.volume.flatMap { volumes[$0] }
             let times: [(BackupRun.Operation, Int64?)] = [
-                (.backup, plan.backupDue(at: now)), (.drill, plan.drillDue(at: now)),
+                (.backup, volume.pausesBackups ? nil : plan.backupDue(at: now)),
+                (.drill, plan.drillDue(at: now)),
             ]
             for case (let operation, let seconds?) in times where seconds <= now {
-                var run = BackupRun(operation, plan, of: plan.volume.flatMap { volumes[$0] })
+                var run = BackupRun(operation, plan, of: volume)
                 // The volumes of a target share one check a day.
                 run.isThorough =
                     plan.drillFailure != nil || now - (target.checkedSeconds ?? 0) >= day

@@ -35,7 +35,8 @@ struct BackupTargetChange {
     init(editing name: String, _ options: BackupTargetOptions, _ core: any VolumeCore)
         async throws(GD2Error)
     {
-        target = try await BackupRecords(core).target(name)
+        let peers = try await core.allPeers()
+        target = try await BackupRecords(core).target(name).limited(to: peers)
         (location, isNew, self.core) = (try BackupLocation(target.url), false, core)
         try await take(options)
     }
@@ -215,6 +216,20 @@ struct BackupTargetChange {
 }
 
 extension BackupTarget {
+    /// Whether the target is limited to nodes that are not among `peers`.
+    func hasNoNode(among peers: Set<PeerID>) -> Bool {
+        !nodes.isEmpty && peers.isDisjoint(with: nodes)
+    }
+
+    /// Drops removed nodes, unless none would be left, which would allow every node.
+    func limited(to peers: Set<PeerID>) -> BackupTarget {
+        var target = self
+        if !hasNoNode(among: peers) { target.nodes.removeAll { !peers.contains($0) } }
+        return target
+    }
+
+    var moveCommand: String { "glustercli backup target set \(name) --nodes NODE" }
+
     func info(_ core: any VolumeCore) -> BackupTargetInfo {
         BackupTargetInfo(name: name, url: url, nodes: nodes.map(core.peerName))
     }

@@ -9,8 +9,9 @@ enum BackupTargetRoutes {
     static let all: [FeatureRoute] = [list, add, edit, remove, backups, restore, prune]
 
     private static let list = API.backupTargetList.read { _, core in
-        try await BackupRoutes.current(core).targets.values.sorted { $0.name < $1.name }
-            .map { $0.info(core) }
+        let peers = try await core.allPeers()
+        return try await BackupRoutes.current(core).targets.values.sorted { $0.name < $1.name }
+            .map { $0.limited(to: peers).info(core) }
     }
 
     private static let add = API.backupTargetAdd.change(
@@ -73,7 +74,8 @@ enum BackupTargetRoutes {
             let change = PendingChange(.delete, "backup-target/\(run.target)", text)
             let records = try await BackupRecords(core)
             let expiry = BackupExpiry(target: try records.target(run.target), core: core)
-            let losses = await expiry.losses(under: records.policies(of: run.target))
+            let policies = try await records.policies(of: run.target, core)
+            let losses = await expiry.losses(under: policies)
             return DryRunInfo(changes: [change] + losses, notes: notes)
         },
         answer: { call, core in

@@ -25,6 +25,7 @@ package struct BackupSpec: Hashable, Sendable, Codable {
     package struct Mount: Hashable, Sendable, Codable {
         /// The volume's name, for messages.
         package var name: VolumeName
+        package var formerNames: [VolumeName]?
         package var volfile: VolumeName
         /// The name of the graph's top xlator.
         package var top: VolumeName
@@ -33,6 +34,7 @@ package struct BackupSpec: Hashable, Sendable, Codable {
         /// `served` is the volume itself, or the hidden volume of its snapshot.
         package init(_ served: Volume, of volume: Volume) {
             (name, volfile, top) = (volume.name, served.name, served.head.volfileName)
+            formerNames = volume.head.formerNames
             layout =
                 switch served.topology.layout {
                 case .distribute: "distribute"
@@ -48,6 +50,8 @@ package struct BackupSpec: Hashable, Sendable, Codable {
         package var keep: BackupRetention
         /// For `list`: assume that another backup completes at this Unix time.
         package var nextSeconds: Int64?
+        /// If set, a backup from after this Unix time with another `keep` tag can hold the policy.
+        package var confirmedSeconds: Int64?
 
         package init(_ good: GoodBackup, keep: BackupRetention) {
             (origin, lastGood, self.keep) = (good.origin, good.run, keep)
@@ -126,6 +130,8 @@ package struct BackupReport: Hashable, Sendable, Codable {
     package var backups: [Entry]?
     /// The backups that a prune would delete. Older versions do not report them.
     package var expiring: [Entry]?
+    /// For each origin that a prune has skipped, the newer retention that its backups carry.
+    package var held: [String: BackupRetention]?
     package var voters: [String]?
     /// The results of `open`.
     package var repository: String?

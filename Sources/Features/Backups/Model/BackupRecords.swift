@@ -60,6 +60,10 @@ package struct BackupPlan: BackupRecord {
         package var drillIntervalSeconds: Int64?
         /// When the first backup was due.
         package var sinceSeconds: Int64
+        /// When a user last changed or confirmed the retention. Nil if an older version stored it.
+        package var confirmedSeconds: Int64?
+        /// The retention of later backups, if it keeps some that this one would delete.
+        package var newerKeep: BackupRetention?
 
         package init(
             spec: BackupSchedule, intervalSeconds: Int64, drillIntervalSeconds: Int64?,
@@ -88,6 +92,10 @@ package struct BackupPlan: BackupRecord {
     /// When the last backup and the last drill were started, whatever their result.
     package var startedSeconds: Int64?
     package var drillStartedSeconds: Int64?
+    /// Whether the scheduler last found the volume stopped, and when it found it started again.
+    /// They only delay a finding, so an older version may drop them.
+    package var isPaused: Bool?
+    package var resumedSeconds: Int64?
 
     package init(volume: VolumeID?, target: String) {
         (self.volume, self.target) = (volume, target)
@@ -95,10 +103,26 @@ package struct BackupPlan: BackupRecord {
 
     package var key: String { "\(volume?.description ?? "store")/\(target)" }
 
-    /// Whether there has been no good backup for one and a half intervals.
+    /// Removes a deleted volume's plans without decoding them, so no damaged record can prevent it.
+    package static func removeAll(of volume: VolumeID, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        var changes: [String: String?] = [:]
+        for key in try await core.settings(table.name).keys where key.hasPrefix("\(volume)/") {
+            changes.updateValue(nil, forKey: key)
+        }
+        guard !changes.isEmpty else { return }
+        try await core.exclusively(Feature.backups.name) {
+            try await core.setSettings(changes, table.name)
+        }
+    }
+
+    /// Whether there has been no good backup for one and a half intervals. After a pause, the
+    /// backup has half an interval to catch up.
     package func isBackupOverdue(at now: Int64) -> Bool {
-        guard let schedule else { return false }
-        let last = max(good?.seconds ?? 0, schedule.sinceSeconds)
+        guard let schedule, isPaused != true else { return false }
+        let excused = (resumedSeconds ?? 0) - schedule.intervalSeconds
+        let last = max(good?.seconds ?? 0, schedule.sinceSeconds, excused)
         return Self.isOverdue(last, schedule.intervalSeconds, now)
     }
 

@@ -16,6 +16,8 @@ package enum BackupLimits {
     /// Each unfinished run reads all runs from the store every two seconds.
     package static let runs = 64
     package static let runsPerTarget = 4
+    /// One transaction of the store has room for 128 changes.
+    package static let plansPerWrite = 100
     /// How many workers of one run may die.
     package static let losses = 3
     package static let deadWorkers = 16

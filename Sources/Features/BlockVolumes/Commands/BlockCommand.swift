@@ -41,7 +41,8 @@ struct BlockCreate: AsyncParsableCommand {
             (request.blockType, request.hostingVolume) = (type, hostingVolume)
             request.hostReplica = replica
             let creation = try API.blockCreate(BlockCommand.provider, body: request)
-            guard try await common.apply(creation, change) != nil else { return }
+            let operation = ChangeOperation(creation).confirmingLosses(if: hostingVolume == nil)
+            guard try await common.apply(operation, change) != nil else { return }
             let info = try await common.client.get(API.blockGet(BlockCommand.provider, name))
             try render(info, as: common.output, names: [info.name]) {
                 "block volume \(info.name) created in volume \(info.hostingVolume)\n"

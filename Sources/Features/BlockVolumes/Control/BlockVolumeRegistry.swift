@@ -55,16 +55,18 @@ struct BlockVolumeRegistry: Sendable {
     func planCreate(_ request: BlockVolumeCreateReq) async throws(GD2Error) -> DryRunInfo {
         let image = try BlockImage(request)
         guard try await host(ofSame: image, request) == nil else { return DryRunInfo(changes: []) }
-        let place =
-            switch try await BlockHosting.choose(for: image, request, core) {
-            case .existing(let volume): "volume \(volume.name)"
-            case .new(let wanted): "a new \(ByteSize.text(wanted.size ?? 0)) hosting volume"
-            }
-        return DryRunInfo(changes: [
-            PendingChange(
-                .create, "block/\(image.name)",
-                "block volume \(image.name) would be created in \(place)")
-        ])
+        let place: String
+        var losses: [PendingChange] = []
+        switch try await BlockHosting.choose(for: image, request, core) {
+        case .existing(let volume): place = "volume \(volume.name)"
+        case .new(let wanted):
+            place = "a new \(ByteSize.text(wanted.size ?? 0)) hosting volume"
+            losses = try await DevicePlanner.plan(.create(wanted), core).losses
+        }
+        let creation = PendingChange(
+            .create, "block/\(image.name)",
+            "block volume \(image.name) would be created in \(place)")
+        return DryRunInfo(changes: [creation] + losses)
     }
 
     /// Lets a repeated request succeed, as CSI requires.
@@ -95,7 +97,10 @@ struct BlockVolumeRegistry: Sendable {
             guard BlockHosting.isAutomatic(volume), try await images(in: volume).isEmpty,
                 (try? await core.sendToAny(BlockCalls.isEmpty, volume.id, of: volume)) == true
             else { return }
-            // This fails if the volume has snapshots. It is then reused for the next request.
+            // A volume that has other dependents is reused for the next request.
+            guard let plan = try? await core.effects(of: .volume(volume, .delete)),
+                plan.losses.isEmpty
+            else { return }
             try? await core.discard(volume, for: call)
         }
     }
@@ -110,7 +115,7 @@ struct BlockVolumeRegistry: Sendable {
             notes: isLast
                 ? [
                     "volume \(volume.name) hosts no other block volumes and would also be deleted, "
-                        + "unless it has snapshots or contains other files"
+                        + "unless it has snapshots, other dependents or other files"
                 ] : [])
     }
 

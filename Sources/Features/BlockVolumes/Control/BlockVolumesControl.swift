@@ -3,6 +3,6 @@ import FeatureModel
 
 extension ControlPart {
     static let blockVolumes = ControlPart(
-        .blockVolumes, dependents: nil, routes: BlockRoutes.all, admission: BlockAdmission(),
+        .blockVolumes, dependents: BlockDependents(), routes: BlockRoutes.all,
         checks: [UnlistedImages.healthCheck])
 }

@@ -8,6 +8,9 @@ extension API {
     public static let deviceInfo = APIRoute<(String, String), Void, [DeviceInfo]>(
         "DeviceInfo", .get, "/v1/devices/{peer}/**",
         "Get a device. The response is an array with one element.")
+    public static let deviceDependents = APIRoute<(String, String), Void, [DependentInfo]>(
+        "DeviceDependents", .get, "/v1/device-dependents/{peer}/**",
+        "List what uses a device, and how replacing or removing the device would affect it.")
     public static let diskList = APIRoute<String, Void, [String]>(
         "DiskList", .get, "/v1/disks/{peer}",
         "List the disks (not partitions) in a `/dev` subdirectory of a node.",
@@ -18,6 +21,12 @@ extension API {
         "DeviceEdit", .post, "/v1/devices/{peer}/**", "Change a device.")
     public static let deviceDelete = APIRoute<(String, String), Void, Void>(
         "DeviceDelete", .delete, "/v1/devices/{peer}/**", "Remove a device that has no bricks.",
+        query: [
+            .text(
+                "after",
+                "Dry runs only: plan the removal after the bricks have moved to any devices "
+                    + "(`evacuate`) or to a new device (`replace`).")
+        ],
         status: [204])
     public static let deviceMoveList = APIRoute<Void, Void, [DeviceMove]>(
         "DeviceMoveList", .get, "/v1/device-moves",

@@ -12,6 +12,8 @@ public struct TrashInfo: Hashable, Sendable, Codable {
         public var size: UInt64
         /// When the brick was moved to the trash (Unix time, in seconds).
         public var since: Int64
+        /// When the brick's retention ends (Unix time, in seconds).
+        public var expires: Int64?
         /// True if the volume was deleted, false if only this brick was replaced or removed.
         public var volumeDeleted: Bool
 
@@ -24,7 +26,7 @@ public struct TrashInfo: Hashable, Sendable, Codable {
         }
 
         enum CodingKeys: String, CodingKey {
-            case volume, brick, size, since
+            case volume, brick, size, since, expires
             case volumeID = "volume-id"
             case volumeDeleted = "volume-deleted"
         }

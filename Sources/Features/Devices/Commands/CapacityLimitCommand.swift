@@ -23,7 +23,8 @@ struct CapacityLimitSetCommand: AsyncParsableCommand {
         discussion: """
             Example: glustercli device limit set 'web-*' --size 2T --count 50
             The limit applies to all matching volumes together. Creating or expanding a volume \
-            with --size fails if it would exceed the limit.
+            with --size fails if it would exceed the limit. The command replaces the whole \
+            limit, so repeat --size or --count to keep its value.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -36,9 +37,19 @@ struct CapacityLimitSetCommand: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let limit = CapacityLimit(volumes: volumes, size: size?.bytes, count: count)
+            let all = try await common.client.get(API.capacityLimitList())
+            let old = all.first { $0.volumes == volumes }
+            var dropped: String?
+            if let value = old?.size, size == nil { dropped = "--size \(value)" }
+            if let value = old?.count, count == nil { dropped = "--count \(value)" }
+            let operation = ChangeOperation(API.capacityLimitSet(body: limit))
             try await common.apply(
-                API.capacityLimitSet(body: limit), change,
+                operation.confirmingLosses(if: dropped != nil), change,
                 outcome: "capacity limit set for \(volumes)")
+            guard let dropped, !change.dryRun else { return }
+            writeError(
+                "warning: the omitted maximum was removed; to restore it, repeat the command "
+                    + "with \(dropped)")
         }
     }
 }

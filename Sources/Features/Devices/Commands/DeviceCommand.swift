@@ -16,7 +16,7 @@ struct DeviceCommand: AsyncParsableCommand {
         subcommands: [
             DeviceAdd.self, DeviceList.self, DeviceShow.self, DeviceEdit.self, DeviceEvacuate.self,
             DeviceRemove.self, DeviceReplace.self, DeviceBalance.self, DeviceMoves.self,
-            CapacityLimitCommand.self,
+            DeviceDependentsCommand.self, CapacityLimitCommand.self,
         ])
 
     /// Lists a node's devices, or one of them.
@@ -98,6 +98,22 @@ struct DeviceShow: AsyncParsableCommand {
                     DeviceText.details(device)
                 }
             }
+        }
+    }
+}
+
+struct DeviceDependentsCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "dependents",
+        abstract: "List what uses a device, and how changes would affect it.",
+        discussion: "Example: glustercli device dependents h1 /dev/sdb")
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var named: DeviceArguments
+
+    func run() async throws {
+        try await running {
+            let found = try await common.client.get(API.deviceDependents(named.node, named.device))
+            try common.render(dependents: found)
         }
     }
 }

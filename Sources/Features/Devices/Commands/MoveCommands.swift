@@ -20,9 +20,53 @@ struct Moving {
 
     func plan() async throws { try await common.plan(API.deviceMoveStart(body: request)) }
 
-    func confirm(_ prompt: String) async throws {
+    /// Prints the plan of `first`, followed by that of the removal.
+    func plan<Answer>(_ first: APIRequest<Answer>, thenRemoving named: DeviceArguments) async throws
+    {
+        let start = try await common.client.dryRun(first)
+        let end = try await preview(removal(of: named))
+        try common.show(plan: Self.merged([start, end]))
+    }
+
+    /// Lists the losses, then prompts. A move to a device that `isNew` cannot be planned yet.
+    func confirm(_ prompt: String, removing named: DeviceArguments? = nil, isNew: Bool = false)
+        async throws
+    {
         for warning in try await warnings() { writeError("warning: \(warning)") }
+        if common.prompts, try await !common.hasSucceeded() {
+            var plans: [DryRunInfo] = []
+            if !isNew { plans.append(try await preview(API.deviceMoveStart(body: request))) }
+            if let named { plans.append(try await preview(removal(of: named))) }
+            for loss in Self.merged(plans).losses { writeError(loss.text) }
+        }
         try common.confirm("\(prompt) \(Self.caveat)")
+    }
+
+    /// Lists a loss once, even if several steps cause it.
+    static func merged(_ plans: [DryRunInfo]) -> DryRunInfo {
+        var all = DryRunInfo(changes: [])
+        for plan in plans {
+            let lost = Set(all.losses.map(\.object))
+            all.changes += plan.changes.filter { !lost.contains($0.object) }
+            all.notes += plan.notes
+        }
+        return all
+    }
+
+    private func removal(of named: DeviceArguments) throws -> APIRequest<Void> {
+        try API.deviceDelete(named.node, named.device)
+            .query("after", request.to == nil ? "evacuate" : "replace")
+    }
+
+    /// An older gd2-rest cannot plan the removal of a device with bricks, and a refused step may
+    /// pass after the steps before it.
+    private func preview(_ step: APIRequest<Void>) async throws -> DryRunInfo {
+        do { return try await common.client.dryRun(step) } catch let error as GD2Error
+            where error.code == .conflict || error.code == .invalid
+        {
+            writeError("warning: the list of losses may be incomplete (\(error.message))")
+            return DryRunInfo(changes: [])
+        }
     }
 
     func start(step: String? = nil) async throws {
@@ -175,10 +219,12 @@ struct DeviceRemove: AsyncParsableCommand {
                 if found.allSatisfy(\.bricks.isEmpty) {
                     return try await common.plan(API.deviceDelete(named.node, named.device))
                 }
-                return try await moving.plan()
+                return try await moving.plan(
+                    API.deviceMoveStart(body: moving.request), thenRemoving: named)
             }
             try await moving.confirm(
-                "Move all bricks off \(named.node):\(named.device) and remove the device?")
+                "Move all bricks off \(named.node):\(named.device) and remove the device?",
+                removing: named)
             try await moving.remove(named, isFailed: disk.failed)
         }
     }
@@ -218,11 +264,13 @@ struct DeviceReplace: AsyncParsableCommand {
                 $0.device.split(separator: "/") != new.split(separator: "/")
             }
             if change.dryRun {
-                return try await isNew ? common.plan(request) : moving.plan()
+                if isNew { return try await moving.plan(request, thenRemoving: named) }
+                return try await moving.plan(
+                    API.deviceMoveStart(body: moving.request), thenRemoving: named)
             }
             try await moving.confirm(
                 "Move all bricks from \(named.node):\(named.device) to \(new) and remove the old "
-                    + "device?"
+                    + "device?", removing: named, isNew: isNew
             )
             if isNew { try await common.change(request, step: "add") }
             try await moving.remove(named, isFailed: disk.failed)

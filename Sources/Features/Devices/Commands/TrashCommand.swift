@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
 import FeatureAPI
+import GD2Error
 import RESTAPI
 
 struct TrashCommand: AsyncParsableCommand {
@@ -23,11 +24,12 @@ struct TrashList: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let trash = try await common.client.get(API.trashList())
-            let rows = trash.bricks.map {
-                [
+            let rows: [[String]] = trash.bricks.map {
+                let expires: Int64 = $0.expires ?? ($0.since + Int64(trash.keepSeconds))
+                return [
                     $0.volume, $0.volumeID, $0.brick, bytes($0.size),
                     $0.volumeDeleted ? "volume deleted" : "brick removed",
-                    TimeText.utc($0.since + Int64(trash.keepSeconds)),
+                    TimeText.utc(expires),
                 ]
             }
             try render(trash, as: common.output, names: trash.bricks.map(\.brick)) {
@@ -44,16 +46,38 @@ struct TrashList: AsyncParsableCommand {
 struct TrashRestore: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore", abstract: "Restore a deleted volume and its files.",
-        discussion: "Example: glustercli trash restore gv1")
+        discussion: """
+            Example:
+              glustercli trash restore gv1
+              glustercli trash restore gv1 --as gv1-old
+            Schedules and geo-replication sessions are not restored.
+            """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The volume's name or ID.") var name: String
+    @Option(
+        name: .customLong("as"),
+        help: ArgumentHelp("Restore the volume under this name only.", valueName: "name"))
+    var newName: String?
 
     func run() async throws {
         try await running {
+            var request = AttachReq()
+            request.newName = newName
+            // An older gd2-rest would ignore the field, and restore the volume under its old name.
+            if let newName, try await !common.hasSucceeded() {
+                let plan = try await common.client.dryRun(API.volumeAttach(name, body: request))
+                guard plan.changes.first?.object == "volume/\(newName)" else {
+                    throw GD2Error(
+                        .conflict,
+                        "cannot restore volume \(name) as \(newName): gd2-rest is too old; "
+                            + "upgrade all nodes first")
+                }
+            }
+            let suffix = newName.map { " as \($0)" } ?? ""
             try await common.apply(
-                API.volumeAttach(name, body: AttachReq()), change,
-                outcome: "volume \(name) restored")
+                API.volumeAttach(name, body: request), change,
+                outcome: "volume \(name) restored\(suffix)")
         }
     }
 }

@@ -17,6 +17,9 @@ enum DeviceRoutes {
                 DeviceInventory(core).sorted.filter { $0.device.peer == peer.id }, core)
         },
         API.deviceInfo.read { call, core in try await infos([entry(call, core)], core) },
+        API.deviceDependents.read { call, core in
+            try await core.dependents(of: entry(call, core).use)
+        },
         API.diskList.read { call, core in
             let directory = try valid(call.query["folder"] ?? "")
             guard directory.hasPrefix("/dev/") else {
@@ -46,14 +49,22 @@ enum DeviceRoutes {
         },
         answer: { request, call, core in
             let entry = try await setUp(request, isPlan: false, call, core).entry
-            try await Device.table.set(entry.device.key, entry.device, core)
+            // Formatting can take minutes, so the lock covers only the record.
+            try await core.changingDevices {
+                guard try await Device.table.all(core)[entry.device.key] == nil else {
+                    throw GD2Error(.conflict, "device \(entry.name) already exists")
+                }
+                try await Device.table.set(entry.device.key, entry.device, core)
+            }
             return info(entry, nil)
         })
 
     private static let edit = API.deviceEdit.change(plan: planEdit) { request, call, core in
-        let device = try edited(await entry(call, core).device, request)
-        if device.state == .enabled { try await MoveOrder.table.set(device.key, nil, core) }
-        try await Device.table.set(device.key, device, core)
+        try await core.changingDevices {
+            let device = try edited(await entry(call, core).device, request)
+            if device.state == .enabled { try await MoveOrder.table.set(device.key, nil, core) }
+            try await Device.table.set(device.key, device, core)
+        }
     }
 
     private static func planEdit(
@@ -66,32 +77,49 @@ enum DeviceRoutes {
             changes: try edited(entry.device, request) == entry.device ? [] : [change])
     }
 
-    private static let remove = API.deviceDelete.change(
-        plan: { call, core in
-            let entry = try await removable(call, core)
-            let name = entry.name
-            var changes = [
-                PendingChange(.delete, "device/\(name)", "device \(name) would be removed")
-            ]
-            for brick in try await trash(on: entry, core) {
+    private static let remove = API.deviceDelete.change(plan: planRemoval) { call, core in
+        let entry = try await removable(call, core)
+        let trash = try await trash(on: entry, core)
+        let effects = try await core.effects(of: .device(entry.use, .remove))
+        do throws(GD2Error) {
+            try await core.purgeTrash(trash.map(\.id), on: entry.device.peer)
+            _ = try await core.send(
+                DeviceCalls.release, entry.device, to: entry.device.peer,
+                or: "cannot remove device \(entry.name)")
+        } catch { if entry.device.state != .failed { throw error } }
+        try await core.changingDevices {
+            try await MoveOrder.table.set(entry.device.key, nil, core)
+            try await Device.table.set(entry.device.key, nil, core)
+        }
+        await core.reportLosses(in: effects, of: nil)
+    }
+
+    static func planRemoval(_ call: RouteCall, _ core: any VolumeCore) async throws -> DryRunInfo {
+        let after: String? = call.query["after"]
+        let found: DeviceInventory.Entry
+        switch after {
+        case nil: found = try await removable(call, core)
+        case "evacuate", "replace": found = try await entry(call, core)
+        default: throw GD2Error(.invalid, "invalid value for after: expected evacuate or replace")
+        }
+        let name = found.name
+        var changes = [PendingChange(.delete, "device/\(name)", "device \(name) would be removed")]
+        do throws(GD2Error) {
+            for brick in try await trash(on: found, core) {
                 let place = core.name(of: brick)
                 let text = "brick \(place) would be deleted from the trash, including all its files"
                 changes.append(.loss(of: "brick/\(place)", text))
             }
-            return DryRunInfo(changes: changes)
-        },
-        answer: { call, core in
-            let entry = try await removable(call, core)
-            let trash = try await trash(on: entry, core)
-            do throws(GD2Error) {
-                try await core.purgeTrash(trash.map(\.id), on: entry.device.peer)
-                _ = try await core.send(
-                    DeviceCalls.release, entry.device, to: entry.device.peer,
-                    or: "cannot remove device \(entry.name)")
-            } catch { if entry.device.state != .failed { throw error } }
-            try await MoveOrder.table.set(entry.device.key, nil, core)
-            try await Device.table.set(entry.device.key, nil, core)
-        })
+        } catch {
+            // The device may be marked as failed before it is removed.
+            guard after != nil, error.code == .unavailable else { throw error }
+            let text = "cannot list the trash on \(name); any bricks in it would be lost"
+            changes.append(.loss(of: "trash/\(name)", text))
+        }
+        let kind: DeviceChangeKind = after == "replace" ? .replace : .remove
+        let effects = try await core.effects(of: .device(found.use, kind))
+        return DryRunInfo(changes: changes + effects.changes, notes: effects.notes)
+    }
 
     private static func peer(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error)
         -> Peer

@@ -10,5 +10,6 @@ extension RecordTable {
 }
 
 extension Device {
+    /// gd2-store's `PeerRemoval` relies on this name, and on keys that start with the peer ID.
     static let table = DeviceTable<Device>(name: feature)
 }

@@ -4,6 +4,12 @@ import GD2Error
 import GlusterModel
 
 extension VolumeCore {
+    /// Runs `body` under the lock of all device tables. The lock is not reentrant, and `body` must
+    /// not wait for a node or for another lock.
+    func changingDevices(_ body: () async throws -> Void) async throws(GD2Error) {
+        try await exclusively(Device.feature, body)
+    }
+
     /// Returns the usage of each device, by device key.
     func deviceUsage(of devices: [Device]) async -> [String: DeviceUsage] {
         let found = await Array(Dictionary(grouping: devices, by: \.peer)).gather { peer, own in

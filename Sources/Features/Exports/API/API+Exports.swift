@@ -20,6 +20,9 @@ extension API {
 
     public static let exportList = APIRoute<Void, Void, [ExportInfo]>(
         "ExportList", .get, "/v1/exports", "List the NFS and SMB exports.")
+    public static let volumeExportedPaths = APIRoute<String, Void, [ExportedPath]>(
+        "VolumeExportedPaths", .get, "/v1/volumes/{volume}/exported-paths",
+        "List the directories of a volume that are exported over NFS or SMB.")
     public static let exportGet = APIRoute<String, Void, ExportInfo>(
         "ExportGet", .get, "/v1/exports/{name}", "Get an export.")
     public static let exportCreate = APIRoute<Void, ExportCreateReq, ExportInfo>(

@@ -14,7 +14,9 @@ public struct ExportInfo: Hashable, Sendable, Codable {
     public var nfs: Bool
     /// Whether it is served over SMB.
     public var smb: Bool
-    /// The options, all of which are present.
+    /// True while the export is paused because its volume is stopped. Otherwise absent.
+    public var paused: Bool?
+    /// The options. All are present except `nfs` and `smb`.
     public var options: ExportOptions
     /// After a change: what else was changed, and warnings.
     public var notes: [String]?
@@ -34,6 +36,19 @@ public struct ExportInfo: Hashable, Sendable, Codable {
     }
 }
 
+/// An exported directory of a volume.
+public struct ExportedPath: Hashable, Sendable, Codable {
+    /// Name of the export.
+    public var name: String
+    /// The directory, from the volume's root, such as `/projects`.
+    public var path: String
+
+    public init(name: String, path: String) {
+        self.name = name
+        self.path = path
+    }
+}
+
 /// Who can use an export, and how.
 public struct ExportOptions: Hashable, Sendable, Codable {
     /// Addresses or subnets of the clients. Required for NFS. If empty, SMB admits any address.
@@ -48,11 +63,15 @@ public struct ExportOptions: Hashable, Sendable, Codable {
     public var users: [String]?
     /// SMB: show active snapshots with a timestamp as Previous Versions. Default false.
     public var previousVersions: Bool?
+    /// Only when changing an export: add or remove NFS. Removing it resets the NFS options.
+    public var nfs: Bool?
+    /// Only when changing an export: add or remove SMB. Removing it resets the SMB options.
+    public var smb: Bool?
 
     public init() {}
 
     enum CodingKeys: String, CodingKey {
-        case clients, guest, users
+        case clients, guest, users, nfs, smb
         case readOnly = "read-only"
         case rootSquash = "root-squash"
         case previousVersions = "previous-versions"

@@ -10,6 +10,8 @@ public struct GatewayInfo: Hashable, Sendable, Codable {
     public var nodes: [GatewayNodeInfo]
     /// Names of the gateway's exports.
     public var exports: [String]
+    /// Names of the exports that are paused because their volumes are stopped. Absent if none is.
+    public var paused: [String]?
 
     public init(name: String, address: String, nodes: [GatewayNodeInfo], exports: [String]) {
         self.name = name

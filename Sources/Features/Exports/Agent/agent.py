@@ -23,6 +23,7 @@ from config import Config
 from fence import Fence
 from lease import LEASE_SECONDS, Directory, Lease
 from mounts import LEASE_OPTIONS, Mount, Volume
+from resumption import Resumption
 from servers import Ganesha, Samba
 
 TICK_SECONDS = 0.5
@@ -33,7 +34,8 @@ GRACE_SECONDS = 20
 # When the address is announced, in seconds after the takeover.
 ANNOUNCEMENTS = (0, 1, 2, 5, 10, 30)
 # keepalived adds these to the node's priority, which is below 50. Less than -253 is the fault state.
-FAULT, HOLDER_BONUS, COMPLETE_BONUS = -254, 50, 100
+# Pauses rank between failed and complete, so a node that has missed a volume's stop or start is outranked.
+FAULT, HOLDER_BONUS, PAUSED_BONUS, COMPLETE_BONUS = -254, 20, 60, 100
 
 
 def clean(name: str) -> None:
@@ -124,8 +126,10 @@ class Agent:
         self.address.prepare()
         self.fence = Fence()
         self.election = Election(name)
-        self.ganesha = Ganesha(name, lambda: self.config, self.fence)
-        self.servers = [self.ganesha, Samba(name, lambda: self.config, self.fence)]
+        self.resumption = Resumption(self.config, host.now)
+        self.ganesha = Ganesha(name, lambda: self.resumption.config, self.fence)
+        self.samba = Samba(name, lambda: self.resumption.config, self.fence)
+        self.servers = [self.ganesha, self.samba]
         self.volumes: dict[str, Volume] = {}
         self.storage = Mount(name, "gluster_shared_storage", LEASE_OPTIONS, self.fence)
         self.shared = f"{self.storage.path}/gateways/{self.config.id}"
@@ -184,6 +188,12 @@ class Agent:
         self._follow_config()
         config = self.config
         failed = self._failed_exports(config)
+        self.resumption.advance(config, {name for name, volume in self.volumes.items() if volume.is_connected},
+                                {export["id"] for export in config.exports if export["name"] not in failed})
+        resuming = self.resumption.pending
+        for export in config.exports:
+            if export["id"] in resuming:
+                del failed[export["name"]]
         incomplete = self._timers["incomplete"].seconds(failed)
         state, problem = self._condition(config)
         if state == "standby" and failed and (incomplete < GRACE_SECONDS or len(failed) == len(config.exports)):
@@ -193,24 +203,30 @@ class Agent:
         if self.deadline is not None:
             if self.active_since is None:
                 self._take_over(config)
-            self._check_holder(config, state, incomplete)
+            self._check_holder(config, state, bool(failed or config.paused))
             self._hold_address()
             state = "active"
-        bonus = (HOLDER_BONUS if state == "active" else 0) + (0 if failed else COMPLETE_BONUS)
+        bonus = 0 if failed else PAUSED_BONUS if config.paused or resuming else COMPLETE_BONUS
+        bonus += HOLDER_BONUS if state == "active" else 0
         self.election.set_bonus(bonus if state in ("active", "standby") else FAULT)
         self._report({"state": state, "problem": problem or None, "failedExports": failed, "term": self.term,
-                      "revision": config.revision if self._is_applied(config) else 0, "vrrp": self.election.state})
+                      "revision": config.revision if self._is_applied(config) else 0, "vrrp": self.election.state,
+                      "paused": sorted(config.paused | resuming)})
 
     def _follow_config(self) -> None:
         stamp = os.stat(Config.path(self.name))
         if (stamp.st_ino, stamp.st_mtime_ns) != (self._stamp.st_ino, self._stamp.st_mtime_ns):
-            self._stamp, config = stamp, Config.load(self.name)
+            config = Config.load(self.name)
             if any(getattr(config, key) != getattr(self.config, key) for key in ("id", "node", "address", "interface")):
                 raise host.Failure("the gateway was recreated, or its address or interface changed")
-            self.config = config
+            # Even a short pause must drop every cache, because a snapshot may have been restored.
+            is_unloaded = set(self.volumes) <= self.config.volumes and not any(
+                server.applied and server.applied.resumed_since(self.config) for server in self.servers)
+            if is_unloaded or not config.resumed_since(self.config):
+                self._stamp, self.config = stamp, config
         self.volumes = {name: volume for name, volume in self.volumes.items() if not volume.is_finished}
-        for name in {export["volume"] for export in self.config.exports} - set(self.volumes):
-            self.volumes[name] = Volume(self.name, name, lambda: self.config, self.fence)
+        for name in self.config.volumes - set(self.volumes):
+            self.volumes[name] = Volume(self.name, name, lambda: self.config, self.fence, self.samba.uses)
 
     def _failed_exports(self, config: Config) -> dict[str, str]:
         failed = {}
@@ -224,7 +240,8 @@ class Agent:
         return failed
 
     def _is_applied(self, config: Config) -> bool:
-        return all(server.applied is config for server in self.servers) and self.newest_revision >= config.revision
+        return self.newest_revision >= config.revision and all(
+            server.applied and server.applied.revision == config.revision for server in self.servers)
 
     def _condition(self, config: Config) -> tuple[str, str]:
         """Returns the state that this node has unless it is active, and the cause."""
@@ -236,7 +253,8 @@ class Agent:
         problems = [
             "" if self.address.has_link() else f"interface {config.interface} is down",
             storage or ("shared storage is not responding" if host.now() - checked > LEASE_SECONDS else ""),
-            *(server.problem for server in self.servers), self.election.problem,
+            *(server.problem for server in self.servers if server.has_failed or not self.resumption.pending),
+            self.election.problem,
             "" if self._is_applied(config) else "the gateway configuration is still being applied"]
         return next((("unready", problem) for problem in problems if problem), ("standby", ""))
 
@@ -246,14 +264,14 @@ class Agent:
         self.active_since = host.now()
         host.log("gateway active", address=config.address, term=self.term)
 
-    def _check_holder(self, config: Config, state: str, incomplete: float) -> None:
+    def _check_holder(self, config: Config, state: str, is_incomplete: bool) -> None:
         """Raises Failure if the address must leave this node."""
         timers = self._timers
         if config.moves != self._moves and config.nodes[0] != config.node:
             self.successor = config.nodes[0]
             raise host.Failure("the gateway is being moved")
         self._moves = config.moves
-        is_outranked = incomplete and self.election.state == "BACKUP"
+        is_outranked = is_incomplete and self.election.state == "BACKUP"
         for is_met, reason in (
             (state == "maintenance", "the node is in maintenance"),
             (not self.address.has_link(), f"interface {config.interface} is down"),
@@ -261,7 +279,7 @@ class Agent:
             (timers["outdated"].seconds(state == "outdated") > GRACE_SECONDS,
              "this node has not received the latest gateway configuration"),
             (timers["outranked"].seconds(is_outranked) > GRACE_SECONDS,
-             "some exports have failed on this node, and another node can serve every export"),
+             "some exports are unavailable on this node, and another node can serve them"),
         ):
             if is_met:
                 raise host.Failure(reason)

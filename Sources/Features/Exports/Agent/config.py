@@ -20,6 +20,8 @@ class Config:
     address: str
     interface: str
     exports: list[Export]
+    # The IDs of the exports whose volumes are stopped. They are in neither `exports` nor `files`.
+    paused: set[int]
     files: dict[str, str] = field(repr=False)
 
     @staticmethod
@@ -32,7 +34,15 @@ class Config:
         for export in fields["exports"]:
             # The JSON form of a VolumePath.
             export["path"] = export["path"]["description"]
+        fields["paused"] = {export["id"] for export in fields.get("paused", [])}
         return Config(**{key: fields[key] for key in Config.__dataclass_fields__})
+
+    @property
+    def volumes(self) -> set[str]:
+        return {export["volume"] for export in self.exports}
+
+    def resumed_since(self, earlier: "Config") -> set[int]:
+        return earlier.paused & {export["id"] for export in self.exports}
 
     def exports_for(self, protocol: str) -> dict[int, Export]:
         return {export["id"]: export for export in self.exports if export[protocol]}

@@ -1,5 +1,6 @@
 """The gateway's own FUSE mounts. They are connected before a failover, and then need no gd2-pmap."""
 import errno
+import glob
 import os
 import subprocess
 import time
@@ -27,6 +28,8 @@ LEASE_OPTIONS = ["--entry-timeout=0", "--attribute-timeout=0", "--direct-io-mode
 PROBE_SECONDS = 2
 # Longer than a client waits for a dead brick.
 STALE_SECONDS = 15
+# How long a new mount waits for its last bricks, and an unused mount for Samba.
+SETTLE_SECONDS = 10
 
 
 class Mount:
@@ -58,6 +61,11 @@ class Mount:
             self.stop()
             raise host.Failure(f"cannot mount volume {self._volume}; see {self.log}") from error
 
+    def has_all_bricks(self) -> bool:
+        """xlators/protocol/client/src/client.c, `client_priv_dump`."""
+        clients = glob.glob(self.path + "/.meta/graphs/active/*-client-*/private")
+        return bool(clients) and all("connected = 1" in host.read(client) for client in clients)
+
     def kill(self) -> None:
         if self._process:
             self._process.kill()
@@ -72,8 +80,12 @@ class Mount:
 class Volume:
     """Checks the exported directories of one volume, and provides them to Samba."""
 
-    def __init__(self, gateway: str, name: str, config: Callable[[], Config], fence: Fence) -> None:
-        self._name, self._config = name, config
+    def __init__(self, gateway: str, name: str, config: Callable[[], Config], fence: Fence,
+                 is_served: Callable[[str], bool]) -> None:
+        self._name, self._config, self._is_served = name, config, is_served
+        self._mounted = 0.0
+        # True once the mount works, and the bricks that are starting have had time to connect.
+        self.is_connected = False
         self._shares = f"{host.RUN}/{gateway}/shares"
         self._bound: set[int] = set()
         # The inode that each NFS export's directory had at first. Ganesha keeps serving it after a rename.
@@ -96,6 +108,9 @@ class Volume:
         while True:
             config = self._config()
             exports = [export for export in config.exports if export["volume"] == self._name]
+            if not exports:
+                # Samba closes the shares first, because smbd can abort when a share's mount disappears.
+                host.wait_until(lambda: not self._is_served(self._name), SETTLE_SECONDS)
             for number in self._bound - {export["id"] for export in exports if export["smb"]}:
                 self._unbind(number)
             if not exports:
@@ -108,9 +123,12 @@ class Volume:
                     for number in list(self._bound):
                         self._unbind(number)
                     self.mount.start()
+                    self._mounted = host.now()
                 # No cache answers this call.
                 os.statvfs(self.mount.path)
                 problems = {export["id"]: self._check(export) for export in exports}
+                if not self.is_connected:
+                    self.is_connected = host.now() - self._mounted > SETTLE_SECONDS or self.mount.has_all_bricks()
             except (host.Failure, OSError) as error:
                 cause = f"volume {self._name}: {error.strerror}" if isinstance(error, OSError) else str(error)
                 problems = {export["id"]: cause for export in exports}
@@ -127,7 +145,9 @@ class Volume:
             return f"cannot open the exported directory: {error.strerror}"
         try:
             inode = os.fstat(directory).st_ino
-            if export["nfs"] and self._inodes.setdefault(export["id"], inode) != inode:
+            if not export["nfs"]:
+                self._inodes.pop(export["id"], None)
+            elif self._inodes.setdefault(export["id"], inode) != inode:
                 self._unbind(export["id"])
                 return ("the exported directory was replaced by a different directory "
                         "with the same name; "
@@ -142,6 +162,7 @@ class Volume:
         """Samba would follow a symbolic link in a share's path, to any directory of the node."""
         share = f"{self._shares}/{number}"
         if number not in self._bound:
+            # Mode 0 keeps every SMB user out of the bare mount point.
             os.makedirs(share, 0, exist_ok=True)
         elif is_current(share, directory):
             return

@@ -17,6 +17,8 @@ from fence import Fence
 PROBE_SECONDS = 5
 START_SECONDS = 60
 RELOAD_SECONDS = 40
+# Ganesha disconnects from one volume at a time, which takes about 10 s (`glfs_fini`).
+UNLOAD_SECONDS = 15
 RETRY_SECONDS = 15
 
 
@@ -34,6 +36,8 @@ class Server:
         self.applied: Optional[Config] = None
         self.served: set[int] = set()
         self.problem = ""
+        # False if the only problem is that the server is starting.
+        self.has_failed = False
         # Counts the failures of a server that had been working.
         self.failures = 0
         # Held while the server starts or stops.
@@ -60,7 +64,7 @@ class Server:
                     self.served, reloaded = self.probe(config), host.now()
                 elif host.now() - probed > PROBE_SECONDS:
                     self.served, probed = self.probe(config), host.now()
-                self.applied, self.problem = config, ""
+                self.applied, self.problem, self.has_failed = config, "", False
             except (host.Failure, OSError) as error:
                 self._fail(config, error)
             time.sleep(0.5)
@@ -74,7 +78,7 @@ class Server:
         problem = f"{self.title} failed ({error}); see journalctl -u {self.unit}"
         if problem != self.problem and not self.is_retired:
             host.log("server failed", unit=self.unit, error=error)
-        self.problem = problem
+        self.problem, self.has_failed = problem, True
         if self.served:
             self.failures += 1
         with self.lock:
@@ -168,8 +172,10 @@ class Ganesha(Server):
                 file.seek(start if file.tell() >= start else 0)
                 return b"Reread exports complete" in file.read()
 
+        assert self.applied
+        unloaded = self.applied.volumes - config.volumes
         os.kill(self.pid, signal.SIGHUP)
-        if not host.wait_until(is_complete, RELOAD_SECONDS, 0.1):
+        if not host.wait_until(is_complete, RELOAD_SECONDS + UNLOAD_SECONDS * len(unloaded), 0.1):
             raise host.Failure("the reload timed out")
 
     def probe(self, config: Config) -> set[int]:
@@ -236,6 +242,7 @@ class Samba(Server):
         self.prepare(config)
         self._tool("smbcontrol", "smbd", "reload-config")
         self.probe(config)
+        self._close({old["name"] for number, old in self.applied.exports_for("smb").items() if number in config.paused})
         # smbd checks access only when a client connects, so disconnect those whose share or user has changed.
         new = config.exports_for("smb")
         shares = {old["name"] for number, old in self.applied.exports_for("smb").items() if new.get(number) != old}
@@ -245,7 +252,7 @@ class Samba(Server):
             uids |= {int(line.split(":")[column]) for line in changed}
         if not shares and not uids:
             return
-        status = json.loads(self._tool("smbstatus", "--json", "--numeric"))
+        status = self._status()
         connections = [tree for tree in status["tcons"].values() if tree["service"] in shares]
         connections += [session for session in status["sessions"].values() if session["uid"] in uids]
         for pid in {int(connection["server_id"]["pid"]) for connection in connections}:
@@ -260,6 +267,25 @@ class Samba(Server):
     def probe(self, config: Config) -> set[int]:
         self._tool("smbcontrol", str(self.pid), "ping")
         return set(config.exports_for("smb"))
+
+    def uses(self, volume: str) -> bool:
+        return self.applied is not None and volume in self.applied.volumes
+
+    def _close(self, shares: set[str]) -> None:
+        """Closes the shares but not their clients' connections, which may carry other shares."""
+        def in_use() -> set[str]:
+            return shares & {tree["service"] for tree in self._status()["tcons"].values()}
+
+        if not shares:
+            return
+        for share in in_use():
+            self._tool("smbcontrol", "smbd", "close-share", share)
+        host.wait_until(lambda: not in_use(), 3, 0.2)
+        # A process keeps the definition of a share that was in use during the last reload.
+        self._tool("smbcontrol", "smbd", "reload-config")
+
+    def _status(self) -> dict:
+        return json.loads(self._tool("smbstatus", "--json", "--numeric"))
 
     def _tool(self, program: str, *arguments: str) -> str:
         return host.run(program, f"--configfile={self.directory}/smb.conf", *arguments, timeout=15)

@@ -16,13 +16,22 @@ struct ExportCommand: AsyncParsableCommand {
 
     fileprivate static func apply(
         _ request: APIRequest<ExportInfo>, _ verb: String, _ common: CommonOptions,
-        _ change: ChangeOptions, mayWiden: Bool = false
+        _ change: ChangeOptions, edit: ExportOptions? = nil
     ) async throws {
-        let operation = ChangeOperation(request).confirmingLosses(if: mayWiden)
+        let operation = ChangeOperation(request).confirmingLosses(if: edit != nil)
         guard let info = try await common.apply(operation, change)?.value else { return }
+        guard (edit?.nfs ?? info.nfs) == info.nfs, (edit?.smb ?? info.smb) == info.smb else {
+            throw GD2Error(
+                .conflict,
+                "cannot change the protocols of export \(info.name): gd2-rest is too old, and "
+                    + "applied only the other options; upgrade it and try again")
+        }
+        let state =
+            info.paused == true
+            ? "it is paused until volume \(info.volume) is started"
+            : "clients can connect to \(info.places.joined(separator: " or "))"
         try render(info, as: common.output, names: [info.name]) {
-            "export \(info.name) \(verb); "
-                + "clients can connect to \(info.places.joined(separator: " or "))\n"
+            "export \(info.name) \(verb); \(state)\n"
         }
         for note in info.notes ?? [] { writeError("note: \(note)") }
     }
@@ -117,7 +126,7 @@ struct ExportList: AsyncParsableCommand {
 
 struct ExportSet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "set", abstract: "Change the options of an export.",
+        commandName: "set", abstract: "Change the options or protocols of an export.",
         discussion: """
             Example: glustercli export set projects --read-only --users ann,bob
             Omitted options are unchanged. Changing an export disconnects its SMB clients.
@@ -126,12 +135,15 @@ struct ExportSet: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The export's name.", completion: .names(in: API.exportList())) var name: String
     @OptionGroup var flags: ExportFlags
+    @Flag(inversion: .prefixedNo, help: "Serve NFS version 4.") var nfs: Bool?
+    @Flag(inversion: .prefixedNo, help: "Serve SMB version 3.") var smb: Bool?
     @Flag(help: "SMB: allow all SMB users.") var allUsers = false
     @Flag(help: "SMB: allow clients from any address.") var allClients = false
 
     func run() async throws {
         try await running {
             var options = flags.options
+            (options.nfs, options.smb) = (nfs, smb)
             guard !(allUsers && options.users != nil), !(allClients && options.clients != nil)
             else {
                 throw GD2Error(
@@ -144,7 +156,7 @@ struct ExportSet: AsyncParsableCommand {
                 throw GD2Error(.invalid, "nothing to change; specify an option such as --read-only")
             }
             try await ExportCommand.apply(
-                API.exportEdit(name, body: options), "changed", common, change, mayWiden: true)
+                API.exportEdit(name, body: options), "changed", common, change, edit: options)
         }
     }
 }
@@ -175,11 +187,13 @@ extension ExportInfo {
 
     fileprivate var row: [String] {
         let (clients, users) = (options.clients ?? [], options.users ?? [])
-        let flags = [
+        let settings: [(String, Bool?)] = [
+            ("paused", paused),
             ("read-only", options.readOnly), ("root-squash", options.rootSquash),
             ("guest", options.guest), ("previous-versions", options.previousVersions),
             ("users=" + users.joined(separator: ","), !users.isEmpty),
-        ].filter { $1 == true }.map(\.0)
+        ]
+        let flags = settings.filter { $1 == true }.map(\.0)
         return [
             name, volume + (path == "/" ? "" : path), gateway, places.joined(separator: " "),
             clients.isEmpty ? "any" : clients.joined(separator: ","),

@@ -111,7 +111,10 @@ struct GatewayShow: AsyncParsableCommand {
             let info = try await common.client.get(API.gatewayGet(name))
             try render(info, as: common.output, names: [info.name]) {
                 let rows = info.nodes.map { [$0.name, $0.state.rawValue, $0.problem ?? "-"] }
-                return "\(info.place)\n\n"
+                let paused = (info.paused ?? []).map {
+                    "export \($0) is paused until its volume is started\n"
+                }
+                return "\(info.place)\n\(paused.joined())\n"
                     + Table(headers: ["NODE", "STATE", "PROBLEM"], rows: rows).text
             }
         }

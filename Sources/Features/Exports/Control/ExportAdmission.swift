@@ -6,19 +6,14 @@ import GlusterModel
 
 extension ControlPart {
     static let exports = ControlPart(
-        .exports, dependents: nil, routes: ExportRoutes.all, admission: ExportAdmission(),
-        checks: [ExportHealth.healthCheck])
+        .exports, dependents: ExportDependents(), routes: ExportRoutes.all,
+        admission: ExportAdmission(),
+        reconcilers: [GatewayMembers.reconciler], checks: [ExportHealth.healthCheck])
 }
 
-/// glusterd removes the export when its volume stops (glusterd-volume-ops.c,
-/// `glusterd_op_stage_stop_volume`). gd2 refuses instead. That also prevents a snapshot restore,
-/// which needs a stopped volume.
 struct ExportAdmission: Admission {
     func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
         switch change {
-        case .stop(let volume): try await requireUnused(volume, to: "stop", core)
-        case .deletion(let volume): try await requireUnused(volume, to: "delete", core)
-        case .rename(let volume): try await requireUnused(volume, to: "rename", core)
         case .options(let volume, let after):
             var changed = volume
             changed.options = after
@@ -28,38 +23,17 @@ struct ExportAdmission: Admission {
                 removal.volume.topology.bricks.count - removal.bricks.count < 3
             else { break }
             try await requireUnused(removal.volume, to: "remove replicas of", core)
-        case .peerRemoval(let peer):
-            guard let gateway = try await gateways(on: peer, core).first else { break }
-            throw GD2Error(
-                .notAllowed,
-                "cannot remove node \(core.peerName(peer)): it belongs to gateway \(gateway.name); "
-                    + "remove the node from the gateway first "
-                    + "(glustercli gateway set \(gateway.name) --nodes REMAINING_NODES)")
         case .maintenance(let peer): try await reviewMaintenance(of: peer, core)
         case .moreCopies, .moreSets: break
         }
         return []
     }
 
-    private func requireUnused(_ volume: Volume, to verb: String, _ core: any VolumeCore)
+    private func requireUnused(_ storage: Volume, to verb: String, _ core: any VolumeCore)
         async throws(GD2Error)
     {
-        guard let records = try await ExportRecords.ifAny(core) else { return }
-        let refusal = "cannot \(verb) volume \(volume.name)"
-        if volume.isSharedStorage, let gateway = records.sortedGateways.first {
-            throw GD2Error(
-                .conflict,
-                "\(refusal): gateway \(gateway.name) stores its state on this volume; delete all "
-                    + "gateways first"
-            )
-        }
-        let exports = records.exports.values.filter { $0.volume == volume.name }
-        guard exports.isEmpty else {
-            throw GD2Error(
-                .conflict,
-                "\(refusal): it is used by \(exports.listed); "
-                    + "delete the volume's exports first (glustercli export delete EXPORT)"
-            )
+        if let gateway = try await ExportRecords.ifAny(core)?.sortedGateways.first {
+            throw gateway.refusal(to: verb, storage)
         }
     }
 
@@ -77,7 +51,7 @@ struct ExportAdmission: Admission {
         guard showsSnapshots(old), !showsSnapshots(new),
             let records = try await ExportRecords.ifAny(core)
         else { return }
-        let exports = records.exports.values.filter { $0.volume == old.name && $0.previousVersions }
+        let exports = records.exports(of: old).filter(\.previousVersions)
         guard exports.isEmpty else {
             throw GD2Error(
                 .conflict,
@@ -89,7 +63,7 @@ struct ExportAdmission: Admission {
 
     /// The node itself releases its addresses before it stops its bricks.
     private func reviewMaintenance(of peer: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
-        let gateways = try await gateways(on: peer, core)
+        let gateways = try await ExportRecords.ifAny(core)?.gateways(on: peer) ?? []
         guard !gateways.isEmpty else { return }
         for state in await GatewayState.all(gateways, core) where state.active ?? peer == peer {
             guard !state.reports.contains(where: { $0.key != peer && $0.value.state == .standby })
@@ -100,11 +74,5 @@ struct ExportAdmission: Admission {
                     + "gateway \(state.gateway.name); see glustercli gateway show "
                     + "\(state.gateway.name)")
         }
-    }
-
-    private func gateways(on peer: PeerID, _ core: any VolumeCore) async throws(GD2Error)
-        -> [ExportGateway]
-    {
-        try await ExportRecords.ifAny(core)?.sortedGateways.filter { $0.peers.contains(peer) } ?? []
     }
 }

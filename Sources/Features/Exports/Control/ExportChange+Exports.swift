@@ -22,6 +22,9 @@ extension ExportChange {
                     + "and must not contain control characters")
         }
         let refusal = "cannot export \(export.source)"
+        guard request.options?.nfs == nil, request.options?.smb == nil else {
+            throw GD2Error(.invalid, "\(refusal): put \"nfs\" and \"smb\" outside \"options\"")
+        }
         try requireCapacity(for: export, of: volume, or: refusal)
         try set(request.options ?? ExportOptions(), of: &export, or: refusal)
         let sites = try await sites(
@@ -51,24 +54,53 @@ extension ExportChange {
     mutating func editExport(_ name: String, _ options: ExportOptions) async throws {
         var export = try old.export(name)
         let (before, refusal) = (export, "cannot change export \(export.name)")
+        export.setProtocols(nfs: options.nfs ?? export.nfs, smb: options.smb ?? export.smb)
+        guard export.nfs || export.smb else {
+            throw GD2Error(
+                .invalid,
+                "\(refusal): it needs NFS or SMB; to stop serving it, run "
+                    + "glustercli export delete \(export.name)")
+        }
         try set(options, of: &export, or: refusal)
         // A repeated request waits for the gateway again.
         gateways = [export.gateway.key]
         guard export != before else { return }
-        if export.previousVersions {
+        let gateway = try old.gateway(export.gateway.key)
+        let addsProtocol = export.addsProtocol(to: before)
+        if addsProtocol {
+            try requireOneSamba(for: export, or: refusal)
+            let sites = try await sites(
+                on: gateway.peers, of: gateway, nfs: export.nfs, smb: export.smb, or: refusal)
+            if let node = sites.keys.min(), !volumes.isPaused(export) {
+                try await requireDirectory(of: export, on: node, or: refusal)
+            }
+            noteSeparateLocks(of: export)
+            goal.export = export.name
+        }
+        if addsProtocol || export.previousVersions {
             let volume = try await core.volume("\(export.volume)")
-            try tune(volume, for: export, on: old.gateway(export.gateway.key), or: refusal)
+            try tune(volume, for: export, on: gateway, or: refusal)
         }
         describe(.set, "export/\(export.name)", "export \(export.name) would be changed")
+        update(export, event: "changed")
+        if before.addsProtocol(to: export) {
+            let title = export.nfs ? "SMB" : "NFS"
+            plan.changes.append(
+                PendingChange.loss(
+                    of: "protocol/\(export.name)",
+                    "export \(export.name) would lose its \(title) clients and options"))
+        }
         if export.widensAccess(from: before) {
+            events.append(export.event("widened"))
             describe(
                 .set, "access/\(export.name)",
                 "export \(export.name) would admit clients, users or operations that it now rejects"
             )
         }
         noteSharedFiles(of: export)
-        if export.smb { plan.notes.append("SMB clients of export \(export.name) must reconnect") }
-        update(export, event: "changed")
+        if before.smb, export.smb, !volumes.isPaused(export) {
+            plan.notes.append("SMB clients of export \(export.name) must reconnect")
+        }
     }
 
     mutating func deleteExport(_ name: String) throws {
@@ -118,7 +150,11 @@ extension ExportChange {
         guard old.exports.count < ExportLimits.exports else {
             throw GD2Error(.conflict, "\(refusal): the limit is \(ExportLimits.exports) exports")
         }
-        // Each gateway's Samba has its own table of open files.
+        try requireOneSamba(for: export, or: refusal)
+    }
+
+    /// Each gateway's Samba has its own table of open files.
+    private func requireOneSamba(for export: Export, or refusal: String) throws(GD2Error) {
         let overlapping = old.exports.values.filter {
             $0.smb && export.smb && $0.gateway != export.gateway && $0.overlaps(export)
         }
@@ -136,7 +172,7 @@ extension ExportChange {
     /// which releases the lock on the bricks (FSAL/FSAL_GLUSTER/handle.c, `find_fd`).
     private mutating func noteSeparateLocks(of export: Export) {
         let others = old.exports.values.filter { other in
-            other.overlaps(export)
+            other.name != export.name && other.overlaps(export)
                 && (other.gateway != export.gateway || (other.nfs && export.smb)
                     || (other.smb && export.nfs))
         }
@@ -285,57 +321,12 @@ extension ExportChange {
     private mutating func update(_ export: Export, event verb: String) {
         new.exports[export.name.key] = export
         gateways = [export.gateway.key]
-        event = FeatureEvent(
-            "export.\(verb)", gluster: nil,
-            data: [
-                "export.name": "\(export.name)", "gateway.name": "\(export.gateway)",
-                "volume.name": "\(export.volume)", "path": "\(export.path)",
-            ])
+        events.append(export.event(verb))
     }
 }
 
 extension Volume {
     var hasDefaultSnapshotDirectory: Bool {
         options["features.snapshot-directory", default: ".snaps"] == ".snaps"
-    }
-}
-
-extension Export {
-    func contains(_ other: Export) -> Bool {
-        (other.source + "/").utf8.starts(with: (source + "/").utf8)
-    }
-
-    func overlaps(_ other: Export) -> Bool { contains(other) || other.contains(self) }
-
-    /// Whether this export admits a client, a user or a write that `other` would reject.
-    func permitsMore(than other: Export) -> Bool {
-        let coversClients =
-            !clients.isEmpty
-            && clients.allSatisfy { own in
-                other.clients.contains { $0.length <= own.length && $0.contains(own.address) }
-            }
-        let coversUsers = !nfs && !users.isEmpty && users.allSatisfy(other.users.contains)
-        return (other.readOnly && !readOnly) || (!other.clients.isEmpty && !coversClients)
-            || (!other.users.isEmpty && !coversUsers) || (guest && !other.guest)
-            || (nfs && (!other.nfs || other.rootSquash && !rootSquash))
-    }
-
-    /// Whether this version of an export permits more than the previous one.
-    func widensAccess(from before: Export) -> Bool {
-        // NFS ignores the list of users in both versions, so that is not a change.
-        var withoutNFS = self
-        withoutNFS.nfs = false
-        return withoutNFS.permitsMore(than: before) || (before.rootSquash && !rootSquash)
-    }
-
-    func info(_ records: ExportRecords) throws(GD2Error) -> ExportInfo {
-        var options = ExportOptions()
-        (options.clients, options.users) = (clients.map(\.description), users.map(\.description))
-        (options.readOnly, options.rootSquash) = (readOnly, rootSquash)
-        (options.guest, options.previousVersions) = (guest, previousVersions)
-        return ExportInfo(
-            name: "\(name)", gateway: "\(gateway)",
-            address: "\(try records.gateway(gateway.key).address.host)", volume: "\(volume)",
-            path: "\(path)", nfs: nfs, smb: smb, options: options)
     }
 }

@@ -98,7 +98,18 @@ extension ExportChange {
         describe(.delete, "gateway/\(gateway.name)", "gateway \(gateway.name) would be deleted")
         new.gateways[gateway.name.key] = nil
         gateways = [gateway.name.key]
-        event = gateway.event("deleted")
+        events = [gateway.event("deleted")]
+    }
+
+    mutating func dropRemovedNodes() async throws {
+        let removed = try await GatewayMembers.removed(from: old, core)
+        // Older versions reject the record of a gateway without nodes.
+        let mayBeEmpty = try await ExportDependents.isGateOpen(core)
+        for var gateway in old.sortedGateways where !gateway.peers.isDisjoint(with: removed) {
+            gateway.members.removeAll { removed.contains($0.peer) }
+            if mayBeEmpty || !gateway.members.isEmpty { update(gateway, event: "changed") }
+        }
+        goal.needsAddress = false
     }
 
     /// Checks that the nodes can serve the protocols. Returns the sites of those that responded.
@@ -149,7 +160,7 @@ extension ExportChange {
         let sites = try await sites(
             on: ids, of: gateway, nfs: exports.contains(where: \.nfs),
             smb: exports.contains(where: \.smb), or: refusal)
-        if gateway.members.isEmpty, sites.values.contains(where: \.isTaken) {
+        if old.gateways[gateway.name.key] == nil, sites.values.contains(where: \.isTaken) {
             throw GD2Error(
                 .conflict, "\(refusal): \(gateway.address.host) is already in use on the network")
         }
@@ -210,8 +221,8 @@ extension ExportChange {
 
     private mutating func update(_ gateway: ExportGateway, event name: String) {
         new.gateways[gateway.name.key] = gateway
-        gateways = [gateway.name.key]
-        event = gateway.event(name)
+        gateways.insert(gateway.name.key)
+        events.append(gateway.event(name))
         goal.needsAddress = true
     }
 

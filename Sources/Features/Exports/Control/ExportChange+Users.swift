@@ -76,7 +76,7 @@ extension ExportChange {
 
     private mutating func updateUser(_ name: ExportName, event verb: String) {
         gateways = Set(old.exports.values.filter(\.smb).map(\.gateway.key))
-        event = FeatureEvent("smb-user.\(verb)", gluster: nil, data: ["user.name": "\(name)"])
+        events = [FeatureEvent("smb-user.\(verb)", gluster: nil, data: ["user.name": "\(name)"])]
     }
 }
 

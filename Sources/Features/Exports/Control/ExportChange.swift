@@ -9,10 +9,12 @@ import RESTAPI
 /// A validated change to gateways, exports or users. A dry run shows it, and a real run applies it.
 struct ExportChange {
     let core: any VolumeCore
+    let volumes: ExportedVolumes
+    /// Both versions of the records have the volumes' current names.
     let old: ExportRecords
     var new: ExportRecords
     var plan = DryRunInfo(changes: [])
-    var event: FeatureEvent?
+    var events: [FeatureEvent] = []
     var createdName: ExportName?
     /// The keys of the gateways whose files change.
     var gateways: Set<String> = []
@@ -23,7 +25,9 @@ struct ExportChange {
 
     init(_ core: any VolumeCore) async throws(GD2Error) {
         self.core = core
-        old = try await ExportRecords(core)
+        let stored = try await ExportRecords(core)
+        volumes = try await ExportedVolumes(of: stored, core)
+        old = volumes.withCurrentNames(stored)
         new = old
     }
 
@@ -63,12 +67,13 @@ struct ExportChange {
         guard new != old || !gateways.isEmpty else { return }
         new.counters.revision = max(old.counters.revision + 1, clock.unixMs())
         for name in gateways { new.gateways[name]?.revision = new.counters.revision }
-        try await core.setSettings(new.changes(from: old), Feature.exports.name)
+        let changes = try volumes.withStoredNames(new).changes(from: volumes.withStoredNames(old))
+        try await core.setSettings(changes, Feature.exports.name)
     }
 
     private func publish() async throws(GD2Error) {
         // The change is stored, so it must reach the nodes even if its event is lost.
-        if let event { try? await core.emit([event], of: nil) }
+        if !events.isEmpty { try? await core.emit(events, of: nil) }
         let changed = gateways.sorted().compactMap { new.gateways[$0] }
         let peers = Set((changed + gateways.compactMap { old.gateways[$0] }).flatMap(\.peers))
         // A node that misses this call polls the store, and cannot take over until it has.

@@ -14,8 +14,8 @@ enum ExportHealth {
     {
         guard let storage = try await core.sharedStorage() else { return [] }
         let settings = try await core.settings(Feature.exports.name)
-        let records: ExportRecords
-        do { records = try ExportRecords(settings) } catch {
+        let stored: ExportRecords
+        do { stored = try ExportRecords(settings) } catch {
             return [
                 FeatureFinding(
                     code: "EXPORT_FAILED", isError: true, volume: storage.name, why: error.message,
@@ -25,7 +25,10 @@ enum ExportHealth {
                 ).with(CheckGap(isClusterWide: true))
             ]
         }
-        guard !records.gateways.isEmpty else { return [] }
+        guard !stored.gateways.isEmpty else { return [] }
+        let known = try await ExportedVolumes(of: stored, core)
+        var records = known.withCurrentNames(stored)
+        records.exports = records.exports.filter { !known.isPaused($0.value) }
         var all = await GatewayState.all(records.sortedGateways, core).flatMap { state in
             findings(of: state, records.exports(of: state.gateway), storage.name, core)
         }

@@ -2,6 +2,7 @@ import Feature
 import FeatureAPI
 import FeatureModel
 import GD2Error
+import GlusterModel
 import RESTAPI
 
 enum ExportRoutes {
@@ -9,12 +10,15 @@ enum ExportRoutes {
 
     private static let gateways: [FeatureRoute] = [
         API.gatewayList.read { _, core in
-            let records = try await current(core)
+            let (records, volumes) = try await current(core)
             return await GatewayState.all(records.sortedGateways, core).map {
-                $0.info(records, core)
+                $0.info(records, volumes, core)
             }
         },
-        API.gatewayGet.read { call, core in try await info(call.name, current(core), core) },
+        API.gatewayGet.read { call, core in
+            let (records, volumes) = try await current(core)
+            return try await info(call.name, records, volumes, core)
+        },
         API.gatewayCreate.changing(
             { change, request, _ in try await change.createGateway(request) },
             result: { try await gateway($0, $1) },
@@ -28,14 +32,20 @@ enum ExportRoutes {
 
     private static let exports: [FeatureRoute] = [
         API.exportList.read { _, core in
-            let records = try await current(core)
+            let (records, volumes) = try await current(core)
             return try records.exports.values.sorted { $0.name < $1.name }.map {
-                try $0.info(records)
+                try $0.info(records, volumes)
+            }
+        },
+        API.volumeExportedPaths.read { call, core in
+            let volume = try await core.volume(call.volume)
+            return try await ExportRecords(core).exports(of: volume).map {
+                ExportedPath(name: "\($0.name)", path: "\($0.path)")
             }
         },
         API.exportGet.read { call, core in
-            let records = try await current(core)
-            return try records.export(call.name).info(records)
+            let (records, volumes) = try await current(core)
+            return try records.export(call.name).info(records, volumes)
         },
         API.exportCreate.changing(
             { change, request, _ in try await change.createExport(request) },
@@ -48,7 +58,7 @@ enum ExportRoutes {
 
     private static let users: [FeatureRoute] = [
         API.smbUserList.read { _, core in
-            try await current(core).users.values.sorted { $0.name < $1.name }.map(\.info)
+            try await current(core).records.users.values.sorted { $0.name < $1.name }.map(\.info)
         },
         API.smbUserCreate.changing(
             { change, request, _ in try change.createUser(request) }, result: { try user($0, $1) }),
@@ -56,25 +66,31 @@ enum ExportRoutes {
         API.smbUserDelete.deleting { try $0.deleteUser($1) },
     ]
 
-    private static func current(_ core: any VolumeCore) async throws(GD2Error) -> ExportRecords {
+    private static func current(_ core: any VolumeCore) async throws(GD2Error) -> (
+        records: ExportRecords, volumes: ExportedVolumes
+    ) {
         try await core.require(.exports)
-        return try await ExportRecords(core)
+        let stored = try await ExportRecords(core)
+        let volumes = try await ExportedVolumes(of: stored, core)
+        return (volumes.withCurrentNames(stored), volumes)
     }
 
-    private static func info(_ name: String, _ records: ExportRecords, _ core: any VolumeCore)
+    private static func info(
+        _ name: String, _ records: ExportRecords, _ volumes: ExportedVolumes, _ core: any VolumeCore
+    )
         async throws(GD2Error) -> GatewayInfo
     {
-        await GatewayState.all([try records.gateway(name)], core)[0].info(records, core)
+        await GatewayState.all([try records.gateway(name)], core)[0].info(records, volumes, core)
     }
 
     private static func gateway(_ name: String, _ done: ExportChange) async throws
         -> GatewayInfo
     {
-        try await info(name, done.new, done.core)
+        try await info(name, done.new, done.volumes, done.core)
     }
 
     private static func export(_ name: String, _ done: ExportChange) throws -> ExportInfo {
-        var info = try done.new.export(name).info(done.new)
+        var info = try done.new.export(name).info(done.new, done.volumes)
         info.notes = done.plan.notes.isEmpty ? nil : done.plan.notes
         return info
     }

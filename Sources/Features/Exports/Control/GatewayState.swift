@@ -51,13 +51,21 @@ struct GatewayState {
     }
 
     func summary(_ core: any VolumeCore) -> String {
-        nodes(core).map(\.summary).joined(separator: "; ")
+        guard !gateway.members.isEmpty else {
+            return "its nodes were removed from the cluster; "
+                + "run glustercli gateway set \(gateway.name) --nodes NODES"
+        }
+        return nodes(core).map(\.summary).joined(separator: "; ")
     }
 
-    func info(_ records: ExportRecords, _ core: any VolumeCore) -> GatewayInfo {
+    func info(_ records: ExportRecords, _ volumes: ExportedVolumes, _ core: any VolumeCore)
+        -> GatewayInfo
+    {
         var info = GatewayInfo(
             name: "\(gateway.name)", address: "\(gateway.address)", nodes: nodes(core),
             exports: records.exports(of: gateway).map(\.name.description))
+        let paused = records.exports(of: gateway).filter(volumes.isPaused)
+        info.paused = paused.isEmpty ? nil : paused.map(\.name.description)
         info.active = active.map(core.peerName)
         return info
     }

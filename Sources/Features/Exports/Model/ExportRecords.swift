@@ -29,7 +29,7 @@ package struct ExportGateway: Hashable, Sendable, Codable {
     package var address: FloatingAddress
     /// The VRRP router ID. The advertisements are unicast, so only this cluster's IDs must differ.
     package var routerID: Int
-    /// In order of preference.
+    /// In order of preference. Empty if all were removed from the cluster by force.
     package var members: [Member]
     /// Counts the requests to move the address to the first member.
     package var moves = 0
@@ -54,7 +54,8 @@ package struct Export: Hashable, Sendable, Codable {
     package var id: Int
     package var name: ExportName
     package var gateway: ExportName
-    /// An exported volume cannot be renamed.
+    /// One of ``Volume/allNames``, which no other volume can take. A rename does not change the
+    /// stored name, so the servers keep their mounts.
     package var volume: VolumeName
     package var path: VolumePath
     package var nfs = false
@@ -144,8 +145,7 @@ package struct ExportRecords: Hashable, Sendable {
             case "counters": counters = try decode(key) { (_: Counters) in true }
             case "gateway":
                 gateways[name] = try decode(key) { (gateway: ExportGateway) in
-                    gateway.name.description == name && !gateway.members.isEmpty
-                        && gateway.members.allSatisfy(\.isValid)
+                    gateway.name.description == name && gateway.members.allSatisfy(\.isValid)
                 }
             case "export":
                 exports[name] = try decode(key) { (export: Export) in
@@ -161,6 +161,14 @@ package struct ExportRecords: Hashable, Sendable {
 
     package func exports(of gateway: ExportGateway) -> [Export] {
         exports.values.filter { $0.gateway == gateway.name }.sorted { $0.name < $1.name }
+    }
+
+    package func exports(of volume: Volume) -> [Export] {
+        exports.values.filter { volume.allNames.contains($0.volume) }.sorted { $0.name < $1.name }
+    }
+
+    package func gateways(on peer: PeerID) -> [ExportGateway] {
+        sortedGateways.filter { $0.peers.contains(peer) }
     }
 
     /// Returns the settings to write to get from `old` to these records. Nil removes a setting.

@@ -33,6 +33,9 @@ package enum ExportLimits {
     package static let applyWait = Duration.seconds(45)
     /// The part of ``applyWait`` during which it also waits for the standby nodes.
     package static let standbyWait = Duration.seconds(15)
+    /// How long the bricks of an exported volume keep running after a stop, so that the gateways,
+    /// which may be on other nodes, pause first. An agent reacts within a second.
+    package static let pauseLead = Duration.seconds(3)
     package static let poll = Duration.milliseconds(400)
     /// An agent writes its report at least every 3 s.
     package static let reportAgeSeconds: Int64 = 20

@@ -20,7 +20,7 @@ enum NFSBackEnd {
 
 /// Generates ganesha.conf (ganesha-core-config(8), ganesha-export-config(8)).
 enum GaneshaConfig {
-    static func text(_ gateway: ExportGateway, _ exports: [Export]) -> String {
+    static func text(_ gateway: GatewayIdentity, _ exports: [Export]) -> String {
         // Version 3 needs rpcbind and rpc.statd, which gateways on one node cannot share.
         let core = [
             "Bind_Addr = \(gateway.address.host);", "Protocols = 4;", "Enable_UDP = false;",

@@ -3,6 +3,13 @@ import GlusterModel
 import Networks
 import RESTAPI
 
+/// How the servers present a gateway to clients.
+struct GatewayIdentity {
+    let id: String
+    let name: ExportName
+    let address: FloatingAddress
+}
+
 /// Everything that a node needs to run a gateway. It is one file, so that a change is atomic.
 /// Agent/config.py reads it.
 struct GatewayBundle: Hashable, Sendable, Codable {
@@ -13,9 +20,13 @@ struct GatewayBundle: Hashable, Sendable, Codable {
     let moves: Int
     let address: FloatingAddress
     let interface: String
-    let exports: [Export]
+    /// The exports to serve.
+    private(set) var exports: [Export]
+    /// The exports of stopped volumes. An older agent, which keeps running after an upgrade, treats
+    /// them as deleted.
+    private(set) var paused: [Export]?
     /// The servers' configuration files, by name.
-    let files: [String: String]
+    private(set) var files: [String: String]
 
     /// Returns nil unless `peer` is a node of the gateway.
     init?(_ gateway: ExportGateway, in records: ExportRecords, on peer: PeerID) {
@@ -24,16 +35,28 @@ struct GatewayBundle: Hashable, Sendable, Codable {
         (node, nodes) = (peer, gateway.members.map(\.peer))
         (address, interface) = (gateway.address, gateway.members[rank].interface)
         exports = records.exports(of: gateway)
-        let (nfs, smb) = (exports.filter(\.nfs), exports.filter(\.smb))
         let users = records.users.values.sorted { $0.name < $1.name }
-        var files = smb.isEmpty ? [:] : SambaConfig.files(gateway, smb, users)
-        if !nfs.isEmpty { files["ganesha.conf"] = GaneshaConfig.text(gateway, nfs) }
+        files = exports.contains(where: \.smb) ? SambaConfig.accounts(users) : [:]
         files["keepalived.conf"] = Self.keepalived(gateway, rank: rank)
-        self.files = files
+        pause(volumes: [])
+    }
+
+    var allExports: [Export] { (exports + (paused ?? [])).sorted { $0.name < $1.name } }
+
+    /// Pauses the exports of `volumes`, and resumes all others.
+    mutating func pause(volumes: Set<VolumeName>) {
+        let all = allExports
+        guard let name = all.first?.gateway else { return }
+        exports = all.filter { !volumes.contains($0.volume) }
+        paused = exports.count == all.count ? nil : all.filter { volumes.contains($0.volume) }
+        let gateway = GatewayIdentity(id: id, name: name, address: address)
+        let (nfs, smb) = (exports.filter(\.nfs), exports.filter(\.smb))
+        files["ganesha.conf"] = nfs.isEmpty ? nil : GaneshaConfig.text(gateway, nfs)
+        files["smb.conf"] = smb.isEmpty ? nil : SambaConfig.text(gateway, smb)
     }
 
     func ports(of name: String) -> [FirewallPort] {
-        [(2_049, "NFS", exports.filter(\.nfs)), (445, "SMB", exports.filter(\.smb))]
+        [(2_049, "NFS", allExports.filter(\.nfs)), (445, "SMB", allExports.filter(\.smb))]
             .filter { !$2.isEmpty }.map { port, title, exports in
                 let isOpen = exports.contains { $0.clients.isEmpty }
                 let subnets = Set(exports.flatMap(\.clients).map(\.description))

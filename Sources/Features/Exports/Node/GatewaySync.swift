@@ -18,6 +18,7 @@ struct GatewaySync {
 
     let node: any NodeTools
     let files: GatewayFiles
+    var pauses = GatewayPauses.shared
 
     static let reconciler = NodeReconciler(
         "gateways", summary: "Keeps the node's NFS and SMB gateways configured and running.",
@@ -31,7 +32,7 @@ struct GatewaySync {
     func run() async throws(GD2Error) {
         try await Self.lock.run(for: files.directory) { () throws(GD2Error) in
             let records = try ExportRecords(await node.settings(Feature.exports.name))
-            let (present, wanted) = (try files.names(), records.sortedGateways.filter(isLocal))
+            let (present, wanted) = (try files.names(), records.gateways(on: node.peer))
             let names = Set(present).union(wanted.map(\.name.description)).sorted()
             try await names.tryEach { name in
                 let gateway = wanted.first { $0.name.description == name }
@@ -46,13 +47,9 @@ struct GatewaySync {
         }
     }
 
-    private func isLocal(_ gateway: ExportGateway) -> Bool { gateway.peers.contains(node.peer) }
-
-    /// A restored store is older than the node's files, which then stay until the next change.
     private func keep(_ bundle: GatewayBundle, as name: String) async throws {
         let old = files.bundle(name)
-        if old != bundle, bundle.revision >= old?.revision ?? 0 {
-            try files.write(bundle, as: name)
+        if try pauses.configure(name, with: bundle, in: files) {
             Self.log.info("gateway configured", metadata: ["gateway": "\(name)"])
         }
         let report = files.report(name)

@@ -17,11 +17,18 @@ extension NodePart {
         ports: { node throws(GD2Error) in try GatewayFiles(node).ports() })
 }
 
-/// Moves the addresses away before gd2-brickd stops the bricks for maintenance.
+/// Moves the addresses away for maintenance, and pauses exports, before gd2-brickd stops bricks.
 struct GatewayEvacuation: VolumeObserver {
     var clock = ServiceClock.system
 
     func see(_ update: VolumeUpdate, on node: any NodeTools) async {
+        await evacuate(update, on: node)
+        await GatewayPauses.shared.see(update, on: node, clock: clock)
+    }
+
+    func run(on node: any NodeTools) async {}
+
+    private func evacuate(_ update: VolumeUpdate, on node: any NodeTools) async {
         let files = GatewayFiles(node)
         guard let isOn = update.peers[node.peer]?.isInMaintenance,
             isOn != (access(files.maintenance, F_OK) == 0)
@@ -36,8 +43,6 @@ struct GatewayEvacuation: VolumeObserver {
             guard (try? await clock.sleep(.milliseconds(100))) != nil else { return }
         }
     }
-
-    func run(on node: any NodeTools) async {}
 }
 
 extension GatewayFiles {

@@ -4,16 +4,17 @@ import Networks
 /// Generates Samba's files. A share's path is a mount that the agent provides, so no path of a
 /// volume appears in smb.conf, which cannot quote `%`.
 enum SambaConfig {
-    static func files(_ gateway: ExportGateway, _ exports: [Export], _ users: [SMBUser])
-        -> [String: String]
-    {
+    static func text(_ gateway: GatewayIdentity, _ exports: [Export]) -> String {
+        let lines = global(gateway) + exports.flatMap(section)
+        return lines.joined(separator: "\n") + "\n"
+    }
+
+    static func accounts(_ users: [SMBUser]) -> [String: String] {
         func account(_ name: String, _ uid: Int, _ gid: Int) -> String {
             "\(name):x:\(uid):\(gid)::/:/usr/sbin/nologin\n"
         }
         let noLanmanHash = String(repeating: "X", count: 32)
-        let lines = global(gateway) + exports.flatMap(section)
         return [
-            "smb.conf": lines.joined(separator: "\n") + "\n",
             // smbpasswd(5): an ordinary user whose password does not expire.
             "smbpasswd": users.map {
                 "\($0.name):\($0.uid):\(noLanmanHash):\($0.ntHash):[UX         ]:LCT-00000001:\n"
@@ -24,7 +25,7 @@ enum SambaConfig {
         ]
     }
 
-    private static func global(_ gateway: ExportGateway) -> [String] {
+    private static func global(_ gateway: GatewayIdentity) -> [String] {
         let (run, state) = (GatewayFiles.run(gateway.name), GatewayFiles.samba(gateway.name))
         return [
             "[global]",

@@ -31,6 +31,10 @@ extension API {
         "GeorepResume", .post, "/v1/geo-replication/{volume}/{remote}/resume",
         "Resume a paused session.", defaultBody: NoRequest(),
         access: RouteAccess(.admin, isScoped: false))
+    public static let georepResync = APIRoute<(String, String), NoRequest, GeorepSession>(
+        "GeorepResync", .post, "/v1/geo-replication/{volume}/{remote}/resync",
+        "Make the secondary match the primary, discarding data that only the secondary has.",
+        defaultBody: NoRequest(), access: RouteAccess(.admin, isScoped: false))
     public static let georepConfigGet = APIRoute<(String, String), Void, [GeorepOption]>(
         "GeorepConfigGet", .get, "/v1/geo-replication/{volume}/{remote}/config",
         "List the options of a session.", access: RouteAccess(.viewer, isScoped: false))

@@ -62,7 +62,7 @@ public struct GeorepHost: Hashable, Sendable, Codable {
 
 /// A geo-replication session, which copies a primary volume to a volume at another site.
 ///
-/// Follows GlusterD2, which has no `failback`.
+/// Follows GlusterD2, which has no `failback` or `resync`.
 public struct GeorepSession: Hashable, Sendable, Codable {
     /// State of a geo-replication session. `Created` means that it has never been started.
     public enum State: String, Hashable, Sendable, Codable, CaseIterable {
@@ -92,6 +92,9 @@ public struct GeorepSession: Hashable, Sendable, Codable {
     public var options: [String: String]
     /// True if the session copies changes back to the former primary after a failover.
     public var isFailback: Bool?
+    /// `needed` after a snapshot restore, then `pending` from the request until the resync has
+    /// finished. The secondary differs from the primary while this field is present.
+    public var resync: String?
 
     public init(
         volumeID: String, volume: String, remoteUser: String, remoteHosts: [GeorepHost],
@@ -124,6 +127,7 @@ public struct GeorepSession: Hashable, Sendable, Codable {
         case state = "monitor_status"
         case workers
         case isFailback = "failback"
+        case resync
         case options
     }
 }

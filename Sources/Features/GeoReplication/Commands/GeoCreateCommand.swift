@@ -25,10 +25,11 @@ struct GeoCreateCommand: AsyncParsableCommand {
         try await running {
             let request = try GeoOperations.create(volume, remote, port: sshPort, force: force)
             guard let made = try await common.apply(request, change)?.value else { return }
+            let verb = made.resync == "needed" ? "resync" : "start"
             try render(made, as: common.output, names: [made.remote]) {
                 """
-                session from \(made.volume) to \(made.remote) created; to start it, run:
-                  glustercli geo-replication start \(made.volume) \(made.remote)
+                session from \(made.volume) to \(made.remote) created; to \(verb) it, run:
+                  glustercli geo-replication \(verb) \(made.volume) \(made.remote)
 
                 """
             }

@@ -58,7 +58,13 @@ struct GeoFailbackCommand: AsyncParsableCommand {
         writeError(note)
         try await common.changeAgain(
             API.georepConfigSet(session.volume, session.remote, body: ["checkpoint": "now"]))
-        if try await status().state != .started {
+        let found = try await status()
+        // After a restore of the store, the workers stay stopped until the session is restarted.
+        let isHeld = found.state == .started && found.workers.contains { $0.status == "Stopped" }
+        if isHeld {
+            try await common.changeAgain(API.georepStop(session.volume, session.remote, body: nil))
+        }
+        if isHeld || found.state != .started {
             try await common.changeAgain(API.georepStart(session.volume, session.remote, body: nil))
         }
         let sets = try await common.client.get(API.volumeInfo(session.volume)).subvols

@@ -15,7 +15,8 @@ struct GeoReplicationCommand: AsyncParsableCommand {
             GeoKeyCommand.self, GeoAcceptCommand.self, GeoCreateCommand.self,
             GeoStatusCommand.self, GeoConfigCommand.self, GeoStartCommand.self,
             GeoStopCommand.self, GeoPauseCommand.self, GeoResumeCommand.self,
-            GeoDeleteCommand.self, GeoFailoverCommand.self, GeoFailbackCommand.self,
+            GeoResyncCommand.self, GeoDeleteCommand.self, GeoFailoverCommand.self,
+            GeoFailbackCommand.self,
         ])
 }
 

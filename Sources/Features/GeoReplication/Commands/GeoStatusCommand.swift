@@ -41,8 +41,9 @@ struct GeoStatusCommand: AsyncParsableCommand {
                             ? "-" : worker.isCheckpointDone ? "reached" : "not reached",
                     ]
                 })
-            return
-                "\(session.volume) to \(session.remote): \(session.state.rawValue.lowercased())\n"
+            var state = session.state.rawValue.lowercased()
+            if let resync = session.resync { state += ", out of sync (resync \(resync))" }
+            return "\(session.volume) to \(session.remote): \(state)\n"
                 + table.text
         }.joined(separator: "\n")
     }

@@ -50,6 +50,7 @@ final class ActiveWorkers: Sendable {
         guard !own.isEmpty else { return }
         let plan = try await core.roles(GeoSessions.kind, with: nil)
         for volume in own {
+            if try await SessionResync.recordFinished(of: volume, core) { continue }
             let sessions = GeoSessions(of: volume)
             let next = await Self.assigned(sessions, of: volume, plan, core)
             guard next != sessions else { continue }

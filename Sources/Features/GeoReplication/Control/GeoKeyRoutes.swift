@@ -81,8 +81,12 @@ enum GeoKeyRoutes {
         var sessions = GeoSessions(of: volume)
         // Only adding a key proves that the account exists. The mount of a missing account would
         // fail.
-        guard !keys.isEmpty, user != "root", sessions.users?.contains(user) != true else { return }
-        sessions.users = (sessions.users ?? []) + [user]
+        guard !keys.isEmpty, user != "root" || volume.head.state == .started else { return }
+        sessions.isSecondary = true
+        if user != "root", sessions.users?.contains(user) != true {
+            sessions.users = (sessions.users ?? []) + [user]
+        }
+        guard sessions != GeoSessions(of: volume) else { return }
         _ = try await core.setGeoSessions(sessions, of: volume, for: call)
     }
 

@@ -12,6 +12,8 @@ package enum GeoCalls {
     package static let seed = NodeAction<Seed, Bool>("geo-replication.seed")
     package static let resetSyncTime = NodeAction<Reset, Bool>("geo-replication.reset-sync-time")
     package static let online = NodeQuery<VolumeID, Set<Int>>("geo-replication.online")
+    /// The indices of the online bricks, without those that still await their first heal.
+    package static let filled = NodeQuery<VolumeID, Set<Int>>("geo-replication.filled")
     package static let workers = NodeQuery<VolumeID, [WorkerLine]>("geo-replication.workers")
     /// Up to three names in the volume's root.
     package static let contents = NodeQuery<Target, [String]>("geo-replication.contents")

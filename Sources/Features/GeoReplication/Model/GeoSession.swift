@@ -16,10 +16,21 @@ package struct GeoSession: Hashable, Sendable, Codable {
     /// The indices of the bricks with an active worker. If a set has none, GlusterFS chooses one.
     package var active: [Int]?
     package var isFailback: Bool?
+    /// True from a snapshot restore until a resync has finished.
+    package var isDiverged: Bool?
+    /// When the unfinished resync was requested, in seconds since 1970.
+    package var resyncSeconds: Int?
 
     package init(user: String, volume: String, volumeID: String, hosts: [String]) {
         (self.user, self.volume, self.volumeID, self.hosts) = (user, volume, volumeID, hosts)
     }
+
+    /// True if only a resync may start the session.
+    package var needsResync: Bool { isDiverged == true && resyncSeconds == nil }
+
+    /// True if the session stops in a new epoch. Repeating a failback or a resync could destroy
+    /// newer files at the other site.
+    package var isOneTime: Bool { isFailback == true || resyncSeconds != nil }
 
     /// The secondary's address in gsyncd's format, such as `h4::copy`.
     package var remote: String {
@@ -53,6 +64,12 @@ package struct GeoSessions: Hashable, Sendable, Codable {
     package var all: [GeoSession] = []
     /// The non-root users that other sites use to replicate to this volume.
     package var users: [String]?
+    /// Whether a key was accepted for this volume. Older versions do not record this.
+    package var isSecondary: Bool?
+    /// The IDs of the secondary volumes that deleted sessions have written to.
+    package var formerSecondaries: [String]?
+    /// The IDs of the secondary volumes that have diverged and have no session.
+    package var diverged: [String]?
     /// Whether a failover has promoted this secondary to primary.
     package var isPromoted: Bool?
     /// Set if the stored sessions cannot be decoded. Never stored.
@@ -69,6 +86,30 @@ package struct GeoSessions: Hashable, Sendable, Codable {
     }
 
     package init() {}
+
+    /// True if this session, or a deleted one, may have written to its secondary.
+    package func hasWritten(_ session: GeoSession) -> Bool {
+        session.state != .created || formerSecondaries?.contains(session.volumeID) == true
+    }
+
+    /// Removes a session, and keeps what a later session to the same secondary must know.
+    package mutating func remove(secondary id: String) {
+        guard let session = all.first(where: { $0.volumeID == id }) else { return }
+        all.removeAll { $0.volumeID == id }
+        if session.isDiverged == true { markDiverged(id) }
+        if hasWritten(session), session.isFailback != true {
+            formerSecondaries = Self.adding(id, to: formerSecondaries)
+        }
+    }
+
+    package mutating func markDiverged(_ id: String) { diverged = Self.adding(id, to: diverged) }
+
+    private static let formerSecondariesMax = 64
+
+    private static func adding(_ id: String, to ids: [String]?) -> [String] {
+        let others: [String] = (ids ?? []).filter { $0 != id }
+        return Array(others.suffix(formerSecondariesMax - 1)) + [id]
+    }
 
     package func requireReadable(of volume: Volume) throws(GD2Error) {
         guard isUnreadable == true else { return }
@@ -106,6 +147,14 @@ package struct GeoSessions: Hashable, Sendable, Codable {
                 id: "\(nowMs)", command: text, startedMs: nowMs, for: volume.topology)
             // The job's state is derived from this flag.
             task.isStopped = !all.contains { $0.state == .started || $0.state == .created }
+            // Work from an earlier epoch must not resume because of an unrelated change. Nodes
+            // recognize a task from before schema 5 by its ID.
+            if let stored = volume.head.tasks?[Self.kind],
+                GeoSessions(stored).all.contains(where: { $0.isOneTime && $0.state == .started })
+            {
+                task.id = stored.id
+                task.epoch = stored.epoch
+            }
             return task
         } catch {
             throw GD2Error(.internal, "cannot encode the geo-replication sessions: \(error)")

@@ -1,3 +1,4 @@
+import Disks
 import Feature
 import FeatureModel
 import GD2Error
@@ -34,6 +35,15 @@ enum SyncTimeHandlers {
             }
         }
         return true
+    }
+
+    static let filled = NodeHandler(GeoCalls.filled) { id, node throws(GD2Error) in
+        let volume = try await node.knownVolume(id)
+        var indices = await node.onlineBricks(of: volume)
+        for brick in volume.bricks(of: node.peer) where try pathExists(brick.path.unfilledFile) {
+            indices.remove(brick.index)
+        }
+        return indices
     }
 
     /// A zero time makes gsyncd compare all files (GlusterFS

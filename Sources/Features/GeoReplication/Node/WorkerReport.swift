@@ -19,6 +19,12 @@ enum WorkerReport {
                 read(fileContents(file), into: &worker)
                 if session.state != .started {
                     worker.status = session.state.rawValue
+                } else if volume.head.state != .started {
+                    worker.status = GeorepSession.State.paused.rawValue
+                } else if session.isOneTime,
+                    await node.finishedTask(GeoSessions.kind, of: volume) != nil
+                {
+                    worker.status = "Stopped"
                 } else if await !node.isOnline(session.workerKind(on: brick), of: volume) {
                     worker.status = "Faulty"
                 } else if worker.status == "Active" {

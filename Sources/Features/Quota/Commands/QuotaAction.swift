@@ -65,7 +65,9 @@ package enum QuotaAction {
             let operation = ChangeOperation(request) { common in
                 // Prompt only on a terminal, so that existing scripts keep working.
                 guard removesAllLimits, isatty(STDIN_FILENO) == 1 else { return }
-                try common.confirm("Disable quota on volume \(name) and delete all its limits?")
+                try await common.confirm(
+                    "Disable quota on volume \(name) and delete all its limits?",
+                    withPlanOf: request)
             }
             return ReportOperation(changing: operation, outcome: "volume \(name): \(outcome)")
         }

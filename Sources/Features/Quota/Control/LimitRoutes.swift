@@ -11,7 +11,7 @@ import RESTAPI
 enum LimitRoutes {
     static let all: [FeatureRoute] = [
         API.quotaList.read { call, core in
-            let volume = try await QuotaRoutes.enabled(call, core)
+            let volume = try await QuotaRoutes.listed(call, core)
             if let path = call.query["path"] {
                 return [try await LimitList(volume, core).usage(of: LimitText.path(path))]
             }
@@ -19,7 +19,9 @@ enum LimitRoutes {
         },
         API.quotaLimit.change(plan: planLimit) { try await set($0, $1, $2) },
         API.quotaRemove.change(plan: planRemoval) { call, core in
-            try await execute(removing(call, core), core)
+            let change = try await removing(call, core)
+            try await execute(change, core)
+            await core.reportLosses(in: plan(ofRemoval: change), of: change.volume)
         },
     ]
 
@@ -71,7 +73,7 @@ enum LimitRoutes {
     private static func limiting(
         _ body: QuotaLimitReq, _ call: RouteCall, _ core: any VolumeCore
     ) async throws(GD2Error) -> Change {
-        let volume = try await QuotaRoutes.enabled(call, core)
+        let volume = try await QuotaRoutes.listed(call, core)
         guard body.size != nil || body.objects != nil else {
             throw GD2Error(
                 .invalid, "specify size-usage-limit, object-count-limit or both")
@@ -96,7 +98,7 @@ enum LimitRoutes {
     private static func removing(
         _ call: RouteCall, _ core: any VolumeCore
     ) async throws(GD2Error) -> Change {
-        let volume = try await QuotaRoutes.enabled(call, core)
+        let volume = try await QuotaRoutes.listed(call, core)
         let path = try LimitText.path(call.query["path"] ?? "")
         let list = LimitList(volume, core)
         let records = try await list.records()
@@ -146,13 +148,18 @@ enum LimitRoutes {
     private static func planRemoval(
         _ call: RouteCall, _ core: any VolumeCore
     ) async throws -> DryRunInfo {
-        let change = try await removing(call, core)
-        return DryRunInfo(changes: [
-            PendingChange(
-                .reset, "volume/\(change.volume.name)",
-                "the limit on \(change.limits.path) in volume \(change.volume.name) would be "
-                    + "removed"
-            )
-        ])
+        plan(ofRemoval: try await removing(call, core))
+    }
+
+    private static func plan(ofRemoval change: Change) -> DryRunInfo {
+        let (name, path) = (change.volume.name, change.limits.path)
+        var changes = [
+            PendingChange(.reset, "volume/\(name)", "the quota of volume \(name) would be updated")
+        ]
+        if change.before != change.limits {
+            let text = "the limit on \(path) in volume \(name) would be removed"
+            changes.append(.loss(of: "quota/\(name):\(path)", text))
+        }
+        return DryRunInfo(changes: changes)
     }
 }

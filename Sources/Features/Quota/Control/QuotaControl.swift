@@ -3,5 +3,6 @@ import FeatureModel
 
 extension ControlPart {
     static let quota = ControlPart(
-        .quota, dependents: nil, routes: QuotaRoutes.all + LimitRoutes.all)
+        .quota, dependents: QuotaDependents(), routes: QuotaRoutes.all + LimitRoutes.all,
+        reconcilers: [LimitRecovery.reconciler])
 }

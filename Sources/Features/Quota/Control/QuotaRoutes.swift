@@ -10,12 +10,19 @@ import RESTAPI
 /// The routes that enable and disable quota. GD2's client has the first one, but its server
 /// implements none.
 enum QuotaRoutes {
+    static let countCommand = "count"
+
     static let all: [FeatureRoute] = [
         API.quotaEnable.change(plan: planEnable) { try await enable($0, $1) },
         API.quotaDisable.change(plan: planDisable) { call, core in
             let volume = try await enabled(call, core)
             try await core.setOptions(QuotaOption.whenOff, of: volume, for: call)
-            try await forgetLimits(of: volume, core)
+            let count = try await forgetLimits(of: volume, core)
+            if count > 0 || LimitRecovery.isPending(volume) {
+                // One event covers all directories, because there can be thousands.
+                let plan = DryRunInfo(changes: [lossOfAllLimits(of: volume)])
+                await core.reportLosses(in: plan, of: volume)
+            }
             await startCrawls(of: volume, core)
         },
         API.quotaStatus.read { call, core in
@@ -35,18 +42,21 @@ enum QuotaRoutes {
         await startCrawls(of: volume, core)
     }
 
+    /// Returns the number of directories that had limits.
+    @discardableResult
     private static func forgetLimits(
         of volume: Volume, _ core: any VolumeCore
-    ) async throws(GD2Error) {
+    ) async throws(GD2Error) -> Int {
         let known = try await LimitList(volume, core).records()
-        guard !known.isEmpty else { return }
+        guard !known.isEmpty else { return 0 }
         try await core.setRecords(
             known.mapValues { _ in QuotaLimits?.none }, QuotaLimits.feature, of: volume)
+        return known.values.count { !$0.isEmpty }
     }
 
     private static func task(of volume: Volume, version: Int) -> VolumeTask {
         VolumeTask(
-            id: "\(version)", command: "count", startedMs: Int64(time(nil)) * 1_000,
+            id: "\(version)", command: countCommand, startedMs: Int64(time(nil)) * 1_000,
             for: volume.topology)
     }
 
@@ -112,7 +122,23 @@ enum QuotaRoutes {
         return volume
     }
 
+    /// Returns the volume if its list of limits is complete.
+    static func listed(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error) -> Volume {
+        let volume = try await enabled(call, core)
+        guard LimitRecovery.isPending(volume) else { return volume }
+        throw GD2Error(
+            .unavailable,
+            "the quota limits of restored volume \(volume.name) are still being read from its "
+                + "bricks; run glustercli task run quota-limits, then try again")
+    }
+
     // MARK: Dry runs
+
+    private static func lossOfAllLimits(of volume: Volume) -> PendingChange {
+        .loss(
+            of: "\(QuotaDependents.kind)/\(volume.name)",
+            "all quota limits of volume \(volume.name) would be removed")
+    }
 
     private static func planEnable(
         _ call: RouteCall, _ core: any VolumeCore
@@ -138,11 +164,12 @@ enum QuotaRoutes {
             .set, "option/\(QuotaOption.enabled)",
             "quota would be disabled on volume \(volume.name), removing the limits on \(count) "
                 + (count == 1 ? "directory" : "directories"), from: "on", to: "off")
-        let losses = paths.map { path in
+        var losses = paths.map { path in
             PendingChange.loss(
                 of: "quota/\(volume.name):\(path)",
                 "the limit on \(path) in volume \(volume.name) would be removed")
         }
+        if LimitRecovery.isPending(volume) { losses = [lossOfAllLimits(of: volume)] }
         return DryRunInfo(changes: [change] + losses)
     }
 }

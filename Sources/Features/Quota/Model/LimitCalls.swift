@@ -51,6 +51,30 @@ package enum LimitCalls {
         }
     }
 
+    /// A search of one brick for limits. A directory's bucket is the first two bytes of its GFID.
+    package struct Scan: Hashable, Sendable, Codable {
+        package static let buckets = 1 << 16
+
+        package var volume: VolumeID
+        package var brick: BrickID
+        /// The first bucket to read.
+        package var start: Int
+
+        package init(volume: VolumeID, brick: BrickID, start: Int) {
+            (self.volume, self.brick, self.start) = (volume, brick, start)
+        }
+    }
+
+    package struct ScanPage: Hashable, Sendable, Codable {
+        /// Keyed by GFID.
+        package var limits: [String: QuotaLimits] = [:]
+        /// The first bucket that has not been read.
+        package var next: Int
+
+        package init(next: Int) { self.next = next }
+    }
+
+    package static let scan = NodeQuery<Scan, ScanPage>("quota.scan")
     /// Returns a directory's GFID, or "" if the directory does not exist.
     package static let find = NodeQuery<Place, String>("quota.find")
     /// Returns the GFIDs that none of the node's bricks has. Fails if a brick is offline.

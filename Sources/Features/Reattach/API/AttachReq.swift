@@ -4,6 +4,8 @@ public struct AttachReq: Hashable, Sendable, Codable {
     public var fence: [String]?
     /// Attach the volume even if bricks and their files may be lost. Ignored when abandoning.
     public var discardData: Bool?
+    /// Restore a deleted volume under this name, without its old names. Ignored when abandoning.
+    public var newName: String?
 
     public init(fence: [String]? = nil, discardData: Bool? = nil) {
         (self.fence, self.discardData) = (fence, discardData)
@@ -11,6 +13,7 @@ public struct AttachReq: Hashable, Sendable, Codable {
 
     enum CodingKeys: String, CodingKey {
         case fence
+        case newName = "new-name"
         case discardData = "discard-data"
     }
 

@@ -12,7 +12,8 @@ enum ReattachRoutes {
     static let all = [
         route(API.volumeAttach) { former, request, call in
             try await former.attach(
-                fence: request.fence, discardsData: request.discardData == true, for: call)
+                as: request.newName, fence: request.fence,
+                discardsData: request.discardData == true, for: call)
         },
         route(API.volumeAbandon) { former, request, call in
             try await former.abandon(fence: request.fence, for: call)

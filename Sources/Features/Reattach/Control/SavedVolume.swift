@@ -1,7 +1,9 @@
+import BrickFormat
 import Feature
 import GD2Error
 import GlusterModel
 import RESTAPI
+import StoreSchema
 
 /// The newest definition of a deleted, lost or outdated volume that any node has saved.
 struct SavedVolume: Sendable {
@@ -83,12 +85,17 @@ struct SavedVolume: Sendable {
     }
 
     /// If `call` is nil, returns the plan without changing anything.
-    func attach(fence: [String]?, discardsData: Bool = false, for call: RouteCall?)
+    func attach(
+        as newName: String? = nil, fence: [String]?, discardsData: Bool = false,
+        for call: RouteCall?
+    )
         async throws(GD2Error) -> DryRunInfo
     {
         let missing = newest.topology.bricks.filter { !isAvailable($0) }
         try checkReadable(without: missing)
         var volume = newest
+        var notes: [String] = []
+        if let newName { volume.head = try await head(named: newName) }
         if let stored {
             volume.head = stored.head
             volume.head.generation = max(newest.head.generation, stored.head.generation + 1)
@@ -97,22 +104,27 @@ struct SavedVolume: Sendable {
             volume.head.resetting = newest.head.resetting
             volume.head.unhealed = newest.head.unhealed
             volume.head.tasks = newest.head.tasks
-        } else if let other = try await core.volumes().first(where: {
-            !Set($0.allNames).isDisjoint(with: volume.allNames)
-        }) {
-            throw GD2Error(
-                .conflict,
-                "cannot attach volume \(volume.name): its name is in use by another volume. "
-                    + "If you no longer need the files in the existing volume \(other.name), "
-                    + "delete that volume, then run glustercli volume attach \(volume.id)")
+        } else {
+            try await requireUnusedNames(of: volume)
+            if isDeleted { notes = Self.endTasks(of: &volume) }
+            notes += try await LimitRecovery.request(for: &volume, core)
+        }
+        // The value is the name of an xlator, which starts with the volfile name.
+        let (option, prefix) = ("cluster.read-subvolume", "\(newest.head.volfileName)")
+        if let value = volume.options[option], value.hasPrefix(prefix) {
+            volume.options[option] = "\(volume.head.volfileName)\(value.dropFirst(prefix.count))"
         }
         let peers = try await core.allPeers()
-        let losses = try losses(outside: peers, isAccepted: discardsData)
+        var losses = try self.losses(outside: peers, isAccepted: discardsData)
+        losses += try lostHeals(of: volume, among: peers, isAccepted: discardsData)
         try park(&volume, outside: peers)
         // A brick that has been deleted from the trash, even in part, must not start.
         let purged = missing.filter { present.contains($0.peer) }.map(\.index)
         if !purged.isEmpty { volume.head.resetting = (volume.head.resetting ?? []) + purged }
         try await core.attach(volume, on: present, fence: fence, for: call)
+        notes += missing.map {
+            "brick \(core.name(of: $0)) is unavailable and would remain offline"
+        }
         let bricks = volume.topology.bricks.map(core.name(of:))
         return DryRunInfo(
             changes: [
@@ -121,10 +133,7 @@ struct SavedVolume: Sendable {
                     "volume \(volume.name) would be attached with bricks "
                         + bricks.joined(separator: ", "))
             ] + losses.map { .loss(in: "\(volume.name)", $0) },
-            notes: missing.map {
-                "brick \(core.name(of: $0)) is unavailable and would remain offline"
-            }
-        )
+            notes: notes)
     }
 
     /// If `call` is nil, returns the plan without changing anything.
@@ -152,6 +161,99 @@ struct SavedVolume: Sendable {
                 + "files written after that backup may be missing or outdated"
             : "the files on \(left.joined(separator: ", ")) would no longer be part of any volume"
         return DryRunInfo(changes: [.loss(in: "\((stored ?? newest).name)", loss)])
+    }
+
+    /// Unlike a rename, this also changes the volfile name, which another volume may now have. The
+    /// nodes then rename the pending-heal xattrs, and no replica may miss that.
+    private func head(named text: String) async throws(GD2Error) -> VolumeHead {
+        let name: VolumeName
+        do { name = try VolumeName(validating: text) } catch {
+            throw GD2Error(.invalid, "\(error)")
+        }
+        let refusal = "cannot restore volume \(newest.name) as \(name)"
+        guard isDeleted, stored == nil else {
+            throw GD2Error(
+                .conflict,
+                "\(refusal): it is not in the trash; run glustercli volume attach \(newest.id)")
+        }
+        try await core.require(.dependents)
+        var head = newest.head
+        (head.name, head.volfileName) = (name, name)
+        head.formerNames = nil
+        let topology = newest.topology
+        guard case .replicate = topology.layout, name != newest.head.volfileName else {
+            return head
+        }
+        guard topology.thinArbiter == nil, topology.bricks.allSatisfy({ $0.space != nil }) else {
+            throw GD2Error(
+                .conflict,
+                "\(refusal): it has a thin arbiter or a replica that gd2 did not create; delete "
+                    + "any volume that uses its old name, then restore it without --as")
+        }
+        let peers = try await core.allPeers()
+        for brick in topology.bricks where peers.contains(brick.peer) {
+            let isKnown = records[brick.peer]?.definition != nil || !isAvailable(brick)
+            if present.contains(brick.peer), isKnown { continue }
+            throw GD2Error(
+                .unavailable,
+                "\(refusal): \(core.peerName(brick.peer)) is unreachable or has no saved copy of "
+                    + "the volume's configuration; start that node, or remove it from the cluster")
+        }
+        return head
+    }
+
+    /// The xattrs are also renamed after an interrupted `--as`, and if a restored store has the
+    /// name from before it. AFR would ignore the pending heals on a node that misses this.
+    private func lostHeals(of volume: Volume, among peers: Set<PeerID>, isAccepted: Bool)
+        throws(GD2Error) -> [String]
+    {
+        var names: Set<VolumeName> = [newest.head.volfileName, volume.head.volfileName]
+        for record in records.values { names.formUnion(record.healNames ?? []) }
+        let down = peers.subtracting(present).intersection(volume.topology.bricks.map(\.peer))
+        guard case .replicate = volume.topology.layout, names.count > 1, !down.isEmpty else {
+            return []
+        }
+        let nodes = down.map(core.peerName).sorted().joined(separator: ", ")
+        let loss = "changes that only the bricks on \(nodes) have would never heal"
+        guard !isAccepted else { return [loss] }
+        throw GD2Error(
+            .unavailable,
+            "cannot attach volume \(volume.name): after an earlier trash restore --as, \(loss); "
+                + "start \(nodes), or run glustercli volume attach \(volume.id) --discard-data")
+    }
+
+    private func requireUnusedNames(of volume: Volume) async throws(GD2Error) {
+        let names = Set(volume.allNames)
+        for other in try await core.volumes() {
+            guard let name = other.allNames.first(where: names.contains) else { continue }
+            let next =
+                isDeleted
+                ? "To choose another name, run glustercli trash restore \(volume.id) --as NAME"
+                : "If you no longer need the files in the existing volume \(other.name), "
+                    + "delete that volume, then run glustercli volume attach \(volume.id)"
+            let what = name == volume.name ? "its name" : "its former name \(name)"
+            throw GD2Error(
+                .conflict,
+                "cannot attach volume \(volume.name): \(what) is in use by another volume. \(next)")
+        }
+    }
+
+    /// Keeps only the tasks that describe the bricks: the quota version, and a stopped rebalance,
+    /// which tells clients that files may be misplaced. Returns notes for the plan.
+    private static func endTasks(of volume: inout Volume) -> [String] {
+        var notes = [
+            "snapshot schedules, backup schedules and geo-replication sessions ended when the "
+                + "volume was deleted, and would not be restored"
+        ]
+        var tasks: [String: VolumeTask] = (volume.head.tasks ?? [:]).filter {
+            $0.key == QuotaLimits.feature || $0.key == MigrationCalls.task
+        }
+        if tasks[MigrationCalls.task]?.isStopped == false {
+            tasks[MigrationCalls.task]?.isStopped = true
+            notes.append("an unfinished rebalance or remove-brick would not resume")
+        }
+        volume.head.tasks = tasks.isEmpty ? nil : tasks
+        return notes
     }
 
     /// Every brick needs a peer. Bricks whose nodes are not in the cluster become stopped

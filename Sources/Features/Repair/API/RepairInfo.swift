@@ -1,3 +1,5 @@
+public import RESTAPI
+
 /// The settings of automatic repair.
 public struct RepairConfig: Hashable, Sendable, Codable {
     /// Seconds that a failure must last before its bricks are rebuilt: 10 seconds to 30 days.
@@ -94,6 +96,8 @@ public struct RepairPlanInfo: Hashable, Sendable, Codable {
     public var blocker: String?
     /// The bricks on failed nodes and devices, in the order in which they would be rebuilt.
     public var bricks: [RebuildInfo]
+    /// What the rebuilds would delete from the trash. Absent if they would delete nothing.
+    public var losses: [PendingChange]?
 
     public init(blocker: String?, bricks: [RebuildInfo]) {
         self.blocker = blocker

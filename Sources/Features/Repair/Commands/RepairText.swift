@@ -1,6 +1,7 @@
 import CLIClient
 import FeatureAPI
 import Formats
+import RESTAPI
 
 /// Formats repair and what-if results for display.
 enum RepairText {
@@ -41,7 +42,9 @@ enum RepairText {
         }
         let stop =
             plan.blocker.map { "automatic repair is currently blocked: \($0.onOneLine)\n" } ?? ""
-        return Table(headers: ["VOLUME", "BRICK", "TO", "BLOCKED BY"], rows: rows).text + stop
+        let losses: String = (plan.losses ?? []).map { "\($0.text)\n" }.joined()
+        let table = Table(headers: ["VOLUME", "BRICK", "TO", "BLOCKED BY"], rows: rows)
+        return table.text + losses + stop
     }
 
     static func whatIf(_ info: WhatIfInfo) -> String {

@@ -14,6 +14,8 @@ struct RebuildPlan: Sendable {
         var fence: [PeerID]
         /// `NODE:DEVICE`.
         var target: String?
+        /// The brick to create on `target`.
+        var planned: Brick?
         var blocker: RebuildBlocker?
 
         /// The bricks of the set. Empty for a thin arbiter.
@@ -25,9 +27,10 @@ struct RebuildPlan: Sendable {
     /// Includes the bricks that this plan has placed.
     private var inventory: DeviceInventory
 
-    init(_ survey: FailureSurvey) {
+    /// `devices` is the survey's inventory with the usage and the trash filled in.
+    init(_ survey: FailureSurvey, devices: DeviceInventory? = nil) {
         self.survey = survey
-        inventory = survey.inventory
+        inventory = devices ?? survey.inventory
         for (key, entry) in survey.inventory.entries {
             let isDown = survey.downNodes.contains(entry.device.peer)
             guard let problem = isDown ? "node is down" : survey.failedDevices[key] else {
@@ -107,6 +110,7 @@ struct RebuildPlan: Sendable {
             item.blocker = .healDisabled(item.volume.name)
         }
         guard item.blocker == nil else { return }
+        item.planned = new
         item.target = new.deviceKey.flatMap { inventory.entries[$0]?.name }
         inventory.replace(item.brick, by: new, in: item.volume.name)
     }

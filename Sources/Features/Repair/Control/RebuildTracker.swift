@@ -20,23 +20,22 @@ struct RebuildTracker: Sendable {
                 let new = volume.topology.bricks.first(where: { $0.index == rebuild.old.index }),
                 new.id != rebuild.old.id, rebuild.new == nil || rebuild.new?.id == new.id
             else {
-                try await RepairRecord.remove([rebuild.key], core)
+                try await replace(rebuild, with: nil)
                 continue
             }
             let data = ["old-brick": core.name(of: rebuild.old), "new-brick": core.name(of: new)]
             if rebuild.new == nil {
+                let intent = rebuild
                 rebuild.new = new
                 let event = FeatureEvent("repair.started", gluster: nil, data: data)
-                try await core.emit([event], of: volume)
-                try await RepairRecord.store(rebuild, as: rebuild.key, core)
+                try await replace(intent, with: rebuild, emitting: event, of: volume)
             }
             guard await hasHealed(new, of: volume) else {
                 open.append(rebuild)
                 continue
             }
             let event = FeatureEvent("repair.finished", gluster: nil, data: data)
-            try await core.emit([event], of: volume)
-            try await RepairRecord.remove([rebuild.key], core)
+            try await replace(rebuild, with: nil, emitting: event, of: volume)
         }
         return open
     }
@@ -51,6 +50,19 @@ struct RebuildTracker: Sendable {
         guard case .replicate = volume.topology.layout else { return true }
         return !volume.members(ofSetWith: new).contains {
             survey.failure(of: $0) != nil && survey.state(of: $0) == .down
+        }
+    }
+
+    /// Does nothing if another node or `repair disable` has changed the record since it was read.
+    private func replace(
+        _ old: RepairRecord.Rebuild, with new: RepairRecord.Rebuild?,
+        emitting event: FeatureEvent? = nil, of volume: Volume? = nil
+    ) async throws(GD2Error) {
+        try await RepairRecord.update(core) { record in
+            guard record.rebuilds.contains(old) else { return }
+            if let event { try await core.emit([event], of: volume) }
+            guard let new else { return try await RepairRecord.remove([old.key], core) }
+            try await RepairRecord.store(new, as: new.key, core)
         }
     }
 

@@ -63,6 +63,14 @@ struct RepairRecord: Sendable {
 
     var isIdle: Bool { status == nil && rebuilds.isEmpty }
 
+    /// Runs `change` with the current record under the feature's lock, which is not reentrant.
+    /// `repair enable` and `repair disable` take no lock, so that they never wait for a rebuild.
+    static func update(_ core: any VolumeCore, _ change: (RepairRecord) async throws -> Void)
+        async throws(GD2Error)
+    {
+        try await core.exclusively(feature) { try await change(RepairRecord(core)) }
+    }
+
     static func store<Value: Codable & Sendable>(
         _ value: Value, as key: String, _ core: any VolumeCore
     ) async throws(GD2Error) {

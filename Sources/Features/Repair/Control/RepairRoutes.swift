@@ -62,14 +62,27 @@ enum RepairRoutes {
     }
 
     static func plan(_ core: any VolumeCore) async throws(GD2Error) -> RepairPlanInfo {
-        let plan = await RebuildPlan(examining: try await FailureSurvey(core), core)
+        let survey = try await FailureSurvey(core)
+        // A real replacement also queries its targets, and prefers those that can keep their trash.
+        var devices = survey.inventory
+        if !survey.failures.isEmpty {
+            let usable = devices.entries.values.filter { !$0.isInMaintenance }
+            let peers = Set(usable.map(\.device.peer)).subtracting(survey.downNodes)
+            await devices.survey(peers, core)
+        }
+        let plan = await RebuildPlan(examining: survey, devices: devices, core)
         let refusals = try await RepairRecord(core).status?.refusals ?? [:]
         let bricks = plan.items.map { item in
             RebuildInfo(
                 volume: "\(item.volume.name)", brick: core.name(of: item.brick), to: item.target,
                 blocker: item.blocker?.reason ?? refusals[item.brick.id])
         }
-        return RepairPlanInfo(blocker: bricks.isEmpty ? nil : plan.blocker?.reason, bricks: bricks)
+        var info = RepairPlanInfo(
+            blocker: bricks.isEmpty ? nil : plan.blocker?.reason, bricks: bricks)
+        let planned: [Brick] = plan.items.compactMap(\.planned)
+        let losses = TrashForecast(planned, from: [], devices, core).lossesWhenFilled
+        if !losses.isEmpty { info.losses = losses }
+        return info
     }
 
     private static func valid(_ request: RepairConfig) throws(GD2Error) -> RepairConfig {

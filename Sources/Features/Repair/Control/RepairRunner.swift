@@ -44,9 +44,8 @@ final class RepairRunner: Sendable {
             var record = try await RepairRecord(core)
             guard let config = record.config else {
                 forget()
-                // A run that overlapped with `repair disable` may have written these.
-                let status = record.status == nil ? [] : [RepairRecord.statusKey]
-                return try await RepairRecord.remove(status + record.rebuilds.map(\.key), core)
+                if !record.isIdle { try await Self.removeLeftovers(core) }
+                return
             }
             let survey = try await observe(core)
             guard !survey.failures.isEmpty || !record.isIdle,
@@ -59,6 +58,15 @@ final class RepairRunner: Sendable {
             try await publish(decision.stop, survey, on: node, over: record.status, core)
             guard attempt < RepairLimits.attemptsPerRun, let item = decision.next else { return }
             try await rebuild(item, without: survey.downNodes, seen: record, core)
+        }
+    }
+
+    /// Removes the records of a run that overlapped with `repair disable`.
+    private static func removeLeftovers(_ core: any VolumeCore) async throws(GD2Error) {
+        try await RepairRecord.update(core) { record in
+            guard record.config == nil else { return }
+            let keys = [RepairRecord.statusKey] + record.rebuilds.map(\.key)
+            try await RepairRecord.remove(keys, core)
         }
     }
 
@@ -113,9 +121,6 @@ final class RepairRunner: Sendable {
                 name: name, cause: cause, bricks: bricks,
                 since: known.timers.starts[part]?.unixSeconds ?? 0)
         }
-        guard !failures.isEmpty else {
-            return try await RepairRecord.remove(old == nil ? [] : [RepairRecord.statusKey], core)
-        }
         let refusals = known.refusals.sorted { $0.key < $1.key }.prefix(RepairLimits.entriesStored)
         let status = RepairRecord.Status(
             node: node,
@@ -123,11 +128,20 @@ final class RepairRunner: Sendable {
                 failures.sorted { $0.name < $1.name }.prefix(RepairLimits.entriesStored)),
             stop: stop,
             refusals: Dictionary(uniqueKeysWithValues: refusals.map { ($0.key, $0.value.message) }))
-        if let blocker = stop?.blocker, blocker.kind != old?.stop?.blocker.kind {
-            let data = ["reason": blocker.reason]
-            try await core.emit([FeatureEvent("repair.stopped", gluster: nil, data: data)], of: nil)
+        let new: RepairRecord.Status? = failures.isEmpty ? nil : status
+        guard new != old else { return }
+        try await RepairRecord.update(core) { record in
+            guard record.config != nil, record.status == old else { return }
+            guard let new else {
+                return try await RepairRecord.remove([RepairRecord.statusKey], core)
+            }
+            if let blocker = stop?.blocker, blocker.kind != old?.stop?.blocker.kind {
+                let data = ["reason": blocker.reason]
+                let event = FeatureEvent("repair.stopped", gluster: nil, data: data)
+                try await core.emit([event], of: nil)
+            }
+            try await RepairRecord.store(new, as: RepairRecord.statusKey, core)
         }
-        if status != old { try await RepairRecord.store(status, as: RepairRecord.statusKey, core) }
     }
 
     /// The request fails if it would lose data, or if the node to be fenced has just returned.
@@ -142,8 +156,7 @@ final class RepairRunner: Sendable {
         request.excludePeers = downNodes.sorted().map(\.description)
         let intent = RepairRecord.Rebuild(volume: item.volume.id, old: item.brick)
         // Two nodes can act for a moment while one takes over from the other.
-        try await core.exclusively(RepairRecord.feature) {
-            let record = try await RepairRecord(core)
+        try await RepairRecord.update(core) { record in
             guard record.config == seen.config, record.rebuilds == seen.rebuilds else { return }
             try await RepairRecord.store(intent, as: intent.key, core)
             await replace(item, request, core)
@@ -169,10 +182,12 @@ final class RepairRunner: Sendable {
 
 extension RebuildPlan {
     /// Completes the survey with the facts that need queries to nodes.
-    init(examining start: FailureSurvey, _ core: any VolumeCore) async {
+    init(examining start: FailureSurvey, devices: DeviceInventory? = nil, _ core: any VolumeCore)
+        async
+    {
         var survey = start
         await survey.findNewBricks(in: start.damagedVolumes, core)
         await survey.probeDownNodes(core)
-        self.init(survey)
+        self.init(survey, devices: devices)
     }
 }

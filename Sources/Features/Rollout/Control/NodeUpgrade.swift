@@ -28,11 +28,13 @@ struct NodeUpgrade: Sendable {
         do throws(GD2Error) { try await advance(node, record, core) } catch {
             blocker = "\(core.peerName(node)): \(error.message)"
             if error.code == .dependency {
-                return try await RolloutRecord.set(.failed, blocker: blocker, core)
+                return try await record.update(core) { _ in
+                    try await RolloutRecord.set(.failed, blocker: blocker, core)
+                }
             }
         }
-        if blocker != record.settings["obstacle"] {
-            try await core.setSettings(["obstacle": blocker], RolloutRecord.feature)
+        if blocker != record.blocker {
+            try await record.update(core) { _ in try await RolloutRecord.setBlocker(blocker, core) }
         }
     }
 
@@ -48,7 +50,8 @@ struct NodeUpgrade: Sendable {
                 // This also fails if the administrator put the node in maintenance, which the
                 // rollout must not end.
                 try await core.checkMaintenance(of: peer)
-                next = .stopping
+                guard try await begin(peer, record, core) else { return }
+                continue
             case .stopping:
                 if !peer.isInMaintenance { try await stop(peer, core) }
                 next = .upgrading
@@ -58,11 +61,24 @@ struct NodeUpgrade: Sendable {
             case .starting:
                 // Continue in the next run, when clients have reconnected and heals have started.
                 if peer.isInMaintenance { return try await core.setMaintenance(false, of: peer) }
-                return try await finish(peer, core)
+                return try await finish(peer, record, core)
             case .done: return
             }
             try await core.mark(peer) { $0.rolloutPhase = next }
         }
+    }
+
+    /// Returns false if the rollout was paused or stopped after `record` was read.
+    private func begin(_ peer: Peer, _ record: RolloutRecord, _ core: any VolumeCore)
+        async throws(GD2Error) -> Bool
+    {
+        var hasBegun = false
+        try await record.update(core) { current in
+            guard current.state == .running else { return }
+            try await core.mark(peer) { $0.rolloutPhase = .stopping }
+            hasBegun = true
+        }
+        return hasBegun
     }
 
     private func stop(_ peer: Peer, _ core: any VolumeCore) async throws(GD2Error) {
@@ -87,13 +103,17 @@ struct NodeUpgrade: Sendable {
         }
     }
 
-    private func finish(_ peer: Peer, _ core: any VolumeCore) async throws(GD2Error) {
+    private func finish(_ peer: Peer, _ record: RolloutRecord, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
         let volumes = try await core.volumes().filter {
             $0.head.state == .started && !$0.bricks(of: peer.id).isEmpty
         }
         let version = try await core.send(UpgradeCalls.serving, volumes.map(\.id), toOwn: peer)
-        try await core.setSettings([RolloutRecord.versionKey(peer): version], RolloutRecord.feature)
-        try await core.mark(peer) { $0.rolloutPhase = nil }
+        try await record.update(core) { _ in
+            try await RolloutRecord.setVersion(version, of: peer, core)
+            try await core.mark(peer) { $0.rolloutPhase = nil }
+        }
     }
 }
 

@@ -8,23 +8,28 @@ import GlusterModel
 /// so the store is not queried unless a rollout is in progress.
 struct RolloutRecord: Sendable {
     static let feature = Feature.rollout.name
+    private static let states = RecordTable<RolloutInfo.State>(feature, isPlainText: true)
+    private static let texts = RecordTable<String>(feature, isPlainText: true)
 
-    let settings: [String: String]
+    private let storedState: RolloutInfo.State
+    private let settings: [String: String]
     /// Sorted by name.
     let peers: [Peer]
 
     /// An unfinished rollout from an earlier epoch reads as failed, until it is resumed or stopped.
     init(_ core: any VolumeCore) async throws(GD2Error) {
         let restored = try await core.restoredSettings(Self.feature)
-        var settings = try await core.settings(Self.feature)
+        var settings = try await Self.texts.all(core)
         let peers = try await Self.order(core)
-        let failed = RolloutInfo.State.failed.rawValue
-        if restored.contains("state"), settings["state"] != failed, Self.current(of: peers) != nil {
-            settings["state"] = failed
+        var state = RolloutInfo.State.none
+        if let text = settings["state"] { state = try Self.states.decode(text, at: "state") }
+        if restored.contains("state"), state != .failed, Self.current(of: peers) != nil {
+            state = .failed
             settings["obstacle"] =
                 "the store (etcd) was restored, recovered or moved after the rollout started; "
                 + "run glustercli rollout resume or glustercli rollout stop"
         }
+        storedState = state
         self.settings = settings
         self.peers = peers
     }
@@ -42,10 +47,11 @@ struct RolloutRecord: Sendable {
     }
 
     var state: RolloutInfo.State {
-        let stored = settings["state"].flatMap(RolloutInfo.State.init) ?? .none
-        return stored != .none && stored != .stopped && Self.current(of: peers) == nil
-            ? .done : stored
+        storedState != .none && storedState != .stopped && Self.current(of: peers) == nil
+            ? .done : storedState
     }
+
+    var blocker: String? { settings["obstacle"] }
 
     /// Identifies a run of the upgrade program. The program runs again only for a new attempt.
     var attempt: String { settings["attempt"] ?? "" }
@@ -60,17 +66,47 @@ struct RolloutRecord: Sendable {
         }
         let isOver = Self.current(of: peers) == nil
         return RolloutInfo(
-            state: state, obstacle: isOver ? nil : settings["obstacle"], nodes: nodes)
+            state: state, obstacle: isOver ? nil : blocker, nodes: nodes)
     }
 
-    static func versionKey(_ peer: Peer) -> String { "version/\(peer.id)" }
+    private static func versionKey(_ peer: Peer) -> String { "version/\(peer.id)" }
+
+    /// Runs `body` under the feature's lock, unless the rollout has failed or a new attempt has
+    /// begun since this record was read. `body` receives the current record.
+    func update(_ core: any VolumeCore, _ body: (RolloutRecord) async throws -> Void)
+        async throws(GD2Error)
+    {
+        try await core.exclusively(Self.feature) {
+            let current = try await RolloutRecord(core)
+            if current.attempt == attempt, current.state != .failed { try await body(current) }
+        }
+    }
+
+    // MARK: Writes, which need the feature's lock
+
+    static func setBlocker(_ blocker: String?, _ core: any VolumeCore) async throws(GD2Error) {
+        try await texts.set("obstacle", blocker, core)
+    }
+
+    static func setVersion(_ version: String, of peer: Peer, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        try await texts.set(versionKey(peer), version, core)
+    }
+
+    func removeVersions(_ core: any VolumeCore) async throws(GD2Error) {
+        for key in settings.keys where key.hasPrefix("version/") {
+            try await Self.texts.set(key, nil, core)
+        }
+    }
 
     /// `blocker` replaces the previous value.
     static func set(
         _ state: RolloutInfo.State, blocker: String? = nil, isNewAttempt: Bool = false,
         _ core: any VolumeCore
     ) async throws(GD2Error) {
-        var changes: [String: String?] = ["state": state.rawValue, "obstacle": blocker]
+        let text = try states.encode(state, at: "state")
+        var changes: [String: String?] = ["state": text, "obstacle": blocker]
         if isNewAttempt { changes["attempt"] = "\(UInt64.random(in: 0...(.max)))" }
         try await core.setSettings(changes, feature)
     }

@@ -56,9 +56,7 @@ enum RolloutVerb: String {
             case .start:
                 // Stay paused until every node is marked, so that none starts out of order.
                 try await RolloutRecord.set(.paused, core)
-                for key in record.settings.keys where key.hasPrefix("version/") {
-                    try await core.setSettings([key: nil], RolloutRecord.feature)
-                }
+                try await record.removeVersions(core)
                 try await mark(record.peers, .waiting, core)
                 try await RolloutRecord.set(.running, isNewAttempt: true, core)
             case .pause: try await RolloutRecord.set(.paused, core)

@@ -4,18 +4,31 @@ import GD2Error
 import GlusterModel
 
 extension ControlPart {
-    static let sharedStorage = ControlPart(
-        .sharedStorage, dependents: nil, admission: SharedStorageAdmission())
+    static let sharedStorage = ControlPart(.sharedStorage, dependents: SharedStorageDependents())
 }
 
-private struct SharedStorageAdmission: Admission {
-    func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
-        if case .rename(let volume) = change, volume.isSharedStorage {
-            throw GD2Error(
-                .conflict,
-                "cannot rename volume \(volume.name): "
-                    + "the \(SharedStorage.optionKey) option depends on its current name")
+private struct SharedStorageDependents: Dependents {
+    func of(_ volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [VolumeDependent] {
+        guard volume.isSharedStorage else { return [] }
+        let subject = "shared storage at \(SharedStorageCalls.mountPoint)"
+        let refusal = GD2Error(
+            .conflict,
+            "cannot rename volume \(volume.name): "
+                + "the \(SharedStorage.optionKey) option depends on its current name")
+        let mounts = VolumeDependent("shared-storage", "\(volume.name)") { change in
+            switch change {
+            case .stop: .pauses("\(subject) would be unavailable until the volume is started")
+            case .delete: .lost("\(subject) would be disabled on every node")
+            case .rename: .blocks(refusal)
+            case .restore: .follows("\(subject) would return to the time of the snapshot")
+            case .newGraph: .follows("\(subject) would use the new list of bricks")
+            }
         }
-        return []
+        return [mounts]
     }
+
+    func of(_ node: PeerID, _ core: any VolumeCore) async throws(GD2Error) -> [NodeDependent] { [] }
+
+    func of(_ device: DeviceUse, _ core: any VolumeCore) async throws(GD2Error) -> [DeviceDependent]
+    { [] }
 }

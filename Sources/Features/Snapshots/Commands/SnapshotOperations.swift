@@ -15,7 +15,7 @@ package enum SnapshotOperations {
     package static func restore(_ name: String) throws -> ChangeOperation<VolumeInfo> {
         ChangeOperation(
             try API.snapshotRestore(name, body: nil),
-            confirming: "Restore snapshot \(name)? All changes made to the volume since the "
+            confirmingPlan: "Restore snapshot \(name)? All changes made to the volume since the "
                 + "snapshot was taken will be lost.")
     }
 }

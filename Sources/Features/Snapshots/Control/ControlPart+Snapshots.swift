@@ -1,13 +1,15 @@
 import Feature
 import FeatureModel
 
+private let scheduler = ScheduledSnapshots()
+
 extension ControlPart {
     static let snapshots = ControlPart(
-        .snapshots, dependents: nil,
+        .snapshots, dependents: SnapshotDependents(),
         routes: SnapshotRoutes.all + ScheduleRoutes.all + BarrierRoutes.all,
-        admission: SnapshotAdmission(), reconcilers: [ScheduledSnapshots().reconciler],
+        admission: SnapshotAdmission(), reconcilers: [scheduler.reconciler],
         roles: ScheduledSnapshots.roles,
         checks: [
-            SnapshotHealth.healthCheck, ScheduleHealth.healthCheck, SnapshotSettings.healthCheck,
+            SnapshotHealth.healthCheck, scheduler.healthCheck, SnapshotSettings.healthCheck,
         ])
 }

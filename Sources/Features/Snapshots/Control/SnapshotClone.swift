@@ -10,6 +10,8 @@ import Transaction
 struct SnapshotClone {
     var volume: Volume
     let input: CloneStep
+    /// The snapshot, with each brick on the disk that holds its clone.
+    let placed: Snapshot
     /// Warnings for a dry run.
     let notes: [String]
     private let core: any VolumeCore
@@ -28,24 +30,32 @@ struct SnapshotClone {
         }
         let missing = try await snapshot.missingCopies(
             on: core.allPeers(), or: "cannot clone snapshot \(name)", core)
-        notes = snapshot.topology.subvolumes.flatMap { set in
+        let substitutes = snapshot.substitutes(for: missing)
+        let offline = missing.subtracting(substitutes.keys)
+        placed = snapshot.placing(substitutes)
+        notes = snapshot.topology.subvolumes.flatMap { set -> [String] in
             let isComplete = snapshot.isComplete(
                 set, with: set.filter { !missing.contains($0.index) })
-            return set.filter { missing.contains($0.index) }.map {
-                "the snapshot data of brick \(core.name(of: $0)) is unavailable, "
-                    + "so that brick would be offline in the clone"
+            return set.filter { missing.contains($0.index) }.map { brick -> String in
+                let cause = "the snapshot data of brick \(core.name(of: brick)) is unavailable"
+                if let source = substitutes[brick.index] {
+                    return "\(cause), so that brick would be a second clone of "
+                        + "\(core.name(of: source)), on the same disk"
+                }
+                return "\(cause), so that brick would be offline in the clone"
                     + (isComplete ? "" : "; the clone may have missing or outdated files")
             }
         }
         var generator = SystemRandomNumberGenerator()
-        volume = try Self.volume(own, VolumeID(using: &generator), of: snapshot)
+        volume = try Self.volume(own, VolumeID(using: &generator), of: placed)
         input = CloneStep(
             copies: snapshot.topology.bricks.reduce(into: [:]) { copies, brick in
-                copies[brick.index] = brick.copyName(
-                    of: snapshot.id, on: snapshot.disks?[brick.index])
-            }, former: snapshot.head.volfileName, missing: missing.isEmpty ? nil : missing.sorted())
+                let source = substitutes[brick.index] ?? brick
+                copies[brick.index] = source.copyName(
+                    of: snapshot.id, on: snapshot.disks?[source.index])
+            }, former: snapshot.head.volfileName, missing: offline.isEmpty ? nil : offline.sorted())
         if let metadata = spec.metadata { volume.head.metadata = metadata }
-        Self.stop(missing, in: &volume)
+        Self.stop(offline, in: &volume)
     }
 
     /// Bricks without a copy stay stopped, as after `reset-brick start`, until they are replaced.

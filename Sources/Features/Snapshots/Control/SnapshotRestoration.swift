@@ -2,6 +2,7 @@ import Feature
 import FeatureModel
 import GD2Error
 import GlusterModel
+import RESTAPI
 import Transaction
 
 /// A validated restore. The volume keeps its current bricks: each one either gets its own copy back
@@ -9,13 +10,18 @@ import Transaction
 struct SnapshotRestoration {
     let volume: Volume
     private(set) var input: SnapshotStep
+    private let effects: DryRunInfo
+    private let limits: LimitedDirectories
     private let snapshot: Snapshot
     private let name: VolumeName
     private let core: any VolumeCore
 
     init(_ snapshot: Snapshot, _ name: VolumeName, _ core: any VolumeCore) async throws(GD2Error) {
         (self.snapshot, self.name, self.core) = (snapshot, name, core)
-        volume = try await core.volume("\(snapshot.head.id)")
+        let volume = try await core.volume("\(snapshot.head.id)")
+        self.volume = volume
+        effects = try await core.effects(of: .volume(volume, .restore))
+        limits = try await LimitedDirectories(of: volume, restoring: snapshot, core)
         var generator = SystemRandomNumberGenerator()
         input = SnapshotStep(snapshot: snapshot.id, restore: VolumeID(using: &generator))
         guard volume.head.state != .started else {
@@ -38,8 +44,21 @@ struct SnapshotRestoration {
             snapshot.topology.subvolumes.count == 1 && volume.topology.subvolumes.count > 1
     }
 
-    /// Warnings for a dry run.
-    var notes: [String] {
+    var plan: DryRunInfo {
+        var rollback = PendingChange(
+            .set, "volume/\(volume.name)",
+            "volume \(volume.name) would be rolled back to snapshot \(name), and all later "
+                + "changes would be lost")
+        rollback.lost = true
+        let access =
+            "owners, modes and ACLs of files would be rolled back too; the volume's access "
+            + "options would stay as they are"
+        return DryRunInfo(
+            changes: [rollback] + effects.changes + limits.expectedLosses,
+            notes: notes + effects.notes + [access])
+    }
+
+    private var notes: [String] {
         volume.topology.bricks.compactMap { brick in
             input.emptied?[brick.index].map {
                 "the snapshot has no usable copy of brick \(core.name(of: brick)), "
@@ -50,12 +69,15 @@ struct SnapshotRestoration {
     }
 
     func execute(for call: RouteCall) async throws(GD2Error) {
-        let change = FeatureChange(
+        var change = FeatureChange(
             operation: SnapshotOperation.restore.rawValue,
             steps: try Step.each(.exchangeBricks, volume, input)
                 + Step.each(.dropBricks, volume, input, isAfterCommit: true),
             records: [:])
+        change.tasks = try SessionResync.tasks(afterRestoring: volume)
         try await core.execute(change, Snapshot.feature, of: volume, for: call)
+        let dropped = await limits.actualLosses()
+        await core.reportLosses(in: DryRunInfo(changes: effects.changes + dropped), of: volume)
     }
 
     private var refusal: String { "cannot restore snapshot \(name)" }

@@ -58,20 +58,6 @@ enum SnapshotRoutes {
         return (name, try await SnapshotCatalog(core: core).snapshot(name))
     }
 
-    @Sendable static func checkDeletion(
-        _ volume: Volume, _ core: any VolumeCore
-    ) async throws(GD2Error) {
-        let names = try await core.takenNames(Snapshot.feature).filter { $0.value == volume.id }
-            .keys.sorted()
-        guard let first = names.first else { return }
-        let others = names.count == 1 ? "" : " and \(names.count - 1) more"
-        throw GD2Error(
-            .conflict,
-            "cannot delete volume \(volume.name): it has snapshot \(first)\(others); delete its "
-                + "snapshots first "
-                + "(glustercli snapshot delete \(first))")
-    }
-
     // MARK: Dry runs
 
     private static func planCreation(
@@ -90,20 +76,21 @@ enum SnapshotRoutes {
                 PendingChange(
                     .create, "snapshot/\(creation.name)",
                     "snapshot \(creation.name) of volume \(creation.volume.name) would be taken")
-            ] + old.map { deletion(of: $0.1, $0.0) })
+            ] + old.map { deletion(of: $0.0, creation.volume) })
     }
 
-    private static func deletion(of snapshot: Snapshot, _ name: VolumeName) -> PendingChange {
+    private static func deletion(of name: VolumeName, _ volume: Volume) -> PendingChange {
         PendingChange.loss(
             of: "snapshot/\(name)",
-            "snapshot \(name) of volume \(snapshot.head.name) would be deleted")
+            "snapshot \(name) of volume \(volume.name) would be deleted")
     }
 
     private static func planDeletion(
         _ call: RouteCall, _ core: any VolumeCore
     ) async throws -> DryRunInfo {
         let (name, snapshot) = try await named(call, core)
-        return DryRunInfo(changes: [deletion(of: snapshot, name)])
+        let volume = try await core.volume("\(snapshot.head.id)")
+        return DryRunInfo(changes: [deletion(of: name, volume)])
     }
 
     private static func planClone(
@@ -122,22 +109,12 @@ enum SnapshotRoutes {
         _: SnapRestoreReq, _ call: RouteCall, _ core: any VolumeCore
     ) async throws -> DryRunInfo {
         let (name, snapshot) = try await named(call, core)
-        let restore = try await SnapshotRestoration(snapshot, name, core)
-        let change = PendingChange(
-            .set, "volume/\(restore.volume.name)",
-            "volume \(restore.volume.name) would be rolled back to snapshot \(name), and all "
-                + "later changes would be lost"
-        )
-        return DryRunInfo(changes: [change], notes: restore.notes)
+        return try await SnapshotRestoration(snapshot, name, core).plan
     }
 }
 
 struct SnapshotAdmission: Admission {
     func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
-        if case .deletion(let volume) = change {
-            try await SnapshotRoutes.checkDeletion(volume, core)
-        }
-        if case .peerRemoval(let peer) = change { try await Self.checkRemoval(of: peer, core) }
         // A repair is never refused to protect a snapshot.
         guard case .brickRemoval(let removal) = change, removal.kind != .stop,
             try await core.takenNames(Snapshot.feature).values.contains(removal.volume.id)
@@ -148,25 +125,5 @@ struct SnapshotAdmission: Admission {
             ? "cannot be restored after the removal, but can still be cloned"
             : "may become incomplete, because they share storage with the bricks being removed"
         return ["snapshots that include \(places) \(effect)"]
-    }
-
-    private static func checkRemoval(of peer: PeerID, _ core: any VolumeCore) async throws(GD2Error)
-    {
-        let owners = Set(try await core.takenNames(Snapshot.feature).values)
-        let remaining = try await core.allPeers().subtracting([peer])
-        for volume in try await core.volumes() where owners.contains(volume.id) {
-            let lost = try await SnapshotCatalog(core: core).snapshots(of: volume).filter {
-                _, snapshot in
-                snapshot.topology.bricks.contains { $0.peer == peer }
-                    && snapshot.blockers { !remaining.contains($0.peer) } != nil
-            }
-            guard let name = lost.keys.min() else { continue }
-            throw GD2Error(
-                .conflict,
-                "cannot remove node \(core.peerName(peer)): snapshot \(name) cannot be read "
-                    + "without the node's bricks; clone or delete the snapshot first, or add "
-                    + "--force"
-            )
-        }
     }
 }

@@ -58,7 +58,7 @@ package final class RESTVolumes: VolumeAPI {
         }
     }
 
-    package func volume(_ name: String, isFresh: Bool) async throws -> VolumeInfo? {
+    package func volume(currentlyNamed name: String, isFresh: Bool) async throws -> VolumeInfo? {
         try await call { client in
             if !isFresh, let found = try await Self.ifFound({ try await client.volume(name) }) {
                 return found
@@ -77,8 +77,17 @@ package final class RESTVolumes: VolumeAPI {
         }
     }
 
-    package func volumes(withKey key: String) async throws -> [VolumeInfo] {
-        try await call { try await $0.get(API.volumeList().query("key", key)) }
+    package func volumes(withKey key: String?, isComplete: Bool) async throws -> [VolumeInfo] {
+        let query = API.volumeList().query("key", key).query("complete", isComplete ? "true" : nil)
+        return try await call { try await $0.get(query) }
+    }
+
+    /// Older versions of gd2 have no such route, and deletions must keep working with them.
+    package func exports(ofVolume id: String) async throws -> [ExportedPath] {
+        let found: [ExportedPath]? = try await call { client in
+            try await Self.ifFound { try await client.get(API.volumeExportedPaths(id)) }
+        }
+        return found ?? []
     }
 
     package func snapshot(_ name: String) async throws -> SnapInfo? {
@@ -184,6 +193,10 @@ package final class RESTVolumes: VolumeAPI {
 
     private static func ifFound<Value>(_ body: () async throws -> Value) async throws -> Value? {
         do { return try await body() } catch let error as GD2Error where error.code == .notFound {
+            // Older versions of gd2 report a rename only in the text.
+            guard error.fields[VolumeInfo.renamedField] == nil,
+                !error.message.contains(" was renamed to ")
+            else { throw error }
             return nil
         }
     }

@@ -1,13 +1,16 @@
 package import FeatureAPI
+import GD2Error
 package import RESTAPI
 
 /// The part of the REST API that claims need. The provisioner role allows all of it.
 package protocol VolumeAPI: Sendable {
     /// Returns nil only if the store has no such volume. With `isFresh`, the result never comes
-    /// from an outdated mirror.
-    func volume(_ name: String, isFresh: Bool) async throws -> VolumeInfo?
-    /// Returns the volumes whose metadata has `key`.
-    func volumes(withKey key: String) async throws -> [VolumeInfo]
+    /// from an outdated mirror. For a former name, it throws the server's `notFound`.
+    func volume(currentlyNamed name: String, isFresh: Bool) async throws -> VolumeInfo?
+    /// Returns the volumes whose metadata has `key`, or all. With `isComplete`, it throws if a
+    /// rename has moved one of them out of the token's patterns.
+    func volumes(withKey key: String?, isComplete: Bool) async throws -> [VolumeInfo]
+    func exports(ofVolume id: String) async throws -> [ExportedPath]
     /// Returns nil if the snapshot does not exist.
     func snapshot(_ name: String) async throws -> SnapInfo?
     func snapshots(of volume: String?) async throws -> [SnapInfo]
@@ -37,8 +40,57 @@ package enum ClusterChange: Sendable {
 }
 
 extension VolumeAPI {
-    func volume(_ name: String) async throws -> VolumeInfo? {
-        try await volume(name, isFresh: false)
+    /// Finds a volume by its current name or a former one, which no other volume can have.
+    func volume(_ name: String, isFresh: Bool = false) async throws -> VolumeInfo? {
+        let current: String
+        do {
+            return try await volume(currentlyNamed: name, isFresh: isFresh)
+        } catch let error as GD2Error {
+            current = try await currentName(of: name, after: error)
+        }
+        do {
+            if let found = try await volume(currentlyNamed: current, isFresh: isFresh),
+                found.allNames.contains(name)
+            {
+                return found
+            }
+        } catch let error as GD2Error where error.code == .notAllowed {
+            throw ClaimError.renamed(
+                .denied,
+                "volume \(name) was renamed to \(current), which is outside the plugin's volume "
+                    + "patterns; add the new name with glustercli user set, or rename the "
+                    + "volume back"
+            )
+        }
+        throw ClaimError(.unavailable, "volume \(name) was changed by another request")
+    }
+
+    private func currentName(of name: String, after error: GD2Error) async throws -> String {
+        if let current = error.fields[VolumeInfo.renamedField] { return current }
+        guard error.code != .notFound else {
+            throw ClaimError.renamed(
+                .unavailable,
+                "\(error.message); upgrade gd2 on all nodes, or rename the volume back")
+        }
+        guard error.code == .notAllowed else { throw error }
+        // The token's patterns may have only the new name.
+        let all = try await volumes(withKey: nil, isComplete: false)
+        guard let found = all.first(where: { $0.allNames.contains(name) }) else { throw error }
+        return found.name
+    }
+
+    /// Throws if one of the `directories`, or a directory below it, is exported.
+    func requireUnexported(_ directories: [String], of volume: VolumeInfo, toDelete name: String)
+        async throws
+    {
+        let roots = directories.map { Array("\($0)/".utf8) }
+        for export in try await exports(ofVolume: volume.id)
+        where roots.contains(where: { "\(export.path)/".utf8.starts(with: $0) }) {
+            throw ClaimError(
+                .refused,
+                "cannot delete \(name): it is exported over NFS or SMB; "
+                    + "run glustercli export delete \(export.name) first")
+        }
     }
 
     /// Applies a change whose object may already be gone.
@@ -48,6 +100,13 @@ extension VolumeAPI {
 }
 
 extension VolumeInfo {
+    var allNames: [String] { [name] + (formerNames ?? []) }
+
+    /// Returns the name in the metadata under `key`, unless a clone has copied it from its source.
+    func ownName(under key: String) -> String? {
+        metadata[key].flatMap { allNames.contains($0) ? $0 : nil }
+    }
+
     /// The hosts of the first bricks. Each of them serves the volume's volfile.
     var servers: [String] {
         var seen: Set<String> = []

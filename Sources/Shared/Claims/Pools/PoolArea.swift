@@ -118,7 +118,7 @@ struct PoolArea: Sendable {
     /// Frees the name, and removes the entry's directory, which fails if it has other files.
     func release(_ id: EntryID) throws {
         guard let top = try top() else { return }
-        if try reserved(id.key) == id { try step { try top.removeFile(id.key.bytes) } }
+        if try reserved(id.key)?.nonce == id.nonce { try step { try top.removeFile(id.key.bytes) } }
         try step { try directory(id)?.removeFile(Self.live) }
         try step { try directory(id)?.removeFile(Self.mark) }
         try step { try top.removeEmptyChild(id.directoryName.bytes) }

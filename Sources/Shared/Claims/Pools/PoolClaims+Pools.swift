@@ -2,17 +2,18 @@ import GlusterModel
 import RESTAPI
 
 extension PoolClaims {
-    /// Its value is the pool's own name, because a clone of the pool keeps the key.
+    /// Its value is the pool's name at its first claim, because a clone of the pool keeps the key.
     private static let poolKey = "claim.pool"
     /// By default, bricks cache a directory's usage for a minute, and accept any amount of data
     /// during that time.
     private static let quotaOptions = ["features.soft-timeout": "0", "features.hard-timeout": "0"]
 
     /// Returns the volumes that have been used as pools, sorted by name.
-    func pools() async throws -> [VolumeInfo] {
-        try await api.volumes(withKey: Self.poolKey).filter(Self.isMarked).sorted {
-            $0.name < $1.name
-        }
+    func pools(isComplete: Bool = true) async throws -> [VolumeInfo] {
+        try await api.volumes(withKey: Self.poolKey, isComplete: isComplete).filter(Self.isMarked)
+            .sorted {
+                $0.name < $1.name
+            }
     }
 
     /// Returns the pool, after enabling quota and marking it if this is its first claim.
@@ -30,7 +31,8 @@ extension PoolClaims {
             }
             let unset = Self.quotaOptions.filter { pool.options[$0.key] == nil }
             if !unset.isEmpty { try await api.apply(.setOptions(id: pool.id, unset)) }
-            try await api.apply(.setMetadata(id: pool.id, [Self.poolKey: name]))
+            try await api.apply(
+                .setMetadata(id: pool.id, [Self.poolKey: Self.handleName(of: pool)]))
             return try await usable(name, isFresh: true)
         }
     }
@@ -80,7 +82,10 @@ extension PoolClaims {
                 try await BlockingWork.run(
                     on: "pool \(pool.name)", within: isLong ? Limits.treeTime : Limits.fileTime,
                     isCancellable: !isLong
-                ) { try body(PoolArea(area, of: pool.name, root: root, interruptions)) }
+                ) {
+                    try body(
+                        PoolArea(area, of: Self.handleName(of: pool), root: root, interruptions))
+                }
             }
         }
         if isLong { return try await run() }
@@ -88,14 +93,19 @@ extension PoolClaims {
     }
 
     func mountSource(_ pool: VolumeInfo) -> MountSource {
-        MountSource(pool: pool.name, id: pool.id, servers: servers + pool.servers)
+        MountSource(pool: Self.handleName(of: pool), id: pool.id, servers: servers + pool.servers)
     }
 
     private func bytes(of pool: VolumeInfo) async throws -> MountUsage.Amounts {
         try await with(.claims, of: pool) { try $0.root.usage().bytes }
     }
 
-    private static func isMarked(_ pool: VolumeInfo) -> Bool { pool.metadata[poolKey] == pool.name }
+    private static func isMarked(_ pool: VolumeInfo) -> Bool { pool.ownName(under: poolKey) != nil }
+
+    /// The pool's name in handles, which must not change with a rename.
+    private static func handleName(of pool: VolumeInfo) -> String {
+        pool.ownName(under: poolKey) ?? pool.name
+    }
 
     private func usable(_ name: String, isFresh: Bool) async throws -> VolumeInfo {
         guard let pool = try await api.volume(name, isFresh: isFresh), pool.state == .started else {
@@ -103,7 +113,7 @@ extension PoolClaims {
                 .refused,
                 "pool volume \(name) does not exist or is not started; see glustercli volume list")
         }
-        guard pool.metadata[VolumeClaims.Key.volume] != name else {
+        guard pool.ownName(under: VolumeClaims.Key.volume) == nil else {
             throw ClaimError(
                 .invalid,
                 "cannot use volume \(name) for the \"pool\" parameter: it is already dedicated "

@@ -23,10 +23,12 @@ struct PoolClaims: Sendable {
 
     func claim(named name: String) async throws -> Claim? {
         let key = try owner.key(name)
-        for pool in try await pools() {
+        for pool in try await pools(isComplete: false) {
             let entry = try await with(.claims, of: pool) { try $0.entry(key: key) }
             if let claim = entry.flatMap({ claim($0, pool) }), claim.name == name { return claim }
         }
+        // This throws if a rename has hidden a pool, which may have the claim.
+        _ = try await pools()
         return nil
     }
 
@@ -72,6 +74,8 @@ struct PoolClaims: Sendable {
                 throw ClaimError(
                     .refused, "cannot delete \(id.key): it was not created by \(owner.name)")
             }
+            let paths = [id.directoryName, id.key].map { "/\(area.rawValue)/\($0)" }
+            try await api.requireUnexported(paths, of: pool, toDelete: entry.mark.name)
             try await with(area, of: pool, isLong: true) { try $0.removeData(of: id) }
             if area == .claims, pool.hasQuota {
                 try await limitQueues.run(pool.name, atOnce: Limits.limitsAtOnce) {
@@ -97,8 +101,12 @@ struct PoolClaims: Sendable {
 
     /// Returns the snapshots in one pool, or in all.
     func snapshots(in name: String?) async throws -> [ClaimSnapshot] {
+        if let name {
+            guard let pool = try await api.volume(name) else { return [] }
+            return try await entries(.snapshots, of: pool).compactMap(snapshot)
+        }
         var snapshots: [ClaimSnapshot] = []
-        for pool in try await pools() where name == nil || pool.name == name {
+        for pool in try await pools() {
             snapshots += try await entries(.snapshots, of: pool).compactMap(snapshot)
         }
         return snapshots
@@ -137,7 +145,7 @@ struct PoolClaims: Sendable {
         return Claim(
             handle: .directory(entry.id), name: entry.mark.name, phase: entry.phase,
             bytes: entry.bytes, servers: pool.servers,
-            origin: entry.mark.origin.flatMap(ClaimOrigin.init))
+            origin: entry.mark.origin.flatMap(ClaimOrigin.init), volumeName: pool.name)
     }
 
     private func snapshot(_ entry: Entry) -> ClaimSnapshot? {

@@ -18,15 +18,22 @@ extension VolumeClaims {
     }
 
     func snapshot(_ handle: SnapshotHandle) async throws -> ClaimSnapshot? {
-        guard case .snapshot(_, let name, _) = handle,
+        guard case .snapshot(let volume, let name, _) = handle, try await api.volume(volume) != nil,
             let found = try await api.snapshot(name).flatMap(snapshot)
         else { return nil }
         return found.handle == handle ? found : nil
     }
 
     func snapshots(of volume: String?) async throws -> [ClaimSnapshot] {
-        if let volume, try await api.volume(volume) == nil { return [] }
-        return try await api.snapshots(of: volume).filter { $0.info.name.hasPrefix(owner.prefix) }
+        var current: String?
+        if let volume {
+            guard let found = try await api.volume(volume) else { return [] }
+            current = found.name
+        } else {
+            // This throws if the list would omit the snapshots of a renamed volume.
+            _ = try await claims()
+        }
+        return try await api.snapshots(of: current).filter { $0.info.name.hasPrefix(owner.prefix) }
             .compactMap(snapshot)
     }
 
@@ -49,6 +56,8 @@ extension VolumeClaims {
 
     /// Deletes a claim's volume, or keeps it for its snapshots.
     func retire(_ volume: VolumeInfo) async throws {
+        // gd2 would refuse the deletion only after the stop had interrupted the export.
+        try await api.requireUnexported([""], of: volume, toDelete: "volume \(volume.name)")
         let snapshots = try await api.snapshots(of: volume.name)
         if let other = snapshots.first(where: { mark(of: $0) == nil })?.info.name {
             throw ClaimError(
@@ -131,7 +140,7 @@ extension VolumeClaims {
 
     private func deleteIfUnused(_ name: String) async throws {
         guard let volume = try await api.volume(name, isFresh: true),
-            claim(volume)?.phase == .deleted, try await api.snapshots(of: name).isEmpty
+            claim(volume)?.phase == .deleted, try await api.snapshots(of: volume.name).isEmpty
         else { return }
         try await stopAndDelete(volume)
     }
@@ -146,7 +155,10 @@ extension VolumeClaims {
     }
 
     private static func handle(of info: SnapInfo) -> SnapshotHandle {
-        .snapshot(volume: info.volume, name: info.info.name, id: String(info.info.id.prefix(8)))
+        // The source's handle has the name that does not change with a rename.
+        let origin = ClaimMark.decoded(info.description)?.origin
+        let volume = origin.flatMap { ClaimHandle($0) }?.volume ?? info.volume
+        return .snapshot(volume: volume, name: info.info.name, id: String(info.info.id.prefix(8)))
     }
 
     private func snapshot(_ info: SnapInfo) -> ClaimSnapshot? {

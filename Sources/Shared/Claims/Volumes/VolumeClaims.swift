@@ -14,7 +14,7 @@ struct VolumeClaims: Sendable {
         static let name = "claim.name"
         static let phase = "claim.state"
         static let origin = "claim.origin"
-        /// The volume's own name, because a clone or a renamed volume keeps the other keys.
+        /// The volume's name at its creation, because a clone keeps the other keys.
         static let volume = "claim.volume"
     }
 
@@ -29,18 +29,18 @@ struct VolumeClaims: Sendable {
     /// Returns nil unless the volume has this owner's mark.
     func claim(_ volume: VolumeInfo) -> Claim? {
         let mark = volume.metadata
-        guard mark[Key.owner] == owner.name, mark[Key.volume] == volume.name,
+        guard mark[Key.owner] == owner.name, let key = volume.ownName(under: Key.volume),
             let name = mark[Key.name], let phase = mark[Key.phase].flatMap(Claim.Phase.init)
         else { return nil }
         return Claim(
-            handle: .volume(name: volume.name, id: volume.id), name: name, phase: phase,
+            handle: .volume(name: key, id: volume.id), name: name, phase: phase,
             bytes: volume.capacity ?? 0, servers: volume.servers,
-            origin: mark[Key.origin].flatMap(ClaimOrigin.init))
+            origin: mark[Key.origin].flatMap(ClaimOrigin.init), volumeName: volume.name)
     }
 
     func claims() async throws -> [Claim] {
-        try await api.volumes(withKey: Key.owner).filter { $0.name.hasPrefix(owner.prefix) }
-            .compactMap(claim)
+        try await api.volumes(withKey: Key.owner, isComplete: true).compactMap(claim)
+            .filter { $0.handle.volume.hasPrefix(owner.prefix) }
     }
 
     func create(_ request: ClaimRequest) async throws -> Claim {
@@ -185,7 +185,7 @@ struct VolumeClaims: Sendable {
     }
 
     private func finish(_ volume: VolumeInfo, _ request: ClaimRequest) async throws {
-        try await dropCloneSnapshot(for: volume.name, origin: request.origin)
+        try await dropCloneSnapshot(for: owner.key(request.name), origin: request.origin)
         if volume.capacity ?? 0 < request.size.least {
             try await grow(volume.id, to: request.size.choose())
         }

@@ -9,10 +9,15 @@ public struct RecordTable<Record: Codable & Sendable>: Sendable {
     public let name: String
     private let gate: FeatureGate?
     private let advice: String
+    private let isPlainText: Bool
 
     /// `gate` must be open to list the records. `advice` is the next step for a damaged record.
-    public init(_ name: String, gate: FeatureGate? = nil, advice: String? = nil) {
+    /// With `isPlainText`, each record must encode as a string, and is stored without JSON quoting.
+    public init(
+        _ name: String, gate: FeatureGate? = nil, advice: String? = nil, isPlainText: Bool = false
+    ) {
         self.name = name
+        self.isPlainText = isPlainText
         self.gate = gate
         self.advice = advice ?? "repair or delete that key under features/settings/"
     }
@@ -53,8 +58,9 @@ public struct RecordTable<Record: Codable & Sendable>: Sendable {
     public func decode(
         _ text: String, at key: String, if isValid: (Record) -> Bool = { _ in true }
     ) throws(GD2Error) -> Record {
+        let json: Data? = isPlainText ? (try? JSONEncoder().encode(text)) : Data(text.utf8)
         // The decoder's error could quote a secret.
-        guard let record = try? JSONDecoder().decode(Record.self, from: Data(text.utf8)),
+        guard let json, let record = try? JSONDecoder().decode(Record.self, from: json),
             isValid(record)
         else {
             throw GD2Error(
@@ -69,6 +75,9 @@ public struct RecordTable<Record: Codable & Sendable>: Sendable {
         guard let record else { return nil }
         guard let json = try? JSONEncoder().encode(record) else {
             throw GD2Error(.internal, "cannot encode record \(name)/\(key) for the store (etcd)")
+        }
+        if isPlainText, let text = try? JSONDecoder().decode(String.self, from: json) {
+            return text
         }
         return String(decoding: json, as: UTF8.self)
     }

@@ -16,6 +16,9 @@ public protocol VolumeCore: Sendable {
     ) async throws(GD2Error) -> [Brick]
     /// All nodes of the cluster.
     func allPeers() async throws(GD2Error) -> Set<PeerID>
+    /// Whether the store itself has no record of the node. ``allPeers()`` also omits a node that
+    /// has just joined, or whose record is damaged.
+    func hasLeft(_ peer: PeerID) async throws(GD2Error) -> Bool
     /// The records of all nodes.
     func peers() async throws(GD2Error) -> [PeerID: Peer]
     /// Finds a node by name or address. `localhost` is the node that received the request. Throws
@@ -57,7 +60,7 @@ public protocol VolumeCore: Sendable {
         async throws(GD2Error)
     /// Creates a volume, as the create route does.
     func create(_ request: VolCreateReq, for call: RouteCall) async throws(GD2Error) -> Volume
-    /// Stops the volume and deletes it, unless a feature's admission check refuses.
+    /// Stops the volume and deletes it, unless a dependent blocks the deletion.
     func discard(_ volume: Volume, for call: RouteCall) async throws(GD2Error)
     /// Creates a volume from existing bricks. `step` takes them over on each node, and receives
     /// that node's bricks and `input`.
@@ -138,6 +141,15 @@ public protocol VolumeCore: Sendable {
     /// The planner's choice of nodes for light work that belongs to no volume.
     func workers(_ count: Int, among peers: Set<PeerID>) async throws(GD2Error) -> [PeerID]
 
+    /// Throws the first refusal. Otherwise returns a change to `KIND/NAME` for each affected
+    /// dependent. If many of a kind are affected, one change to `KIND/*` stands for the rest.
+    func effects(of change: PlannedChange) async throws(GD2Error) -> DryRunInfo
+    /// Emits a `dependent.lost` event for each lost object in `plan`, and logs a failure. Call this
+    /// after the change has succeeded.
+    func reportLosses(in plan: DryRunInfo, of volume: Volume?) async
+    /// Lists what uses the device, for display.
+    func dependents(of device: DeviceUse) async throws(GD2Error) -> [DependentInfo]
+
     /// Returns the volume as the API presents it.
     func info(of volume: Volume) async throws(GD2Error) -> VolumeInfo
 
@@ -159,6 +171,10 @@ public struct CheckedOptions: Hashable, Sendable {
 }
 
 extension VolumeCore {
+    public func hasLeft(_ peer: PeerID) async throws(GD2Error) -> Bool {
+        try await !allPeers().contains(peer)
+    }
+
     /// Returns `NODE:PATH`, for messages.
     public func name(of brick: Brick) -> String { "\(peerName(brick.peer)):\(brick.path)" }
 

@@ -187,6 +187,9 @@ public struct APIClient: Sendable {
             let rest = isOne ? "is" : "are"
             warn("warning: \(names) \(rest) unreachable and will apply the change later")
         }
+        if let fields = answer.headers[ignoredFieldsHeader.lowercased()] {
+            warn("warning: gd2-rest ignored unknown fields (\(fields)); it may be an older version")
+        }
         return answer
     }
 

@@ -40,6 +40,8 @@ public struct PendingChange: Hashable, Sendable, Codable {
     public var to: String?
     /// True if the object is lost permanently, such as an expired backup or a brick in the trash.
     public var lost: Bool?
+    /// `follows`, `pauses` or `lost`. Present if the object is a dependent of what is changed.
+    public var effect: String?
 
     public init(
         _ action: Action, _ object: String, _ text: String, from: String? = nil, to: String? = nil
@@ -75,4 +77,9 @@ extension PendingChange {
 extension DryRunInfo {
     /// The changes that lose files or objects, which a user should confirm.
     public var losses: [PendingChange] { changes.filter { $0.isLoss || $0.lost == true } }
+
+    /// Returns this plan, followed by the changes and notes of `other`.
+    public func appending(_ other: DryRunInfo) -> DryRunInfo {
+        DryRunInfo(changes: changes + other.changes, notes: notes + other.notes)
+    }
 }

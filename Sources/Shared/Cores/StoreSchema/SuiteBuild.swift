@@ -47,6 +47,9 @@ public struct FeatureGate: Hashable, Sendable {
     public static let extendedGraphs = FeatureGate("extended-graphs", schema: 4)
     /// The provisioner role: an older gd2-rest cannot read such a user, or list any users.
     public static let provisioner = FeatureGate("provisioner-role", schema: 4)
+    /// Dependents that follow or pause with their volume: an older gateway node would fail when an
+    /// exported volume is stopped or renamed.
+    public static let dependents = FeatureGate("dependents", schema: 5)
 }
 
 /// A build of gd2: the store schemas that it supports, and the schema that each feature requires. A
@@ -69,7 +72,7 @@ public struct SuiteBuild: Hashable, Sendable {
         gates: [
             .thinArbiter, .caRotation, .replaceBrick, .jointLock, .featureKeys, .resetBrick,
             .networks, .events, .clusterOptions, .rename, .moveBrick, .zfs, .gluster11Options,
-            .extendedGraphs, .provisioner,
+            .extendedGraphs, .provisioner, .dependents,
         ])
 
     public var newest: Int { max(lowest, gates.map(\.schema).max() ?? SchemaPlan.first) }

@@ -4,6 +4,9 @@ package import RESTAPI
 package struct RebalanceReport: Hashable, Sendable, Codable {
     package enum State: String, Sendable, Codable { case running, stopped, completed, failed }
 
+    /// Takes the place of the process's result for a task from an earlier epoch.
+    package static let earlierEpochAnswer = ["status": "2", "cause": "earlier-epoch"]
+
     package var state = State.running
     package var numbers: [String: Int] = [:]
     package var message: String?
@@ -23,6 +26,11 @@ package struct RebalanceReport: Hashable, Sendable, Codable {
         case 3, 7: state = .completed
         case 4, 8: state = .failed
         default: state = .running
+        }
+        if answer == Self.earlierEpochAnswer {
+            message =
+                "the store (etcd) was restored, recovered or moved after the migration started; "
+                + "start the migration again if it is still needed"
         }
     }
 

@@ -1,4 +1,5 @@
 import Feature
+import FeatureNode
 import GD2Error
 import GlusterModel
 import HostSystem
@@ -54,9 +55,20 @@ struct AttachBricks: StepAction {
             // A brick on a dead disk stays offline, as in any other volume.
             await attempt("mount", "\(brick.path)") { try await storage.grow(brick, on: node) }
         }
+        // The input is the volfile name. An older gd2-rest sends none.
+        guard step.input != nil else { return }
+        let name = try step.input(as: VolumeName.self)
+        let id = step.arguments.volume
+        let old = await former.healNames(of: id, besides: name)
+        guard !old.isEmpty else { return }
+        let xattrs = HealXattrs(volume: id, bricks: step.arguments.bricks.map(\.path))
+        try await xattrs.requireMounted()
+        try await former.addHealName(name, of: id)
+        try await xattrs.rename(from: old, to: name, on: node)
     }
 
-    /// Nothing to undo, because the claim expires automatically.
+    /// Nothing to undo: the claim expires automatically, and the next attempt renames the xattrs
+    /// from every name that has been tried.
     func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {}
 }
 
@@ -67,6 +79,10 @@ extension FormerVolumes {
             NodeHandler(FormerVolumeCalls.record) { id, _ in await self.record(of: id) },
             NodeHandler(FormerVolumeCalls.abandon) { id, _ throws(GD2Error) in
                 try await self.abandon(id)
+                return true
+            },
+            NodeHandler(FormerVolumeCalls.retain) { seconds, _ throws(GD2Error) in
+                try await self.setRetention(seconds)
                 return true
             },
             NodeHandler(FormerVolumeCalls.purge) { bricks, node throws(GD2Error) in

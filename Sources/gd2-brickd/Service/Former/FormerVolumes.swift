@@ -144,6 +144,7 @@ actor FormerVolumes {
             record.unowned == nil || stored.supersedes(newest)
         {
             trashUnowned(&record) { !stored.has($0) }
+            record.healNames = nil
             record.definition = nil
         }
         if record != former { attempt("save", path(of: record.id)) { try save(record) } }
@@ -207,7 +208,30 @@ actor FormerVolumes {
         claims[arguments.volume] = now()
     }
 
+    /// Returns the names, other than `name`, that the volume's pending-heal xattrs may contain.
+    func healNames(of id: VolumeID, besides name: VolumeName) -> Set<VolumeName> {
+        guard let record = records[id], let saved = record.definition,
+            case .replicate = saved.topology.layout
+        else { return [] }
+        return (record.healNames ?? []).union([saved.head.volfileName]).subtracting([name])
+    }
+
+    func addHealName(_ name: VolumeName, of id: VolumeID) throws(GD2Error) {
+        guard var record = records[id] else { return }
+        record.healNames = (record.healNames ?? []).union([name])
+        try save(record)
+    }
+
     // MARK: Requests
+
+    func setRetention(_ seconds: [BrickID: Int]) throws(GD2Error) {
+        for var record in records.values {
+            for (place, entry) in record.trash.enumerated() {
+                record.trash[place].keepSeconds = seconds[entry.brick.id] ?? entry.keepSeconds
+            }
+            if record != records[record.id] { try save(record) }
+        }
+    }
 
     /// Returns the volume's record, omitting from its trash any bricks that are in use.
     func record(of id: VolumeID) -> FormerVolume? {
@@ -330,7 +354,9 @@ extension Volume {
     fileprivate func supersedes(_ other: Volume) -> Bool {
         let losesShards =
             other.options["features.shard"] == "on" && options["features.shard"] != "on"
-        return head.generation > other.head.generation
-            || topology.allBricks.map(\.id) == other.topology.allBricks.map(\.id) && !losesShards
+        if head.generation > other.head.generation { return true }
+        // Under another volfile name, pending heals would be ignored.
+        guard head.volfileName == other.head.volfileName else { return false }
+        return topology.allBricks.map(\.id) == other.topology.allBricks.map(\.id) && !losesShards
     }
 }

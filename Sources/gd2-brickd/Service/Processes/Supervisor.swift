@@ -141,6 +141,7 @@ actor Supervisor {
             state.clusterOptions == cluster.clusterOptions
             && state.networks.hasTLS == cluster.networks.hasTLS
         var touched = isSame ? changed : nil
+        recordEarlierTasks(in: state)
         cluster = state
         if let outdated { self.namesakes = namesakes.subtracting(outdated) }
         if let outdated = outdated?.union(namesakes), outdated != self.outdated {

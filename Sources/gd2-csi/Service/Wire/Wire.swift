@@ -90,10 +90,11 @@ extension CSIVolumeResponse {
     /// `health` has the health of volumes, by name.
     init(_ claim: Claim, _ health: [String: VolumeHealthInfo]) {
         self.init(claim)
-        let known = health[claim.handle.volume]
+        let name = claim.volumeName ?? claim.handle.volume
+        let known = health[name]
         let condition = known?.condition ?? known?.state ?? "unknown"
         status.condition.abnormal = condition != "healthy"
-        status.condition.message = "the condition of volume \(claim.handle.volume) is \(condition)"
+        status.condition.message = "the condition of volume \(name) is \(condition)"
     }
 }
 

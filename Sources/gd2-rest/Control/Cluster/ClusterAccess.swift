@@ -1,5 +1,6 @@
 import GD2Error
 import GlusterModel
+import RESTAPI
 import StoreAPI
 import StoreMirror
 
@@ -54,7 +55,9 @@ final class ClusterAccess: Sendable {
         if let volume = state.volume(named: name) { return volume }
         if let id = VolumeID(name), let volume = state.volumes[id] { return volume }
         if let volume = state.volume(everNamed: name) {
-            throw GD2Error(.notFound, "volume \(name) was renamed to \(volume.name)")
+            throw GD2Error(
+                .notFound, "volume \(name) was renamed to \(volume.name)",
+                fields: [VolumeInfo.renamedField: "\(volume.name)"])
         }
         try state.requireAbsent(volume: name, in: mirror.view)
         throw GD2Error(.notFound, "volume \(name) does not exist; see glustercli volume list")

@@ -111,7 +111,8 @@ struct ClusterRoutes: Sendable {
             let notes = body.snapshot.flatMap(RestorePreview.init)?
                 .notes(cluster.current, local.mirror.view)
             return DryRunInfo(
-                changes: [PendingChange(.recover, "cluster", plan)], notes: notes ?? [])
+                changes: [PendingChange(.recover, "cluster", plan)],
+                notes: (notes ?? []) + RestorePreview.workNotes)
         } answer: { body, _ in
             OutcomeInfo(message: try await recover(body, isDryRun: false))
         }

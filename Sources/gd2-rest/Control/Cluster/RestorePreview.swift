@@ -5,6 +5,14 @@ import StoreMirror
 /// Predicts which volumes gd2-brickd will stop after a snapshot of the store is restored
 /// (docs/internals/bricks.md). Compares revisions without opening the snapshot.
 struct RestorePreview {
+    /// Applies to every new epoch (docs/operators/recovery.md).
+    static let workNotes = [
+        "unfinished work would not resume until you start it again: rebalances, brick removals, "
+            + "moves between devices, backup jobs, geo-replication failbacks and rollouts",
+        "schedules, retention, automatic repair, brick restarts and other geo-replication "
+            + "sessions would follow the restored settings, even if you changed them later",
+    ]
+
     private let epoch: Epoch
     private let revision: Int64
 

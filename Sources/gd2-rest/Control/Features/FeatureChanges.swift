@@ -20,6 +20,12 @@ extension VolumeTransactions {
         try await cluster.checkReachable(
             Set(spec.steps.filter { !$0.isAfterCommit }.map(\.peer)), state,
             "cannot change volume \(volume.name)")
+        var value = head.value
+        if !spec.tasks.isEmpty {
+            var changed = volume.head
+            changed.tasks = (volume.head.tasks ?? [:]).merging(spec.tasks) { $1 }
+            value = try RecordCoding.encode(changed, updating: head.value)
+        }
         let change = try await locking(volume, spec.operation, changeRequest)
         let keys = change.keys
         let names = keys.featureNames(feature)
@@ -30,7 +36,7 @@ extension VolumeTransactions {
                 + spec.taken.map { .createRevision(key: names + $0, equals: 0) },
             // Rewriting the head invalidates a deletion that has already passed its checks
             // (`delete`).
-            operations: [.put(key: headKey, value: head.value)]
+            operations: [.put(key: headKey, value: value)]
                 + spec.taken.map { .put(key: names + $0, value: owner) }
                 + spec.released.map { .delete(key: names + $0) }
                 + spec.records.sorted { $0.key < $1.key }.map { key, value in

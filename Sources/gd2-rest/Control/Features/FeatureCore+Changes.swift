@@ -1,5 +1,9 @@
 import Feature
 import GlusterModel
+import RESTAPI
+import StoreAPI
+import StoreMirror
+import StoreSchema
 
 /// The types that make changes, shared by core routes and feature routes.
 extension FeatureCore {
@@ -21,21 +25,28 @@ extension FeatureCore {
         return started
     }
 
-    var deletion: VolumeDeletion {
-        VolumeDeletion(transactions: transactions, admissions: admissions)
-    }
+    var deletion: VolumeDeletion { VolumeDeletion(core: self) }
 
     var peerChanges: PeerChanges {
         PeerChanges(
             cluster: cluster, runner: transactions.runner, nodes: nodes, admissions: admissions)
     }
 
-    /// Throws if a feature needs the volume to keep running. The stop reports all other errors.
-    func reviewStop(_ name: String) async throws {
-        guard let volume = try? cluster.volume(name, in: cluster.current()),
-            volume.head.state == .started
-        else { return }
-        try await admissions.review(.stop(volume))
+    func stop(_ name: String, _ changeRequest: ChangeRequest) async throws -> ChangedVolume {
+        let plan = try await effectsOfStop(name)
+        return try await states.stop(name, events: plan.lossEvents, changeRequest)
+    }
+
+    func planStop(_ name: String) async throws -> DryRunInfo {
+        let plan = try await effectsOfStop(name)
+        return try await states.planStop(name).appending(plan)
+    }
+
+    private func effectsOfStop(_ name: String) async throws -> DryRunInfo {
+        let volume = try cluster.volume(name, in: await cluster.fresh())
+        // The stop itself refuses a volume that is not started.
+        guard volume.head.state == .started else { return DryRunInfo(changes: []) }
+        return try await effects(of: .volume(volume, .stop))
     }
 
     func workflow(_ operation: String) -> Workflow? {
@@ -44,6 +55,13 @@ extension FeatureCore {
 
     /// False in tests and in gd2-other-build, which load no optional features.
     func isLoaded(_ feature: String) -> Bool { features.contains { $0.feature.name == feature } }
+
+    /// Uses the mirror, so a gate that has just opened may still appear closed.
+    func isOpen(_ gate: FeatureGate) -> Bool {
+        let view = cluster.mirror.view
+        guard let keys = view.identity?.keys else { return false }
+        return cluster.gates.isOpen(gate, at: view.values[keys.schemaVersion])
+    }
 
     /// The checks of a change must see all volumes, regardless of the caller's role.
     private var unrestricted: FeatureCore {

@@ -79,6 +79,10 @@ struct FeatureCore: VolumeCore {
         try await Self.failing { Set(try cluster.current().peers.keys) }
     }
 
+    func hasLeft(_ peer: PeerID) async throws(GD2Error) -> Bool {
+        try await Self.failing { try await cluster.store.get(cluster.keys().peer(peer)) == nil }
+    }
+
     func peers() async throws(GD2Error) -> [PeerID: Peer] {
         try await Self.failing { try cluster.current().peers }
     }
@@ -134,6 +138,8 @@ struct FeatureCore: VolumeCore {
     }
 
     func require(_ gate: FeatureGate) async throws(GD2Error) {
+        // The mirror saves two reads for each feature that lists its dependents.
+        if cluster.mirror.view.freshness == .current, isOpen(gate) { return }
         try await Self.failing { try await cluster.gates.require(gate) }
     }
 
@@ -172,7 +178,7 @@ struct FeatureCore: VolumeCore {
     }
 
     func discard(_ volume: Volume, for call: RouteCall) async throws(GD2Error) {
-        try await admissions.review(.deletion(volume))
+        _ = try await effects(of: .volume(volume, .delete))
         if volume.head.state == .started { try await setStarted(false, volume, for: call) }
         try await Self.failing {
             try await deletion.delete("\(volume.id)", ChangeRequest(by: call.caller))
@@ -210,10 +216,9 @@ struct FeatureCore: VolumeCore {
     {
         let changeRequest = ChangeRequest(by: call.caller)
         _ = try await Self.failing {
-            if !isStarted { try await reviewStop("\(volume.id)") }
-            return try await isStarted
+            try await isStarted
                 ? start("\(volume.id)", force: true, changeRequest)
-                : states.stop("\(volume.id)", changeRequest)
+                : stop("\(volume.id)", changeRequest)
         }
     }
 
@@ -318,11 +323,8 @@ struct FeatureCore: VolumeCore {
 
     func takenNames(_ feature: String) async throws(GD2Error) -> [String: VolumeID] {
         try await Self.failing {
-            let view = cluster.mirror.view
             // Until the gate opens, no name can be reserved, and older daemons reject these keys.
-            guard let keys = view.identity?.keys,
-                cluster.gates.isOpen(.featureKeys, at: view.values[keys.schemaVersion])
-            else { return [:] }
+            guard isOpen(.featureKeys) else { return [:] }
             return try await records.names(feature)
         }
     }

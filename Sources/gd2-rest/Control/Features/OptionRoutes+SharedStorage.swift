@@ -14,12 +14,12 @@ extension OptionRoutes {
         let state = try await options.cluster.fresh()
         var plan = try options.planSetCluster(spec, state.shownClusterOptions)
         guard let change = try sharedStorage(in: spec) else { return plan }
+        plan.changes += try await change.plan()
         if !change.isEnabling, let volume = state.volume(named: SharedStorage.volumeName),
             volume.isSharedStorage
         {
-            try await admissions.review(.deletion(volume))
+            return try await plan.appending(admissions.core.effects(of: .volume(volume, .delete)))
         }
-        plan.changes += try await change.plan()
         return plan
     }
 

@@ -71,7 +71,8 @@ extension Diagnosis {
         return Finding(
             code: .programUnresponsive, severity: .error, object: .node(node),
             why: "\(program) is not responding; \(meaning)",
-            next: "on \(node), check journalctl -u \(program), then restart the daemon with",
+            next: "on \(node), check journalctl -u \(program) and uptime; unless the node is "
+                + "overloaded, restart the daemon with",
             command: "systemctl restart \(program)")
     }
 

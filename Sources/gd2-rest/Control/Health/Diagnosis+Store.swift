@@ -30,7 +30,7 @@ extension Diagnosis {
             why:
                 "gd2-store is not responding, so the state of the store (etcd) and the other "
                 + "nodes is unknown",
-            next: "on \(node), check whether gd2-store has stopped or is hung",
+            next: "on \(node), check whether gd2-store has stopped, is hung or is overloaded",
             command: "systemctl status gd2-store")
     }
 

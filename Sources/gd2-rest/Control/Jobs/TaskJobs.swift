@@ -89,7 +89,9 @@ final class TaskJobs: Sendable {
         }
         guard !task.isStopped else { return Self.cancelled(job, "stopped before completion") }
         guard volume.head.state == .started else { return nil }
-        let progress = await RebalanceProgress.measure(volume, task, core)
+        guard let progress = await RebalanceProgress.measure(volume, task, core) else {
+            return Self.cancelled(job, "stopped before completion")
+        }
         guard progress.percent != known.percent else { return nil }
         var job = job
         job.task?.percent = progress.percent

@@ -21,7 +21,10 @@ struct Maintenance {
         // Without the lock, two nodes could enter at once, each relying on the other's bricks.
         let peer = try await PeerGuard.holding(peers.runner, for: "maintenance") {
             let (peer, _) = try await changeable()
-            return try await peers.setMaintenance(isEntering, of: peer)
+            let plan = try await effects(on: peer)
+            let changed = try await peers.setMaintenance(isEntering, of: peer)
+            await peers.admissions.core.reportLosses(in: plan, of: nil)
+            return changed
         }
         let left = try await waitForBricks(of: peer)
         guard left.isEmpty else {
@@ -46,7 +49,12 @@ struct Maintenance {
                         + (isEntering ? "stopped" : "started"))
             }
         }
-        return DryRunInfo(changes: bricks)
+        return try await DryRunInfo(changes: bricks).appending(effects(on: peer))
+    }
+
+    private func effects(on peer: Peer) async throws -> DryRunInfo {
+        guard isEntering else { return DryRunInfo(changes: []) }
+        return try await peers.admissions.core.effects(of: .stop, on: peer, force: isForced)
     }
 
     /// Validates the change. Returns the peer and the started volumes that have bricks on it.
@@ -80,7 +88,12 @@ struct Maintenance {
                 .conflict,
                 "cannot put \(peer.name) into maintenance: " + found.joined(separator: "; "))
         }
-        try await peers.admissions.review(.maintenance(peer.id))
+        do throws(GD2Error) {
+            try await peers.admissions.review(.maintenance(peer.id))
+        } catch {
+            // The plan reports a feature with a damaged record as not checked.
+            guard error.code == .internal else { throw error }
+        }
         return (peer, volumes)
     }
 

@@ -161,8 +161,9 @@ struct PeerChanges: Sendable {
         // Fail early, before taking the lock.
         _ = try await removable(name, force: force)
         let peer = try await PeerGuard.holding(runner, for: "remove-peer") {
-            let peer = try await removable(name, force: force)
+            let (peer, plan) = try await removable(name, force: force)
             _ = try await local.calls.removePeer(peer.id, force: force, isDryRun: false)
+            await admissions.core.reportLosses(in: plan, of: nil)
             return peer
         }
         _ = try? await local.mirror.first(timeout: Limits.mirrorWait) { view in
@@ -171,16 +172,48 @@ struct PeerChanges: Sendable {
     }
 
     func planRemove(_ name: String, force: Bool) async throws -> DryRunInfo {
-        let peer = try await removable(name, force: force)
+        let (peer, plan) = try await removable(name, force: force)
         let reported = try await local.calls.removePeer(peer.id, force: force, isDryRun: true)
         return DryRunInfo(
             changes: [
                 PendingChange(
                     .delete, "peer/\(peer.name)", "node \(peer.name) would be removed: \(reported)")
-            ])
+            ]).appending(plan)
     }
 
-    private func removable(_ name: String, force: Bool) async throws -> Peer {
+    /// A replacement is several requests, and ends with a removal. This rejects in advance what
+    /// would still block that removal once the bricks of all volumes are replaced.
+    func planReplace(_ name: String, force: Bool) async throws -> DryRunInfo {
+        let state = try await cluster.fresh()
+        let peer = try await local.names.peer(name, in: state)
+        let active: [String] = state.volumes.values.compactMap { volume in
+            guard let snapshot = volume.head.snapshot, !volume.allBricks(of: peer.id).isEmpty
+            else { return nil }
+            return "\(snapshot.name)"
+        }
+        if let snapshot = active.min() {
+            throw GD2Error(
+                .notAllowed,
+                "cannot replace node \(peer.name): it hosts bricks of the activated snapshot "
+                    + "\(snapshot); run glustercli snapshot deactivate \(snapshot) first",
+                because: .bricks)
+        }
+        return try await effects(of: .replace, on: peer, force: force)
+    }
+
+    private func effects(of kind: NodeChangeKind, on peer: Peer, force: Bool) async throws
+        -> DryRunInfo
+    {
+        do throws(GD2Error) {
+            return try await admissions.core.effects(of: kind, on: peer, force: force)
+        } catch {
+            // Only snapshots block a removal with this code.
+            guard error.code == .conflict else { throw error }
+            throw GD2Error(error.code, error.message, because: .snapshots)
+        }
+    }
+
+    private func removable(_ name: String, force: Bool) async throws -> (Peer, DryRunInfo) {
         let state = try await cluster.fresh()
         let peer = try await local.names.peer(name, in: state)
         try state.requireAllVolumes(to: "remove node \(peer.name)")
@@ -197,17 +230,11 @@ struct PeerChanges: Sendable {
                 because: .bricks
             )
         }
-        do throws(GD2Error) {
-            if !force { try await admissions.review(.peerRemoval(peer.id)) }
-        } catch {
-            // Only snapshots can block a removal here.
-            guard error.code == .conflict else { throw error }
-            throw GD2Error(error.code, error.message, because: .snapshots)
-        }
+        let plan = try await effects(of: .remove, on: peer, force: force)
         // This check is last, because `gluster peer detach force` overrides only this refusal.
         if !force { try await cluster.requireServerQuorum(to: "remove node \(peer.name)", state) }
         _ = try await local.require()
-        return peer
+        return (peer, plan)
     }
 
     // MARK: Helpers

@@ -8,10 +8,12 @@ import VolumeData
 /// `gf_defrag_get_estimates_based_on_size`). Until then, progress is the number of files that a
 /// node has scanned divided by the number on its bricks.
 enum RebalanceProgress {
+    /// Returns nil if the nodes have stopped the task, as they do in a new epoch.
     static func measure(_ volume: Volume, _ task: VolumeTask, _ core: any VolumeCore) async
-        -> TaskProgress
+        -> TaskProgress?
     {
         let status = await RebalanceRoutes.status(of: volume, task, core)
+        if status.state == RebalanceStatus.stopped, !status.nodes.isEmpty { return nil }
         let early = status.nodes.filter {
             $0.status == RebalanceStatus.running && $0.leftSeconds == "0"
         }

@@ -1,4 +1,5 @@
 import Feature
+import FeatureModel
 import FoundationEssentials
 import GD2Error
 import GlusterModel
@@ -163,6 +164,14 @@ enum RebalanceRoutes {
     static func requireSafeMigration(of volume: Volume, _ core: any VolumeCore)
         async throws(GD2Error)
     {
+        // A resync would miss a file that moves to a brick that was already crawled.
+        if let session = GeoSessions(of: volume).all.first(where: { $0.resyncSeconds != nil }) {
+            throw GD2Error(
+                .conflict,
+                "cannot migrate files of volume \(volume.name): the resync of \(session.remote) "
+                    + "has not finished; wait for it (glustercli geo-replication status "
+                    + "\(volume.name)), or delete the session")
+        }
         async let outage = Outage(of: volume, core)
         let peers = Set(volume.topology.bricks.map(\.peer))
         let versions = await core.query(OpVersionCalls.version, true, on: peers)

@@ -48,7 +48,7 @@ enum ShrinkRoutes {
                 return true
             } catch {
                 guard error.code == .conflict else { throw error }
-                leftovers = error
+                if status.state != RebalanceStatus.stopped { leftovers = error }
             }
         }
         try await start(
@@ -141,6 +141,12 @@ enum ShrinkRoutes {
                 "cannot remove bricks from volume \(volume.name) because the migration failed: "
                     + causes.joined(separator: "; ")
             )
+        }
+        guard status.state != RebalanceStatus.stopped else {
+            throw GD2Error(
+                .conflict,
+                "cannot remove bricks from volume \(volume.name): the migration was stopped; run "
+                    + "it again (\(start))")
         }
         guard status.state == RebalanceStatus.completed else {
             throw GD2Error(

@@ -54,7 +54,7 @@ package struct RouteRunner: Sendable {
         let ignored = try UnknownFields.check(call, of: route.description)
         var response = try await runOrPlan(route, call)
         if !ignored.isEmpty {
-            response.headers[UnknownFields.header] = ignored.joined(separator: ", ")
+            response.headers[ignoredFieldsHeader] = ignored.joined(separator: ", ")
         }
         return response
     }

@@ -46,6 +46,7 @@ package struct Routes: Sendable {
             RoleRoutes(core: core).listed,
             VolumeRoutes(cluster: cluster, bricks: nodes, pmap: pmap).listed,
             VolumeChangeRoutes(core: core, jobs: jobs).listed,
+            DependentRoutes(core: core).listed,
             CapacityRoute(core: core).listed,
             MetadataRoute(cluster: cluster).listed,
             OptionRoutes(options: core.options, opVersions: opVersions, admissions: core.admissions)

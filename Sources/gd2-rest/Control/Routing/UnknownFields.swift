@@ -9,9 +9,6 @@ import RESTAPI
 /// A field is unknown if it disappears when the body is decoded and encoded again. It may be a
 /// misspelling of any absent field, so it is rejected if an absent field means "all".
 enum UnknownFields {
-    /// The response header that lists the ignored fields.
-    static let header = "Gd2-Ignored-Fields"
-
     /// Response fields that are also likely mistakes in a request. Each maps to another field of
     /// that response, whose presence shows that the whole object was sent back.
     private static let companions: [String: String] = [
@@ -79,7 +76,10 @@ enum UnknownFields {
         case is ExportCreateReq:
             return "only \"path\" and the fields of \"options\" restrict an export"
         case let body as ExportOptions:
-            let admits: [Bool] = [body.clients != nil, body.users != nil, body.guest == true]
+            let admits: [Bool] = [
+                body.clients != nil, body.users != nil, body.guest == true, body.nfs == true,
+                body.smb == true,
+            ]
             return admits.contains(true) ? "the request changes who can use the export" : nil
         default: return nil
         }

@@ -84,6 +84,15 @@ struct UserRoutes: Sendable {
         return info
     }
 
+    private static func events(from old: StoredUser?, to new: StoredUser?) -> [StoredEvent] {
+        guard let old, let new, !old.grant.includes(new.grant) else { return [] }
+        let data = [
+            "user.name": new.name, "role": new.grant.role.rawValue, "scope": new.grant.scope,
+            "previous-role": old.grant.role.rawValue, "previous-scope": old.grant.scope,
+        ]
+        return [StoredEvent("user.access.widened", gluster: nil, data)]
+    }
+
     private func set(_ body: UserReq, _ call: APICall, isDryRun: Bool) async throws -> (
         old: StoredUser?, new: StoredUser
     ) {
@@ -93,7 +102,12 @@ struct UserRoutes: Sendable {
         let wanted = try StoredUser(Self.name(call), early)
         if body.role == .provisioner { try await gates.require(.provisioner) }
         let key = { (keys: StoreKeys) in keys.user(wanted.name) }
-        let (old, new) = try await local.update(at: key, isDryRun: isDryRun) { (old: StoredUser?) in
+        let events = { (old: StoredUser?, new: StoredUser?) throws -> [StoreAPI.Operation] in
+            try EventRecorder(mirror: local.mirror, gates: gates).adding(
+                Self.events(from: old, to: new), by: call.caller.description, to: [])
+        }
+        let (old, new) = try await local.update(at: key, isDryRun: isDryRun, adding: events) {
+            (old: StoredUser?) in
             guard old != nil || stored.count < Limits.usersMax else {
                 throw GD2Error(
                     .conflict,

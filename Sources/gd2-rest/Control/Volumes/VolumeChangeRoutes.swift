@@ -27,11 +27,11 @@ struct VolumeChangeRoutes: Sendable {
 
     private var delete: RouteHandler {
         .change(API.volumeDelete, .inItsTxn) { _, call in
-            try await core.deletion.plan(call.volume)
+            try await limited(call).deletion.plan(call.volume)
         } reply: { _, call in
             let changeRequest = call.change
             let volume = try? core.cluster.volume(call.volume, in: core.cluster.current())
-            try await core.deletion.delete(call.volume, changeRequest)
+            try await limited(call).deletion.delete(call.volume, changeRequest)
             if changeRequest.isAsync { return try await accepted(changeRequest) }
             if let volume { await problems.waitForHooks(of: volume, isDeleted: true) }
             return Reply()
@@ -50,11 +50,9 @@ struct VolumeChangeRoutes: Sendable {
     /// This route has never decoded its body, so clients may send anything.
     private var stop: RouteHandler {
         job(API.volumeStop, ignoresBody: true) { _, call in
-            try await core.reviewStop(call.volume)
-            return try await core.states.planStop(call.volume)
+            try await limited(call).planStop(call.volume)
         } change: { _, call, changeRequest in
-            try await core.reviewStop(call.volume)
-            return try await core.states.stop(call.volume, changeRequest)
+            try await limited(call).stop(call.volume, changeRequest)
         }
     }
 
@@ -134,6 +132,8 @@ struct VolumeChangeRoutes: Sendable {
                 return reply
             })
     }
+
+    private func limited(_ call: APICall) -> FeatureCore { core.limited(to: call.caller.grant) }
 
     private var problems: VolfileProblems {
         VolfileProblems(cluster: core.cluster, nodes: core.nodes)

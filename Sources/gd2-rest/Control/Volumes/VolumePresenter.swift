@@ -15,6 +15,7 @@ struct VolumePresenter {
         var info = VolumeInfo(
             id: volume.id.description, name: volume.name.description,
             type: kind(volume.topology), state: stateName(volume.head.state), subvols: subvolumes)
+        info.formerNames = volume.head.formerNames?.map(\.description)
         info.options = volume.options
         let typed = volume.typedOptions
         info.typedOptions = typed.isEmpty ? nil : typed

@@ -1,3 +1,4 @@
+import GD2Error
 import GlusterModel
 import PmapAPI
 import RESTAPI
@@ -14,6 +15,7 @@ struct VolumeRoutes: Sendable {
         [
             .reply(API.volumeList, waits: false) { call in
                 let (key, value) = (call.query["key"], call.query["value"])
+                if try call.flag("complete") { try refuseHiddenByRename(call) }
                 return try encoded.list(cluster.current(), Page(call)) {
                     $0.head.snapshot == nil && $0.head.metadata.matches(key: key, value: value)
                         && call.caller.grant.covers("\($0.name)")
@@ -42,6 +44,22 @@ struct VolumeRoutes: Sendable {
                 return await status(of: volume, state)
             },
         ]
+    }
+
+    /// A volume plugin must not conclude from a shorter list that its claims are gone.
+    private func refuseHiddenByRename(_ call: APICall) throws {
+        let grant = call.caller.grant
+        for volume in try cluster.current().volumes.values where volume.head.snapshot == nil {
+            guard let former = volume.head.formerNames?.first(where: { grant.covers("\($0)") }),
+                !grant.covers("\(volume.name)"),
+                volume.head.metadata.matches(key: call.query["key"], value: call.query["value"])
+            else { continue }
+            throw GD2Error(
+                .notAllowed,
+                "volume \(former) was renamed to \(volume.name), but your role is limited to "
+                    + "\(grant.scope); add the new name with glustercli user set, or rename the "
+                    + "volume back")
+        }
     }
 
     private func volume(_ call: APICall) throws -> (Volume, ClusterState) {

@@ -20,9 +20,14 @@ struct PeerRemoval: Sendable {
             }
             // A copy of the node's disk would still contain its CA keys.
             let had = try await holders.removal(of: peer, name: node.peers.name(of: peer))
+            // The keys of `Device.table` and `MoveOrder.table` start with the peer ID.
+            var operations = had.operations
+            for table in ["devices", "device-orders"] {
+                operations.append(.deletePrefix(keys.featureSettings(table) + "\(peer)/"))
+            }
             let result = try await store.txn(
                 if: [had.unchanged],
-                then: had.operations + [
+                then: operations + [
                     .delete(key: keys.peer(peer)), .delete(key: keys.alive(peer)),
                     .deletePrefix(keys.reported(by: peer)), .delete(key: keys.leavingPeer(peer)),
                     .delete(key: keys.builds(of: peer)),

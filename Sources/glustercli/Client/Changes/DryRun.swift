@@ -11,7 +11,13 @@ extension APIClient {
 extension CommonOptions {
     /// Prints what a change would do. Exits with status 3 if anything would change.
     package func plan<Answer>(_ request: APIRequest<Answer>) async throws {
-        let info = try await client.dryRun(request)
+        try await show(plan: client.dryRun(request))
+    }
+
+    /// Whether ``confirm(_:)`` waits for an answer.
+    package var prompts: Bool { !yes && mode != .script }
+
+    package func show(plan info: DryRunInfo) throws {
         try render(info, as: output, names: info.changes.map(\.object)) {
             let lines = info.changes.map(\.text) + info.notes.map { "note: \($0)" }
             return lines.isEmpty

@@ -37,7 +37,8 @@ struct MaintenanceEnter: AsyncParsableCommand {
         try await running {
             let request = try API.maintenanceEnter(peer).query("force", force ? "true" : nil)
             if checkOnly { return try await check(request) }
-            guard let info = try await common.apply(request, change)?.value else { return }
+            let operation = ChangeOperation(request).confirmingLosses()
+            guard let info = try await common.apply(operation, change)?.value else { return }
             try render(info, as: common.output, names: [info.name]) {
                 "\(info.name) is in maintenance; when you are done, run glustercli peer "
                     + "maintenance exit \(info.name)\n"
@@ -50,8 +51,10 @@ extension MaintenanceEnter {
     /// Succeeds when the node can be stopped.
     private func check(_ request: APIRequest<PeerInfo>) async throws {
         let info = try await common.client.dryRun(request)
+        let bricks = info.changes.count { $0.effect == nil }
+        let summary = "\(peer) can be stopped; \(bricks.counted("brick")) would go offline"
         try render(info, as: common.output, names: info.changes.map(\.object)) {
-            "\(peer) can be stopped; \(info.changes.count.counted("brick")) would go offline\n"
+            ([summary] + info.consequences).joined(separator: "\n") + "\n"
         }
     }
 }

@@ -15,6 +15,6 @@ struct PeerCommand: AsyncParsableCommand {
             PeerAdd.self, PeerRemove.self, PeerStatus.self, PeerList.self, PeerShow.self,
             PeerEdit.self, MaintenanceCommand.self, PeerReplace.self, TokenCommand.self,
             PeerPair.self,
-            PeerJoin.self,
+            PeerJoin.self, PeerDependentsCommand.self,
         ], aliases: ["node"])
 }

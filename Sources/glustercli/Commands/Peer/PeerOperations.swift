@@ -15,7 +15,7 @@ package enum PeerOperations {
     package static func remove(_ peer: String, force: Bool) throws -> ChangeOperation<Void> {
         ChangeOperation(
             try API.deletePeer(peer).query("force", force ? "true" : nil),
-            confirming: force
+            confirmingPlan: force
                 ? "Force the removal of node \(peer) without contacting it? "
                     + "Continue only if the node will never come back."
                 : "Remove node \(peer) from the cluster? Its copy of the cluster's "

@@ -49,8 +49,10 @@ struct PeerReplace: AsyncParsableCommand {
             }
             // Check every brick before the first change.
             let losses = try await check(bricks, nodes.old, nodes.new, client)
-            guard !change.dryRun else { return try plan(nodes, bricks, losses) }
-            for loss in losses { writeError(loss.text) }
+            let effects = try await dependents(of: nodes.old, client)
+            let expected = DryRunInfo(changes: losses).appending(effects)
+            guard !change.dryRun else { return try plan(nodes, bricks, expected) }
+            for line in expected.consequences { writeError(line) }
             try common.confirm(
                 prompt(nodes.old, bricks.count)
                     + (losses.isEmpty ? "" : " The files listed above will be discarded."))
@@ -91,11 +93,11 @@ struct PeerReplace: AsyncParsableCommand {
     }
 
     private func plan(
-        _ nodes: NodeReplacement, _ bricks: [NodeReplacement.Brick], _ losses: [PendingChange]
+        _ nodes: NodeReplacement, _ bricks: [NodeReplacement.Brick], _ expected: DryRunInfo
     ) throws {
         let old = nodes.old
         var changes: [PendingChange] = []
-        var notes: [String] = []
+        var notes = expected.notes
         if nodes.new == nil {
             changes.append(
                 PendingChange(.create, "peer/\(new)", "the new node \(new) would join the cluster"))
@@ -111,7 +113,7 @@ struct PeerReplace: AsyncParsableCommand {
                     + "volume \(brick.volumeName)")
         }
         changes +=
-            losses + [
+            expected.changes + [
                 PendingChange(.delete, "peer/\(old.name)", "node \(old.name) would be removed")
             ]
         try render(
@@ -121,6 +123,18 @@ struct PeerReplace: AsyncParsableCommand {
             (changes.map(\.text) + notes.map { "note: \($0)" }).map { $0 + "\n" }.joined()
         }
         throw ExitCode(ExitStatus.changesPending.rawValue)
+    }
+
+    /// Throws if a dependent would block the final removal, which is forced for an offline node.
+    private func dependents(of old: PeerInfo, _ client: APIClient) async throws -> DryRunInfo {
+        let request = try API.peerReplacePlan(old.id).query("force", old.online ? nil : "true")
+        do {
+            return try await client.get(request)
+        } catch let error as GD2Error where error.code == .notFound {
+            let note =
+                "the node's dependents were not checked, because gd2-rest is an older version"
+            return DryRunInfo(changes: [], notes: [note])
+        }
     }
 
     /// Returns the losses that `--discard-data` accepts. `new` is nil until the node has joined.

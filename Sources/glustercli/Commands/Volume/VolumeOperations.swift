@@ -12,21 +12,19 @@ package enum VolumeOperations {
     package static func stop(_ name: String, force: Bool) throws -> ChangeOperation<VolumeInfo> {
         ChangeOperation(
             try API.volumeStop(name, body: VolumeStopReq(force: force)),
-            confirming: "Stop volume \(name)? This disconnects its clients.")
+            confirmingPlan: "Stop volume \(name)? This disconnects its clients.")
     }
 
     package static func delete(_ name: String) throws -> ChangeOperation<Void> {
-        ChangeOperation(try API.volumeDelete(name)) { common in
+        let request = try API.volumeDelete(name)
+        return ChangeOperation(request) { common in
             let volume = try await common.volumeForPrompt(name)
-            // The volume plugins write these keys (Sources/Shared/Claims).
-            let hasClaims = ["claim.pool", "claim.volume"].contains { volume?.metadata[$0] == name }
-            let use = hasClaims ? "It holds Kubernetes or Docker volumes. " : ""
             let fate =
                 volume?.capacity != nil
                 ? "Its bricks will be moved to gd2's brick trash and later deleted "
                     + "with all their files (see glustercli trash --help)."
                 : "The files on its bricks will be kept."
-            try common.confirm("Delete volume \(name)? \(use)\(fate)")
+            try await common.confirm("Delete volume \(name)? \(fate)", withPlanOf: request)
         }
     }
 

@@ -19,7 +19,8 @@ struct VolumeRename: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let request = try API.volumeRename(name, body: VolRenameReq(name: newName))
-            guard let done = try await common.perform(request, change) else { return }
+            let operation = ChangeOperation(request).confirmingLosses()
+            guard let done = try await common.perform(operation, change) else { return }
             try common.report(await done.volume(common.client), "renamed from \(name)")
         }
     }

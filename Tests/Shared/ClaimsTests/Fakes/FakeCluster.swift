@@ -42,6 +42,23 @@ final class FakeCluster: VolumeAPI {
         var largest = UInt64.max
         var isReachable = true
         var serial = 0
+        /// The names that are outside the token's patterns.
+        var denied: Set<String> = []
+        var exports: [ExportedPath] = []
+
+        func volume(everNamed name: String) -> VolumeInfo? {
+            volumes.values.first { $0.allNames.contains(name) }
+        }
+
+        mutating func rename(_ name: String, to new: String) {
+            guard var volume = volumes.removeValue(forKey: name) else { return }
+            volume.formerNames = volume.allNames
+            volume.name = new
+            volumes[new] = volume
+            for (key, snapshot) in snapshots where snapshot.volume == name {
+                snapshots[key]?.volume = new
+            }
+        }
 
         mutating func newID() -> String {
             serial += 1
@@ -88,11 +105,25 @@ final class FakeCluster: VolumeAPI {
         }
     }
 
-    func volume(_ name: String, isFresh: Bool) throws -> VolumeInfo? { try read().volumes[name] }
-
-    func volumes(withKey key: String) throws -> [VolumeInfo] {
-        try read().volumes.values.filter { $0.metadata[key] != nil }
+    func volume(currentlyNamed name: String, isFresh: Bool) throws -> VolumeInfo? {
+        let state = try read()
+        guard !state.denied.contains(name) else { throw GD2Error(.notAllowed, name) }
+        guard let found = state.volume(everNamed: name) else { return nil }
+        guard found.name == name else {
+            throw GD2Error(.notFound, name, fields: [VolumeInfo.renamedField: found.name])
+        }
+        return found
     }
+
+    func volumes(withKey key: String?, isComplete: Bool) throws -> [VolumeInfo] {
+        let state = try read()
+        let all = state.volumes.values.filter { key == nil || $0.metadata[key ?? ""] != nil }
+        let visible = all.filter { !state.denied.contains($0.name) }
+        if isComplete, visible.count < all.count { throw GD2Error(.notAllowed, "renamed") }
+        return visible
+    }
+
+    func exports(ofVolume id: String) throws -> [ExportedPath] { try read().exports }
 
     func snapshot(_ name: String) throws -> SnapInfo? { try read().snapshots[name] }
 

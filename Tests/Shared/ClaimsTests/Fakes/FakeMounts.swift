@@ -32,7 +32,7 @@ final class FakeMounts: MountHost {
     func start(_ client: MountClient) throws {
         try cluster.faults.pass()
         let name = client.source.volume
-        guard current.isReachable, let volume = cluster.current.volumes[name],
+        guard current.isReachable, let volume = cluster.current.volume(everNamed: name),
             volume.state == .started
         else { throw ClaimError(.unavailable, "cannot mount volume \(name)") }
         let files = "\(disk)/\(volume.id)"

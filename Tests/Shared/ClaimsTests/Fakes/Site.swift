@@ -76,7 +76,8 @@ struct Site {
 
     /// The local directory with a handle's files.
     func path(_ handle: ClaimHandle) -> String {
-        "\(directory)/disk/\(cluster.current.volumes[handle.volume]?.id ?? "")/\(handle.path)"
+        let volume = cluster.current.volume(everNamed: handle.volume)
+        return "\(directory)/disk/\(volume?.id ?? "")/\(handle.path)"
     }
 
     func write(_ text: String, to path: String) throws {

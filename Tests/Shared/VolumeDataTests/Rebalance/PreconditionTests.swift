@@ -1,4 +1,5 @@
 import Feature
+import FeatureModel
 import FoundationEssentials
 import GD2Error
 import GlusterModel
@@ -69,7 +70,15 @@ private struct Core: QuietCore {
 @Suite struct PreconditionTests {
     @Test func filesMoveOnlyOnAStartedIdleVolume() async throws {
         let (start, shrink) = (RebalanceReq(), VolShrinkReq(bricks: []))
+        var sessions = GeoSessions()
+        sessions.all = [GeoSession(user: "root", volume: "copy", volumeID: "1", hosts: ["far"])]
+        sessions.all[0].resyncSeconds = 1
+        var resyncing = try Core()
+        let resync = try sessions.task(for: resyncing.known, now: .now)
+        resyncing.known.head.tasks = [GeoSessions.kind: resync]
         let cases: [(String, any Sendable, Core, String)] = try [
+            ("RebalanceStart", start, resyncing, "the resync of far::copy"),
+            ("VolumeShrinkStart", shrink, resyncing, "the resync of far::copy"),
             ("RebalanceStart", start, Core(sets: 1), "it is not distributed"),
             ("RebalanceStart", start, Core(state: .stopped), "must be started"),
             ("RebalanceStop", (), Core(state: .stopped, hasTask: true), "must be started"),
@@ -91,9 +100,10 @@ private struct Core: QuietCore {
         }
     }
 
-    /// Status 1 is running, 3 is completed and 4 is failed.
+    /// Status 1 is running, 2 is stopped, 3 is completed and 4 is failed.
     @Test(arguments: [
         (["status": "1"], true, "still being migrated"),
+        (["status": "2"], true, "the migration was stopped"),
         (["status": "4"], true, "the migration failed"),
         (["status": "3"], false, "cannot verify"),
         (["status": "3", "failures": "1"], true, "were not migrated"),
@@ -111,6 +121,14 @@ private struct Core: QuietCore {
                 [core.known.topology.bricks[1]], of: core.known, core)
         }
         #expect(error?.message.contains(cause) == true, "\(error?.message ?? "")")
+    }
+
+    @Test func aTaskFromAnEarlierEpochHasNoProgress() async throws {
+        var core = try Core(hasTask: true)
+        core.report = RebalanceReport(RebalanceReport.earlierEpochAnswer)
+        let task = try #require(core.known.head.tasks?[RebalanceDaemon.kind])
+        let progress = await RebalanceProgress.measure(core.known, task, core)
+        #expect(progress?.percent == nil)
     }
 
     @Test func aRemainingFileBlocksTheCommit() async throws {

@@ -63,6 +63,33 @@ import Transaction
         return deleted.bricks.withLock(\.self)
     }
 
+    @Test func theRetentionAndAnInterruptedRenameSurviveARestart() async throws {
+        try await TemporaryFolder.with { directory in
+            var old = try volume([0, 1])
+            old.topology.layout = .replicate(copies: 2, arbiter: false)
+            let (brick, new) = (old.topology.bricks[0], try VolumeName(validating: "new"))
+            let former = open(directory, after: view(old))
+            _ = await former.see(view(nil), changed: nil)
+            try await former.trash(brick, of: step(.removeBricks, old).arguments)
+            try await former.setRetention([brick.id: 60])
+            #expect(await former.healNames(of: Self.id, besides: old.name).isEmpty)
+            try await former.addHealName(new, of: Self.id)
+            let restarted = open(directory, after: view(nil))
+            #expect(await restarted.healNames(of: Self.id, besides: old.name) == [new])
+            #expect(await restarted.record(of: Self.id)?.trash.first?.keepSeconds == 60)
+        }
+    }
+
+    @Test func aRestoreToAnotherVolfileNameIsHeld() async throws {
+        try await TemporaryFolder.with { directory in
+            var renamed = try volume([0])
+            let restored = view(renamed, epoch: 2)
+            renamed.head.volfileName = try VolumeName(validating: "new")
+            let former = open(directory, after: view(renamed))
+            #expect(await former.see(restored, changed: nil) == [Self.id])
+        }
+    }
+
     /// A restored snapshot has a new epoch; a restored backup has only a lower revision.
     @Test(arguments: [(2, 20), (1, 5)] as [(UInt64, Int64)])
     func anOlderTopologyIsHeldUntilTheStoreCatchesUp(epoch: UInt64, revision: Int64) async throws {

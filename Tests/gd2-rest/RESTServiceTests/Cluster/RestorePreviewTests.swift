@@ -15,7 +15,16 @@ import Testing
     {
         let body = #"{"snapshot":"\#(epoch)-\#(revision)-1700000000.db"}"#
         return try await rest.send(.post, "/v1/cluster/recover?dry-run=true", body: body)
-            .value(DryRunInfo.self).notes
+            .value(DryRunInfo.self).notes.filter { !RestorePreview.workNotes.contains($0) }
+    }
+
+    @Test(arguments: ["{}", #"{"snapshot":"renamed.db"}"#])
+    func statesWhatDoesNotResume(body: String) async throws {
+        try await RESTFixture.with { rest in
+            let answer = try await rest.send(.post, "/v1/cluster/recover?dry-run=true", body: body)
+            let notes = try answer.value(DryRunInfo.self).notes
+            #expect(notes == RestorePreview.workNotes)
+        }
     }
 
     private func set(_ option: String, of name: String, _ rest: RESTFixture) async throws {

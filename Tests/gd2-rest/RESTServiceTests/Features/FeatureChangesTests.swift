@@ -12,7 +12,7 @@ import Testing
 /// Transactions of a feature that stores named records for volumes.
 @Suite struct FeatureChangesTests {
     private static let controller = ControlPart(
-        Feature(name: "keeper"), dependents: nil,
+        Feature(name: "keeper"), dependents: KeptNames(),
         routes: [
             APIRoute<(String, String), Void, Void>(
                 "Keep", .post, "/v1/volumes/{volume}/keep/{name}", ""
@@ -25,18 +25,26 @@ import Testing
                     let volume = try await core.volume(call.volume)
                     try await core.execute(change, "keeper", of: volume, for: call)
                 })
-        ],
-        admission: KeptNames())
+        ])
 
-    private struct KeptNames: Admission {
-        func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error)
-            -> [String]
+    private struct KeptNames: Dependents {
+        func of(_ volume: Volume, _ core: any VolumeCore) async throws(GD2Error)
+            -> [VolumeDependent]
         {
-            guard case .deletion(let volume) = change else { return [] }
             let names = try await core.takenNames("keeper").filter { $0.value == volume.id }
-            guard names.isEmpty else { throw GD2Error(.conflict, "it keeps \(names.count)") }
-            return []
+            let refusal = GD2Error(.conflict, "it keeps \(names.count)")
+            return names.keys.map { name in
+                VolumeDependent("name", name) { $0 == .delete ? .blocks(refusal) : .unaffected }
+            }
         }
+
+        func of(_ node: PeerID, _ core: any VolumeCore) async throws(GD2Error) -> [NodeDependent] {
+            []
+        }
+
+        func of(_ device: DeviceUse, _ core: any VolumeCore) async throws(GD2Error)
+            -> [DeviceDependent]
+        { [] }
     }
 
     private static func withVolumes(

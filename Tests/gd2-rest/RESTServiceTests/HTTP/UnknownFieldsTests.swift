@@ -97,7 +97,7 @@ import Testing
             #expect(refused.status == 400)
             let body = #"{"role":"admin","volumes":["a"],"team":"b"}"#
             let accepted = try await rest.send(.put, path, body: body)
-            let name = try #require(HTTPField.Name(UnknownFields.header))
+            let name = try #require(HTTPField.Name(ignoredFieldsHeader))
             #expect(accepted.status == 200)
             #expect(accepted.headers[name] == "team")
         }

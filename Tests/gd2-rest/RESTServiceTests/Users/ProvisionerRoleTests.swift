@@ -67,6 +67,8 @@ import VolumeOptions
             (.post, "volumes/k8s-a/edit", #"{"metadata": {"claim.a": "b"}}"#, 200),
             (.get, "capacity?volume=k8s-b&bricks=3", "", 200),
             (.get, "capacity?volume=db", "", 403),
+            (.get, "volumes/k8s-a/exported-paths", "", 200),
+            (.get, "volumes/db/exported-paths", "", 403), (.get, "volumes?complete=true", "", 200),
             (.get, "capacity?bricks=0", "", 400), (.delete, "volumes/db", "", 403),
             (.get, "volumes/db", "", 403), (.get, "snapshots?volume=db", "", 403),
             (.post, "volumes", #"{"name": "db2", "size": 1073741824}"#, 403),

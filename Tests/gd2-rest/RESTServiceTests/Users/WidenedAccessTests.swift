@@ -1,5 +1,7 @@
 import HTTPTypes
 import RESTAPI
+import StoreAPI
+import StoreTesting
 import Testing
 
 @Suite struct WidenedAccessTests {
@@ -11,12 +13,19 @@ import Testing
         (#"{"role":"viewer","volumes":["web-*"]}"#, false),
         (#"{"role":"operator","volumes":["web-1","web-a*"]}"#, false),
     ])
-    func dryRunShowsWidenedAccess(body: String, isWider: Bool) async throws {
+    func dryRunAndEventShowWidenedAccess(body: String, isWider: Bool) async throws {
         try await RESTFixture.with { rest in
             _ = try await rest.addUser("ann", .operator, volumes: "web-*")
             let answer = try await rest.send(.put, "/v1/users/ann?dry-run=true", body: body)
             let objects = try answer.value(DryRunInfo.self).changes.map(\.object)
             #expect(objects.contains("access/ann") == isWider)
+            _ = try await rest.send(.put, "/v1/users/ann", body: body)
+            let prefix = try await rest.store.identity().keys.events
+            let events = try await rest.store.list(prefix: prefix).values.flatMap {
+                try RecordCoding.decode(StoredEvents.self, from: $0.value).events
+            }
+            let widened = events.filter { $0.name == "user.access.widened" }
+            #expect(widened.count == (isWider ? 1 : 0))
         }
     }
 

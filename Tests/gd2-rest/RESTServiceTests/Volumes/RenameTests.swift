@@ -26,6 +26,10 @@ import Testing
             #expect(
                 try await rest.send(.get, "/v1/volumes/gv0").error().errors[0].message
                     == "volume gv0 was renamed to new")
+            let user = try await rest.addUser("ann", .viewer, volumes: "gv0")
+            let refusal = try await rest.send(as: user, .get, "/v1/volumes/gv0").error().errors[0]
+            #expect(refusal.fields?["renamed-to"] == "new")
+            #expect(try await rest.send(as: user, .get, "/v1/volumes?complete=true").status == 403)
             #expect(throws: (any Error).self) {
                 try state.checkFree(volume.head.volfileName)
             }

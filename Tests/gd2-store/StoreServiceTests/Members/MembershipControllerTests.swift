@@ -122,6 +122,23 @@ import Testing
         }
     }
 
+    @Test func leavingNodeLosesOnlyItsOwnDevices() async throws {
+        try await Self.withFour { node, _, client in
+            let tables = ["devices", "device-orders"].map { node.keys.featureSettings($0) }
+            for table in tables {
+                for peer in [client, node.own] {
+                    try await node.write("\(table)\(peer)/dev/sdb", ["path": "/dev/sdb"])
+                }
+            }
+            try await node.write(node.keys.leavingPeer(client), StoredLeaving(force: false))
+            for _ in 0..<10 { try await Self.reconcile(node) }
+            for table in tables {
+                #expect(try await node.store.get("\(table)\(client)/dev/sdb") == nil)
+                #expect(try await node.store.get("\(table)\(node.own)/dev/sdb") != nil)
+            }
+        }
+    }
+
     @Test func failedChangeIsReportedAndRetried() async throws {
         try await TestNode.with { node in
             try await node.settle()

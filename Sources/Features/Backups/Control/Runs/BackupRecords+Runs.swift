@@ -93,7 +93,7 @@ extension BackupRecords {
     /// Removes the run, and records its outcome.
     mutating func finish(
         _ run: BackupRun, _ outcome: BackupOutcome, results old: [String: FinishedBackupRun],
-        now: Int64
+        now: Int64, wasVolumeStopped: Bool = false
     ) {
         runs[run.key] = nil
         let expired = old.filter { now - $1.seconds > BackupLimits.resultsKeptSeconds }
@@ -105,7 +105,10 @@ extension BackupRecords {
         case .backup, .drill:
             // The user may have removed the plan meanwhile.
             guard var plan = plans[self[run.volume, run.target].key] else { return }
-            if run.operation == .backup {
+            if run.operation == .backup, failure != nil, wasVolumeStopped, plan.schedule != nil {
+                // The schedule has paused, and repeats the backup once the volume is started.
+                plan.startedSeconds = nil
+            } else if run.operation == .backup {
                 plan.backupFailure = failure
                 if let good = outcome.good { (plan.good, plan.goodText) = (good, outcome.text) }
                 plan.firstGoodSeconds = plan.firstGoodSeconds ?? outcome.good?.seconds

@@ -4,6 +4,7 @@ import FeatureAPI
 import FeatureModel
 import GD2Error
 import GlusterModel
+import StoreSchema
 
 /// What a worker reads and writes.
 extension BackupStep {
@@ -59,6 +60,11 @@ extension BackupStep {
             (spec.host, spec.tags) = (BackupReport.storeHost, ["source": "snapshot"])
             spec.expectedFiles = records[run.volume, run.target].good?.files
             if let volume { try await describe(volume, in: &spec) }
+            // An older node can change the retention without recording when.
+            if try await BackupRoutes.isAvailable(core, gate: .dependents) {
+                let keep = records[run.volume, run.target].schedule?.spec.keep
+                spec.tags["keep"] = (keep ?? BackupRetention()).tag
+            }
         case .restore where run.deferredOutcome != nil: spec.operation = .clean
         case .restore:
             spec.operation = run.restore?.isPrepared == false ? .inspect : .restore
@@ -68,7 +74,9 @@ extension BackupStep {
                 throw GD2Error(.notFound, "the backup schedule was removed")
             }
             (spec.operation, spec.backup) = (.drill, good.run)
-        case .prune: (spec.operation, spec.policies) = (.prune, records.policies(of: run.target))
+        case .prune:
+            spec.operation = .prune
+            spec.policies = try await records.policies(of: run.target, core)
         }
         return spec
     }

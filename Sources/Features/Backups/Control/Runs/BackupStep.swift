@@ -215,6 +215,7 @@ struct BackupStep {
         }
         return try await update { run, records in
             records.targets[run.target]?.deadWorkers.removeAll(where: report.unlocked.contains)
+            if let held = report.held { records.hold(held, in: run.target) }
             // restic cannot remove its lock from a target that has disappeared.
             if report.state == .failed { records.bury(workerOf: run) }
             (run.outcome, run.node) = (outcome, nil)
@@ -260,9 +261,12 @@ struct BackupStep {
             }
         }
         let (results, now) = (try await FinishedBackupRun.all(core), runner.now)
+        // The worker can fail before the run has noticed the stop.
+        let isStopped = try await volume().pausesBackups
+        let wasStopped = isStopped || run.stop?.state == .failed
         let isFirst = try await BackupRecords.update(core) { records in
             guard records.runs[run.key] != nil else { return false }
-            records.finish(run, outcome, results: results, now: now)
+            records.finish(run, outcome, results: results, now: now, wasVolumeStopped: wasStopped)
             return true
         }
         // Failed and cancelled jobs have their own events. A lost event must not fail the job.

@@ -155,7 +155,8 @@ def back_up(job: Job) -> Json:
         return backup.finish(sample)
     backup, spec = Backup(job, job.spec["origin"]), job.spec["mount"]
     location = job.spec["location"]
-    if location["kind"] == "directory" and target.mounted_volume(location["path"]) == spec["name"]:
+    names = [spec["name"], *spec.get("formerNames", [])]
+    if location["kind"] == "directory" and target.mounted_volume(location["path"]) in names:
         raise Failure(f"the backup target {location['path']} is on the volume being backed up",
                       "choose a target on other disks",
                       f"glustercli backup unschedule {spec['name']} --target {job.spec['target']['name']}")

@@ -7,6 +7,7 @@ import datetime
 import json
 import re
 import time
+from typing import Optional
 
 from job import Failure, Job, Json, counted
 from restic import Restic, ResticFailure
@@ -54,8 +55,11 @@ def pair(snapshots: list[Json]) -> tuple[list[Json], list[Json]]:
 
 def list_backups(job: Job) -> Json:
     host, origin = job.spec.get("host"), job.spec.get("origin")
-    backups = [backup for backup in read(Restic(job))[0]
-               if not (host or origin) or backup["host"] == host or backup["tags"]["origin"] == origin]
+    backups = read(Restic(job))[0]
+    if host or origin:
+        # A renamed volume has backups under several names.
+        origins = {origin} | {backup["tags"]["origin"] for backup in backups if backup["host"] == host}
+        backups = [backup for backup in backups if backup["tags"]["origin"] in origins]
     policies = job.spec.get("policies")
     if policies:
         backups = [backup for policy in policies for backup in expiring(backups, policy, time.time() + SKEW_SECONDS)]
@@ -77,7 +81,28 @@ def selected(backups: list[Json], keep: dict[str, int]) -> set[str]:
     return kept
 
 
+def newer_keep(backups: list[Json], policy: Json, seconds: float) -> Optional[dict[str, int]]:
+    """Returns the counts of a newer policy that keeps a backup which this policy would delete. No counts keep all.
+
+    Each backup has its policy in a tag. If one that is newer than this policy has another, the store was restored.
+    """
+    for backup in reversed(backups):
+        tags = backup["tags"]
+        if tags["origin"] != policy["origin"] or "keep" not in tags:
+            continue
+        keep = {period: int(count) for period, count in re.findall(r"([a-z]+):(\d+)", tags["keep"])}
+        if keep != policy["keep"] and policy.get("confirmedSeconds", seconds) < backup["seconds"] <= seconds:
+            agreed = {old["id"] for old in unselected(backups, {**policy, "keep": keep}, seconds)} if keep else set()
+            return keep if any(old["id"] not in agreed for old in unselected(backups, policy, seconds)) else None
+    return None
+
+
 def expired(backups: list[Json], policy: Json, seconds: float) -> list[Json]:
+    """A policy that is held deletes nothing, so that the backups with the newer policy's tag remain."""
+    return unselected(backups, policy, seconds) if newer_keep(backups, policy, seconds) is None else []
+
+
+def unselected(backups: list[Json], policy: Json, seconds: float) -> list[Json]:
     """Returns the backups of the policy's volume that it does not keep.
 
     An incomplete backup never displaces a complete one. Neither does a backup from the future, whose clock was wrong.
@@ -106,7 +131,10 @@ def prune(job: Job) -> Json:
     job.progress("deleting old backups")
     backups, orphans = read(restic)
     policies = job.spec["policies"]
-    old = [backup for policy in policies for backup in expired(backups, policy, time.time() + SKEW_SECONDS)]
+    seconds = time.time() + SKEW_SECONDS
+    old = [backup for policy in policies for backup in expired(backups, policy, seconds)]
+    held = {policy["origin"]: keep for policy in policies if (keep := newer_keep(backups, policy, seconds)) is not None}
+    note = "; kept backups that a newer retention selects (see glustercli doctor)" if held else ""
     origins = {policy["origin"] for policy in policies}
     # Each receipt follows its backup, so an interruption leaves no kept backup without a receipt.
     ids = [backup["id"] for backup in old] + [backup["receipt"] for backup in old if "receipt" in backup]
@@ -115,7 +143,7 @@ def prune(job: Job) -> Json:
         restic.run(["forget"] + ids[start:start + 1000], lock_wait=60)
     text = f"deleted {counted(len(old), 'backup')}"
     if not job.spec.get("isThorough"):
-        return {"text": text}
+        return {"text": text + note, "held": held}
     job.progress("freeing space", 50)
     try:
         output = prune_data(restic, [])
@@ -125,7 +153,7 @@ def prune(job: Job) -> Json:
         # Repacking needs free space.
         output = prune_data(restic, ["--max-repack-size=0"])
     freed = re.search(r"total prune:.* / (.*)", output)
-    return {"text": text + (f" and freed {freed[1].strip()}" if freed else "")}
+    return {"text": text + (f" and freed {freed[1].strip()}" if freed else "") + note, "held": held}
 
 
 def prune_data(restic: Restic, options: list[str]) -> str:

@@ -34,12 +34,21 @@ struct BrickMover: Sendable {
         let inventory = try await DeviceInventory(core)
         let plan = MovePlan(orders, inventory)
         let blockers = try await MoveOrder.blockers.all(core)
-        try await forget(orders, blockers, plan, core)
+        if !Self.finished(orders, plan).isEmpty { try await Self.forgetFinished(core) }
+        var wanted = plan.moves
+        // For an evacuation, `SpacePlanning` chooses targets that can keep their trash.
+        if wanted.contains(where: \.isBalancing) {
+            wanted = await MovePlan.survey(wanted, of: orders, inventory, core).moves
+        }
+        let waiting = Set(wanted.map { "\($0.brick.id)" })
+        for id in blockers.keys where !waiting.contains(id) {
+            try await MoveOrder.blockers.set(id, nil, core)
+        }
         var moved: Set<VolumeID> = []
         let busy = Set(
             plan.moves.filter { $0.volume.leaving == [$0.brick.index] }.map(\.volume.id))
         // Shuffle, or moves that keep failing would starve the rest.
-        let moves = plan.moves.filter { $0.to != nil }.shuffled().prefix(Self.triesMax)
+        let moves = wanted.filter { $0.to != nil }.shuffled().prefix(Self.triesMax)
         for move in moves where moved.count < Self.movesMax && !moved.contains(move.volume.id) {
             // A later move in a plan can refer to a brick that an earlier move has not created yet.
             guard inventory.volumes[move.volume.name]?.topology.bricks.contains(move.brick) == true
@@ -74,20 +83,18 @@ struct BrickMover: Sendable {
         try await core.retire(move.brick, of: core.volume("\(move.volume.id)"), for: call)
     }
 
-    /// Removes the records of finished moves.
-    private func forget(
-        _ orders: [String: MoveOrder], _ blockers: [String: String], _ plan: MovePlan,
-        _ core: any VolumeCore
-    ) async throws(GD2Error) {
+    /// Removes the orders that have no moves left.
+    private static func forgetFinished(_ core: any VolumeCore) async throws(GD2Error) {
+        try await core.changingDevices {
+            let orders = try await MoveOrder.table.current(core)
+            let plan = MovePlan(orders, try await DeviceInventory(core))
+            for key in finished(orders, plan) { try await MoveOrder.table.set(key, nil, core) }
+        }
+    }
+
+    private static func finished(_ orders: [String: MoveOrder], _ plan: MovePlan) -> [String] {
         let busy = Set(plan.sources)
-        for key in orders.keys
-        where key == MoveOrder.balanceKey ? busy.isEmpty : !busy.contains(key) {
-            try await MoveOrder.table.set(key, nil, core)
-        }
-        let waiting = Set(plan.moves.map { "\($0.brick.id)" })
-        for id in blockers.keys where !waiting.contains(id) {
-            try await MoveOrder.blockers.set(id, nil, core)
-        }
+        return orders.keys.filter { $0 == MoveOrder.balanceKey ? busy.isEmpty : !busy.contains($0) }
     }
 
     static func request(_ move: MovePlan.Move) -> ReplaceBrickReq {

@@ -6,6 +6,7 @@ import Transaction
 
 /// A request to move bricks, stored under its device's key or under ``balanceKey``.
 struct MoveOrder: Hashable, Sendable, Codable {
+    /// gd2-store's `PeerRemoval` relies on this name.
     static let table = DeviceTable<MoveOrder>(name: "device-orders")
     /// The error from the last attempt of each move, by brick ID.
     static let blockers = DeviceTable<String>(name: "device-obstacles")
@@ -32,6 +33,8 @@ struct MovePlan: Sendable {
         var blocker: String?
         /// Whether `to` is the only acceptable target.
         var isFixed = false
+        /// Whether the plan chose this brick to even out the devices.
+        var isBalancing = false
         var fence: [String]?
 
         /// Whether the new brick has been added and is waiting for files.
@@ -71,13 +74,41 @@ struct MovePlan: Sendable {
             }
         }
         guard orders[MoveOrder.balanceKey] != nil, moves.isEmpty else { return }
-        while moves.count < Self.balancingMovesMax, let move = balancingMove() {
+        while moves.count < Self.balancingMovesMax,
+            let move = balancingMove(sparesTrash: true) ?? balancingMove(sparesTrash: false)
+        {
             moves.append(move)
         }
     }
 
     /// The key of the source device of each unfinished move.
     var sources: [String] { moves.map(\.from.device.key) + ending.map(\.from.device.key) }
+
+    /// Queries the target nodes of `moves`, and plans again with their usage and their trash.
+    static func survey(
+        _ moves: [Move], of orders: [String: MoveOrder], _ inventory: DeviceInventory,
+        _ core: any VolumeCore
+    ) async -> (moves: [Move], inventory: DeviceInventory) {
+        let ids = Set(moves.map(\.brick.id))
+        var (surveyed, expected) = (inventory, moves)
+        var queried: Set<PeerID> = []
+        for round in 1...SpacePlanning.roundsMax {
+            let targets: [PeerID] = expected.compactMap { $0.planned?.peer }
+            let peers = Set(targets).subtracting(queried)
+            if peers.isEmpty { break }
+            await surveyed.survey(peers, core)
+            queried.formUnion(peers)
+            if round == SpacePlanning.roundsMax { break }
+            if moves.allSatisfy(\.isFixed), !surveyed.hasTrash { break }
+            let next = MovePlan(orders, surveyed).moves.filter {
+                $0.isBalancing || ids.contains($0.brick.id)
+            }
+            // A move without a usable target is accepted, and waits for one.
+            if next.isEmpty || next.contains(where: { $0.to == nil }) { break }
+            expected = next
+        }
+        return (expected, surveyed)
+    }
 
     private func move(_ brick: Brick, of name: VolumeName, from entry: DeviceInventory.Entry)
         -> Move?
@@ -96,8 +127,11 @@ struct MovePlan: Sendable {
     }
 
     /// Returns the updated placer, or nil if no device was found.
-    private func place(_ move: inout Move, on device: String? = nil) -> DevicePlacer? {
+    private func place(_ move: inout Move, on device: String? = nil, sparesTrash: Bool = true)
+        -> DevicePlacer?
+    {
         var placer = DevicePlacer(inventory)
+        placer.sparesTrash = sparesTrash
         if let space = move.brick.space { placer.filter.follow(space) }
         if let device { (placer.filter.device, placer.filter.peers) = (device, [move.brick.peer]) }
         guard let new = placer.replace(move.brick, in: move.volume), let key = new.deviceKey else {
@@ -111,7 +145,8 @@ struct MovePlan: Sendable {
 
     /// Picks a move from the fullest possible device to a device that remains emptier than the
     /// source was. This ensures that no brick ever moves back.
-    private mutating func balancingMove() -> Move? {
+    private mutating func balancingMove(sparesTrash: Bool) -> Move? {
+        guard !sparesTrash || inventory.hasTrash else { return nil }
         let enabled = inventory.sorted.filter { $0.device.state == .enabled }
         let lowest = enabled.map { $0.share() }.min() ?? 0
         for entry in enabled.sorted(by: { $0.share() > $1.share() })
@@ -121,11 +156,11 @@ struct MovePlan: Sendable {
             }
             for (name, brick) in largest {
                 guard var move = move(brick, of: name, from: entry), move.blocker == nil,
-                    let placer = place(&move), let to = move.to,
+                    let placer = place(&move, sparesTrash: sparesTrash), let to = move.to,
                     to.share() <= entry.share() - Self.gapMin
                 else { continue }
                 inventory = placer.inventory
-                move.isFixed = true
+                (move.isFixed, move.isBalancing) = (true, true)
                 return move
             }
         }

@@ -12,34 +12,22 @@ enum MoveRoutes {
         API.deviceMoveList.read { _, core in try await list(core) },
         API.deviceMoveStart.change(plan: planStart) { request, call, core in
             let start = try await Start(request, core)
-            let known = try await MoveOrder.table.current(core)
-            let restored = try await core.restoredSettings(MoveOrder.table.name)
-            for (key, order) in start.orders {
-                if var device = start.inventory.entries[key]?.device, device.state == .enabled {
-                    device.state = .disabled
-                    try await Device.table.set(key, device, core)
-                }
-                let isNeeded = start.moves.contains {
-                    key == MoveOrder.balanceKey || $0.from.device.key == key
-                }
-                if isNeeded {
-                    try await MoveOrder.table.set(key, order, core)
-                } else if restored.contains(key) {
-                    // An order from an earlier epoch would fail the new job.
-                    try await MoveOrder.table.set(key, nil, core)
-                }
-            }
+            // A dependent may refuse the moves.
+            _ = try await start.losses(core)
+            var isNew = false
+            try await core.changingDevices { isNew = try await start.store(core) }
             // A repeated command already has a job.
-            guard let first = start.moves.first, start.orders.keys.allSatisfy({ known[$0] == nil })
-            else { return }
+            guard let first = start.moves.first, isNew else { return }
             try await core.follow(
                 .moves, start.orders.keys.joined(separator: "\n"),
                 object: request.peer == nil ? "cluster" : "peer/\(first.from.node)",
                 parts: start.moves.count, for: call)
         },
         API.deviceMoveStop.change(plan: planStop) { _, core in
-            for key in try await MoveOrder.table.all(core).keys {
-                try await MoveOrder.table.set(key, nil, core)
+            try await core.changingDevices {
+                for key in try await MoveOrder.table.all(core).keys {
+                    try await MoveOrder.table.set(key, nil, core)
+                }
             }
         },
     ]
@@ -121,28 +109,49 @@ enum MoveRoutes {
             }
         }
 
-        /// Queries the target nodes, and returns the moves with the targets that ``SpacePlanning``
-        /// would choose now, and what they would delete from the trash.
+        /// Needs the devices' lock. Returns false if one of the orders was already active.
+        func store(_ core: any VolumeCore) async throws(GD2Error) -> Bool {
+            let devices = try await Device.table.all(core)
+            let known = try await MoveOrder.table.current(core)
+            let restored = try await core.restoredSettings(MoveOrder.table.name)
+            for (key, order) in orders {
+                if var device = devices[key], device.state == .enabled {
+                    device.state = .disabled
+                    try await Device.table.set(key, device, core)
+                }
+                let isNeeded = moves.contains {
+                    key == MoveOrder.balanceKey || $0.from.device.key == key
+                }
+                if isNeeded {
+                    try await MoveOrder.table.set(key, order, core)
+                } else if restored.contains(key) {
+                    // An order from an earlier epoch would fail the new job.
+                    try await MoveOrder.table.set(key, nil, core)
+                }
+            }
+            return orders.keys.allSatisfy { known[$0] == nil }
+        }
+
+        /// Returns the dependents that do not move with the bricks. They stay on their device, so
+        /// their loss is reported when the device is removed.
+        func losses(_ core: any VolumeCore) async throws(GD2Error) -> [PendingChange] {
+            var found: [PendingChange] = []
+            for entry in inventory.sorted where !entry.bricks.isEmpty {
+                guard let order = orders[entry.device.key] else { continue }
+                let kind: DeviceChangeKind = order.successor == nil ? .remove : .replace
+                let effects = try await core.effects(of: .device(entry.use, kind))
+                let known = Set(found.map(\.object))
+                found += effects.losses.filter { !known.contains($0.object) }
+            }
+            return found
+        }
+
+        /// Returns the moves with their current targets, and what they would delete from the trash.
         func forecast(_ core: any VolumeCore) async throws(GD2Error)
             -> (moves: [MovePlan.Move], trash: TrashForecast)
         {
             let all = try await MoveOrder.table.current(core).merging(orders) { $1 }
-            let ids = Set(moves.map(\.brick.id))
-            var (surveyed, expected) = (inventory, moves)
-            var queried: Set<PeerID> = []
-            for round in 1...SpacePlanning.roundsMax {
-                let targets: [PeerID] = expected.compactMap { $0.planned?.peer }
-                let peers = Set(targets).subtracting(queried)
-                if peers.isEmpty { break }
-                await surveyed.survey(peers, core)
-                queried.formUnion(peers)
-                // `BrickMover` chooses fixed targets without querying any node.
-                if round == SpacePlanning.roundsMax || moves.allSatisfy(\.isFixed) { break }
-                let next = MovePlan(all, surveyed).moves.filter { ids.contains($0.brick.id) }
-                // A move without a usable target is accepted, and waits for one.
-                if next.contains(where: { $0.to == nil }) { break }
-                expected = next
-            }
+            let (expected, surveyed) = await MovePlan.survey(moves, of: all, inventory, core)
             let bricks: [Brick] = expected.compactMap(\.planned)
             return (expected, TrashForecast(bricks, from: [], surveyed, core))
         }
@@ -177,12 +186,8 @@ enum MoveRoutes {
                 "a \(ByteSize.text(move.size)) brick of volume \(move.volume) would move from "
                     + "\(move.from) to \(move.to ?? "")", from: move.from, to: move.to)
         }
-        changes += trash.losses
-        // Unlike a new volume's brick, a moved brick fills as part of the change.
-        for name in trash.crowded {
-            let text = "bricks in the trash on \(name) may be deleted as the moved bricks fill"
-            changes.append(.loss(of: "trash/\(name)", text))
-        }
+        changes += try await start.losses(core)
+        changes += trash.lossesWhenFilled
         let warnings = start.moves.map(\.volume).filter { $0.topology.layout == .distribute }
             .flatMap { migrationWarnings(for: "\($0.name)", options: $0.options) }
         return DryRunInfo(

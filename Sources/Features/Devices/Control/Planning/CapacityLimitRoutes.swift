@@ -10,34 +10,49 @@ enum CapacityLimitRoutes {
             let volumes = try await core.volumes()
             return try await CapacityLimits(core).all.map { $0.counting(volumes) }
         },
-        API.capacityLimitSet.change(plan: planSet) { limit, _, core in
-            try await CapacityLimits.table.set(limit.volumes, valid(limit), core)
+        API.capacityLimitSet.change(plan: planSet) { limit, call, core in
+            try await core.changingDevices {
+                let plan = try await planSet(limit, call, core)
+                try await CapacityLimits.table.set(limit.volumes, valid(limit), core)
+                await core.reportLosses(in: plan, of: nil)
+            }
         },
         API.capacityLimitDelete.change(plan: planDelete) { call, core in
-            try await CapacityLimits.table.set(known(call, core), nil, core)
+            try await core.changingDevices {
+                let plan = try await planDelete(call, core)
+                try await CapacityLimits.table.set(known(call, core), nil, core)
+                await core.reportLosses(in: plan, of: nil)
+            }
         },
     ]
 
-    private static func planSet(_ limit: CapacityLimit, _: RouteCall, _: any VolumeCore)
-        async throws
-        -> DryRunInfo
+    /// A request replaces the whole limit, so an omitted maximum is removed.
+    private static func planSet(_ limit: CapacityLimit, _: RouteCall, _ core: any VolumeCore)
+        async throws -> DryRunInfo
     {
-        plan(.set, try valid(limit).volumes, "be set")
+        let volumes = try valid(limit).volumes
+        let old = try await CapacityLimits.table.all(core)[volumes]
+        let object = "limit/\(volumes)"
+        var changes = [
+            PendingChange(.set, object, "the capacity limit for \(volumes) would be set")
+        ]
+        if let size = old?.size, limit.size == nil {
+            let text = "the size limit of \(ByteSize.text(size)) for \(volumes) would be removed"
+            changes.append(.loss(of: object, text))
+        }
+        if let count = old?.count, limit.count == nil {
+            let text = "the count limit of \(count) for \(volumes) would be removed"
+            changes.append(.loss(of: object, text))
+        }
+        return DryRunInfo(changes: changes)
     }
 
     private static func planDelete(_ call: RouteCall, _ core: any VolumeCore) async throws
         -> DryRunInfo
     {
-        plan(.delete, try await known(call, core), "be deleted")
-    }
-
-    private static func plan(_ action: PendingChange.Action, _ volumes: String, _ what: String)
-        -> DryRunInfo
-    {
-        DryRunInfo(changes: [
-            PendingChange(
-                action, "limit/\(volumes)", "the capacity limit for \(volumes) would \(what)")
-        ])
+        let volumes = try await known(call, core)
+        let text = "the capacity limit for \(volumes) would be deleted"
+        return DryRunInfo(changes: [.loss(of: "limit/\(volumes)", text)])
     }
 
     static func valid(_ limit: CapacityLimit) throws(GD2Error) -> CapacityLimit {

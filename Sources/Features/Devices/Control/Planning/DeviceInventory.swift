@@ -133,6 +133,9 @@ struct DeviceInventory: Sendable {
         }
     }
 
+    /// Covers only the devices that have been surveyed.
+    var hasTrash: Bool { entries.values.contains { !$0.trash.isEmpty } }
+
     var sorted: [Entry] { entries.values.sorted { $0.name < $1.name } }
 
     /// A node without a zone counts as its own zone, as in GD2.

@@ -141,7 +141,7 @@ struct SpacePlanning: Sendable {
         var start = start
         let known = Set(old.bricks)
         for round in 0..<(Self.roundsMax + Self.trashRoundsMax) {
-            let hasTrash = start.inventory.entries.values.contains { !$0.trash.isEmpty }
+            let hasTrash = start.inventory.hasTrash
             guard hasTrash || round < Self.roundsMax else { break }
             start.sparesTrash = hasTrash
             start.avoidsUnknown = round > Self.trashRoundsMax

@@ -35,4 +35,13 @@ struct TrashForecast: Sendable {
             }
         }
     }
+
+    /// The losses for moved or rebuilt bricks, which fill as part of the change.
+    var lossesWhenFilled: [PendingChange] {
+        let later: [PendingChange] = crowded.map { name in
+            let text = "bricks in the trash on \(name) may be deleted as the moved bricks fill"
+            return PendingChange.loss(of: "trash/\(name)", text)
+        }
+        return losses + later
+    }
 }

@@ -14,20 +14,24 @@ enum TrashRoutes {
     private static let list = API.trashList.read { _, core in
         let survey = await FormerSurvey(of: try await core.allPeers(), core)
         let existing = Set(try await core.volumes().map(\.id))
-        let bricks = survey.records.flatMap { peer, volume in
-            volume.trash.map {
-                TrashInfo.Brick(
+        let policy = try await TrashPolicy(core)
+        var bricks: [TrashInfo.Brick] = []
+        for (peer, volume) in survey.records {
+            for entry in volume.trash {
+                var brick = TrashInfo.Brick(
                     volume: "\(volume.name)", volumeID: "\(volume.id)",
-                    brick: "\(core.peerName(peer)):\($0.brick.path)",
-                    size: $0.brick.space?.bytes ?? 0, since: $0.since,
+                    brick: "\(core.peerName(peer)):\(entry.brick.path)",
+                    size: entry.brick.space?.bytes ?? 0, since: entry.since,
                     volumeDeleted: !existing.contains(volume.id))
+                brick.expires = entry.since &+ Int64(policy.seconds(for: entry))
+                bricks.append(brick)
             }
         }
         return TrashInfo(
             bricks: bricks.sorted {
                 ($0.volume, $0.since, $0.brick) < ($1.volume, $1.since, $1.brick)
             },
-            keepSeconds: try await TrashConfig.current(core).keepSeconds,
+            keepSeconds: policy.keepSeconds,
             unreachable: survey.failures.keys.map(core.peerName).sorted())
     }
 
@@ -85,15 +89,16 @@ enum TrashRoutes {
         async throws -> DryRunInfo
     {
         let new = try valid(request).keepSeconds
-        let old = try await TrashConfig.current(core).keepSeconds
-        guard new != old else { return DryRunInfo(changes: []) }
-        var changes = [
-            PendingChange(.set, "trash", "the trash would keep deleted bricks for \(new) seconds")
-        ]
-        guard new < old else { return DryRunInfo(changes: changes) }
+        let old = try await TrashPolicy(core)
+        var changes: [PendingChange] = []
+        if new != old.keepSeconds {
+            let text = "the trash would keep deleted bricks for \(new) seconds"
+            changes.append(PendingChange(.set, "trash", text))
+        }
+        guard new < old.keepSeconds || !old.isCurrent else { return DryRunInfo(changes: changes) }
         let survey = await FormerSurvey(of: try await core.allPeers(), core)
         for (peer, volume) in survey.records {
-            for entry in volume.trash {
+            for entry in volume.trash where new < old.seconds(for: entry) {
                 let place = "\(core.peerName(peer)):\(entry.brick.path)"
                 let left = entry.since + Int64(new) - now
                 let time = left > 0 ? "in \(left.durationText)" : "immediately"
@@ -103,7 +108,7 @@ enum TrashRoutes {
                 changes.append(.loss(of: "brick/\(place)", text))
             }
         }
-        for node in survey.failures.keys.map(core.peerName).sorted() {
+        for node in survey.failures.keys.map(core.peerName).sorted() where new < old.keepSeconds {
             let text = "cannot list the trash on \(node); any bricks in it would expire earlier"
             changes.append(.loss(of: "trash/\(node)", text))
         }

@@ -1,5 +1,4 @@
 import Feature
-import FeatureAPI
 import FeatureModel
 import FoundationEssentials
 import GD2Error
@@ -56,8 +55,17 @@ final class TrashSweeper: Sendable {
         schedule.withLock { $0.foundBricks() }
         let devices = try await Device.table.all(core).values.filter { $0.peer == node }
         let usages = await core.deviceUsage(of: devices)
+        let policy = try await TrashPolicy(core)
+        var changed: [BrickID: Int] = [:]
+        for entry in trash where entry.keepSeconds != policy.seconds(for: entry) {
+            changed[entry.brick.id] = policy.seconds(for: entry)
+        }
+        // A failure must not keep a full device from being purged. The next run retries.
+        if !changed.isEmpty {
+            _ = await core.perform(FormerVolumeCalls.retain, changed, on: [node])
+        }
         let due = Self.due(
-            trash, keeping: try await TrashConfig.current(core).keepSeconds,
+            trash, keeping: policy,
             now: Int64(Date().timeIntervalSince1970)
         ) { usages[Device.key(node, $0)]?.percent ?? 0 }
         try await core.purgeTrash(Array(due.shuffled().prefix(Self.purgesMax)), on: node)
@@ -65,25 +73,16 @@ final class TrashSweeper: Sendable {
 
     /// `percent` returns how full a device is.
     static func due(
-        _ trash: [FormerVolume.TrashedBrick], keeping seconds: Int, now: Int64,
+        _ trash: [FormerVolume.TrashedBrick], keeping policy: TrashPolicy, now: Int64,
         percent: (_ device: String) -> Int
     ) -> [BrickID] {
         Dictionary(grouping: trash) { $0.brick.space?.device ?? "" }.flatMap { device, entries in
             let full = percent(device)
             return entries.sorted { $0.since < $1.since }.enumerated().filter { place, entry in
-                entry.isPurging || now - entry.since >= seconds
+                entry.isPurging || now - entry.since >= Int64(policy.seconds(for: entry))
                     || place == 0 && full >= crowdedPercent
             }.map(\.element.brick.id)
         }
-    }
-}
-
-extension TrashConfig {
-    static let table = DeviceTable<TrashConfig>(name: "device-trash")
-    static let key = "config"
-
-    static func current(_ core: any VolumeCore) async throws(GD2Error) -> TrashConfig {
-        try await table.all(core)[key] ?? TrashConfig(keepSeconds: 24 * 3_600)
     }
 }
 

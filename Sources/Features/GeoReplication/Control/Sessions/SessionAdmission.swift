@@ -12,18 +12,7 @@ struct SessionAdmission: Admission {
                 try GeoSessions(of: removal.volume).requireReadable(of: removal.volume)
             }
             return try await Self.review(removal, core) + Self.reviewBacklog(removal, core)
-        case .stop, .deletion, .moreCopies, .moreSets, .options, .peerRemoval, .maintenance:
-            return []
-        case .rename(let volume):
-            // gsyncd keeps a session's state under the volume's name.
-            let sessions = GeoSessions(of: volume)
-            try sessions.requireReadable(of: volume)
-            guard !sessions.all.isEmpty || sessions.users != nil else { return [] }
-            throw GD2Error(
-                .conflict,
-                "cannot rename volume \(volume.name): "
-                    + "its geo-replication sessions use the current name; delete the sessions first"
-            )
+        case .moreCopies, .moreSets, .options, .maintenance: return []
         }
     }
 
@@ -34,8 +23,10 @@ struct SessionAdmission: Admission {
         async throws(GD2Error) -> [String]
     {
         let volume = removal.volume
-        // A session that has never started begins with a crawl of all files.
-        let sessions = GeoSessions(of: volume).all.filter { $0.state != .created }
+        // A session that has never started, or needs a resync, begins with a crawl of all files.
+        let sessions = GeoSessions(of: volume).all.filter {
+            $0.state != .created && !$0.needsResync
+        }
         guard removal.kind == .wholeSets, !sessions.isEmpty else { return [] }
         let answers = await core.query(
             GeoCalls.workers, volume.id, on: Set(removal.bricks.map(\.peer)))

@@ -77,7 +77,11 @@ struct SessionChange {
         _ changed: GeoSession?, for call: RouteCall
     ) async throws(GD2Error) -> Volume {
         var sessions = GeoSessions(of: volume)
-        sessions.all = sessions.all.compactMap { $0.volumeID == session.volumeID ? changed : $0 }
+        if let changed {
+            sessions.all = sessions.all.map { $0.volumeID == session.volumeID ? changed : $0 }
+        } else {
+            sessions.remove(secondary: session.volumeID)
+        }
         return try await core.setGeoSessions(sessions, of: volume, for: call)
     }
 }
@@ -124,6 +128,9 @@ struct SessionReport {
                 remoteVolumeID: session.volumeID, remoteVolume: session.volume,
                 state: session.state, options: session.options)
             report.isFailback = session.isFailback
+            if session.isDiverged == true {
+                report.resync = session.needsResync ? "needed" : "pending"
+            }
             report.workers = volume.topology.bricks.map { brick in
                 var worker = GeorepWorker(
                     host: "", peerID: "\(brick.peer)", brick: "\(brick.path)", status: "Unknown")
@@ -133,6 +140,11 @@ struct SessionReport {
                     })
                 {
                     worker = line.worker
+                }
+                if session.isDiverged == true {
+                    worker.lastSynced = 0
+                    worker.lagSeconds = nil
+                    worker.isCheckpointDone = false
                 }
                 worker.host = core.peerName(brick.peer)
                 return worker

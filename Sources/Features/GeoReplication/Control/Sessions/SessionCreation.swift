@@ -61,6 +61,7 @@ struct SessionCreation {
         replacedID = old?.volumeID
         if let old, old.volumeID == found.id {
             (session.state, session.options, session.active) = (old.state, old.options, old.active)
+            (session.isDiverged, session.resyncSeconds) = (old.isDiverged, old.resyncSeconds)
             // The session continues, so it must keep its sync time.
             isEmpty = false
         } else if spec.isFailback == true {
@@ -77,6 +78,9 @@ struct SessionCreation {
             isEmpty = try await SecondaryContents.isEmpty(
                 remote, for: volume, isForced: spec.force == true, core)
             if spec.force != true { try await SecondarySpace.check(remote, for: volume, core) }
+        }
+        if !isEmpty, GeoSessions(of: volume).diverged?.contains(found.id) == true {
+            session.isDiverged = true
         }
         session.options["ssh-port"] = port == 22 ? nil : "\(port)"
         self.session = session
@@ -147,7 +151,9 @@ struct SessionCreation {
         if session.isFailback == true { try await Promotion.seed(session, of: volume, core) }
         let current = try await core.volume("\(volume.id)")
         var sessions = GeoSessions(of: current)
-        sessions.all.removeAll { $0.volumeID == replacedID }
+        if let replacedID { sessions.remove(secondary: replacedID) }
+        if isEmpty { sessions.formerSecondaries?.removeAll { $0 == session.volumeID } }
+        sessions.diverged?.removeAll { $0 == session.volumeID }
         sessions.all.append(session)
         let changed = try await core.setGeoSessions(sessions, of: current, for: call)
         let all = await SessionReport(changed, core).all()

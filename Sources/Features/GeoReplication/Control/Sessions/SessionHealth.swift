@@ -9,7 +9,10 @@ import GlusterModel
 enum SessionHealth {
     static let healthCheck = HealthCheck(
         "geo-replication",
-        codes: ["GEO_REPLICATION_BEHIND", "GEO_REPLICATION_FAULTY", "RECORD_UNREADABLE"],
+        codes: [
+            "GEO_REPLICATION_BEHIND", "GEO_REPLICATION_DIVERGED", "GEO_REPLICATION_FAULTY",
+            "RECORD_UNREADABLE",
+        ],
         examine: SessionHealth.examine)
 
     @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
@@ -36,7 +39,7 @@ enum SessionHealth {
     /// Returns at most one finding for each code.
     private static func examine(_ volume: Volume, _ core: any VolumeCore) async -> [FeatureFinding]
     {
-        let sessions = GeoSessions(of: volume).all.filter { $0.state != .created }
+        let sessions = GeoSessions(of: volume).all.filter { $0.state != .created || $0.needsResync }
         guard !sessions.isEmpty else { return [] }
         let bricks = volume.topology.bricks
         let answers = await core.query(GeoCalls.workers, volume.id, on: Set(bricks.map(\.peer)))
@@ -52,11 +55,15 @@ enum SessionHealth {
             }
             if let found = fault(of: session, lines, volume, core) {
                 faulty.append(found)
-            } else if let found = SessionBacklog(session, of: volume).finding(lines, now: now) {
+            } else if session.isDiverged != true,
+                let found = SessionBacklog(session, of: volume).finding(lines, now: now)
+            {
                 behind.append(found)
             }
         }
-        return [faulty.first, behind.first, failedCheck(answers, volume, core)].compactMap { $0 }
+        let diverged = SessionResync.finding(of: volume)
+        return [faulty.first, diverged, behind.first, failedCheck(answers, volume, core)].compactMap
+        { $0 }
     }
 
     private static func fault(

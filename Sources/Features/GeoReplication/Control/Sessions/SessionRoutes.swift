@@ -17,7 +17,7 @@ enum SessionRoutes {
             return sessions
         },
         API.georepStatus.read { call, core in try await SessionChange(call, core).report() },
-        create(API.georepCreateByName), create(API.georepCreate), delete,
+        create(API.georepCreateByName), create(API.georepCreate), delete, SessionResync.route,
         state(API.georepStart, "start", to: .started, from: [.created, .stopped]),
         state(API.georepStop, "stop", to: .stopped, from: [.started, .paused]),
         state(API.georepPause, "pause", to: .paused, from: [.started]),
@@ -66,7 +66,14 @@ enum SessionRoutes {
         _ route: APIRoute<(String, String), NoRequest, GeorepSession>, _ verb: String,
         to state: GeorepSession.State, from allowed: Set<GeorepSession.State>
     ) -> FeatureRoute {
-        let check = { @Sendable (session: GeoSession) throws(GD2Error) in
+        let check = { @Sendable (session: GeoSession, volume: String) throws(GD2Error) in
+            if state == .started, session.needsResync {
+                throw GD2Error(
+                    .conflict,
+                    "cannot \(verb) geo-replication to \(session.remote): the secondary is out of "
+                        + "sync; save any newer files that you need from it, then run "
+                        + SessionResync.command(for: session, of: volume))
+            }
             guard allowed.contains(session.state) else {
                 throw GD2Error(
                     .conflict,
@@ -77,12 +84,12 @@ enum SessionRoutes {
         return route.change(
             plan: { _, call, core in
                 let change = try await SessionChange(call, core)
-                try check(change.session)
+                try check(change.session, call.volume)
                 return DryRunInfo(changes: [change.pending("would \(verb)")])
             },
             answer: { _, call, core in
                 try await SessionChange(call, core).change(for: call) { session throws(GD2Error) in
-                    try check(session)
+                    try check(session, call.volume)
                     session.state = state
                 }.report()
             })

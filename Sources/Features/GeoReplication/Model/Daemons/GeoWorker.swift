@@ -52,13 +52,15 @@ struct GeoWorker: ManagedDaemon {
     let scope = DaemonScope.volume
     let isAwaited = false
     let isGlusterFS = false
+    var oneTimeTaskKind: String? { session.isOneTime ? GeoSessions.kind : nil }
     /// gsyncd reads its options only at startup. Checkpoints need no restart, because
     /// `WorkerReport` evaluates them.
     var variant: String {
-        session.options.filter { $0.key != "checkpoint" }.sorted { $0.key < $1.key }.map {
-            "\($0.key)=\($0.value)"
-        }.joined(
-            separator: " ") + (isActive.map { " active=\($0)" } ?? "")
+        let options = session.options.filter { $0.key != "checkpoint" }.sorted { $0.key < $1.key }
+        var text = options.map { "\($0.key)=\($0.value)" }.joined(separator: " ")
+        if let isActive { text += " active=\(isActive)" }
+        if let seconds = session.resyncSeconds { text += " resync=\(seconds)" }
+        return text
     }
 
     func isWanted(by volume: Volume, on peer: PeerID) -> Bool { true }
@@ -116,6 +118,12 @@ struct GeoWorker: ManagedDaemon {
             settings["meta-volume-mnt"] = "/run"
         }
         for (name, value) in session.options { settings[name] = value }
+        if let seconds = session.resyncSeconds {
+            // sitecustomize.py reads this setting.
+            settings["gd2-resync"] = "\(seconds)"
+            // A file can differ from its newer version in neither size nor time.
+            settings["rsync-options"] = "--ignore-times " + (settings["rsync-options"] ?? "")
+        }
         if session.user != "root" {
             let options = Self.userAttributesOnly + [settings["rsync-options"]].compactMap(\.self)
             settings["rsync-options"] = options.joined(separator: " ")

@@ -3,11 +3,14 @@ import configparser
 import errno
 import logging
 import os
+import re
 import stat
 import subprocess
 import sys
+import time
 from importlib.machinery import PathFinder, SourceFileLoader
-from typing import Any
+from pathlib import Path
+from typing import Any, Callable
 
 # gsyncdconfig.py calls readfp, which Python 3.12 removed.
 if not hasattr(configparser.RawConfigParser, "readfp"):
@@ -107,6 +110,142 @@ def patch_resource(module: Any) -> None:
     module.Server.write_attributes = staticmethod(write_attributes)
 
 
+# The name in the attribute of the secondary's root that records the last resync whose deletions are complete.
+# It is stored as an xtime, so the secondary needs no workarounds.
+RESYNC_MARK = "gd2-resync"
+UNSYNCED = (0, 0)
+PROBE = ".gd2-resync-probe"
+
+
+def inode(path: str) -> int:
+    """Returns 0 if the path does not exist."""
+    try:
+        return os.lstat(path).st_ino
+    except FileNotFoundError:
+        return 0
+
+
+def require_primary_sets() -> None:
+    """Files can seem to be deleted while their set is offline.
+
+    DHT counts a replica set without quorum as online, so this also reads AFR's state (afr-common.c, afr_priv_dump).
+    """
+    xlators = Path(".meta/graphs/active").iterdir()
+    states = [(path / "private").read_text() for path in xlators if re.search(r"-replicate-\d+$", path.name)]
+    if not os.getxattr(".", "dht.subvol.status").startswith(b"1") or any("\nup = 0" in state for state in states):
+        raise OSError(errno.ENOTCONN, "cannot resync: a set of the primary volume is offline or has no quorum")
+
+
+def require_secondary_sets(server: Any) -> None:
+    """A listing silently omits the files of an offline set, but rmdir then fails (dht-common.c, dht_rmdir)."""
+    server("mkdir", PROBE)
+    server("purge", PROBE)
+
+
+def prune(server: Any, keeps_deleted: bool) -> None:
+    """Deletes the secondary's entries that the primary, which is the working directory, does not have.
+
+    GlusterFS derives an inode number from the GFID, so a file has the same number at both sites.
+    """
+    directories = ["."]
+    while directories:
+        directory = directories.pop()
+        require_secondary_sets(server)
+        names = server("entries", directory)
+        require_secondary_sets(server)
+        if directory == ".":
+            # A listing omits .shard, and gsyncd's deletions leave shards behind (shard.c).
+            internal = {name for name in names if name.startswith(".glusterfs-anonymous-inode")}
+            names = {*names, ".shard"} - internal - {".trashcan"}
+        for name in names:
+            path = os.path.join(directory, name)
+            remote = server("lstat", path)
+            if isinstance(remote, int):
+                require_secondary_sets(server)
+                continue
+            own = inode(path)
+            if own != remote.st_ino:
+                # Only a lookup between two checks counts, because a set can fail or return at any time.
+                require_primary_sets()
+                own = inode(path)
+                require_primary_sets()
+            if own == remote.st_ino:
+                if stat.S_ISDIR(remote.st_mode):
+                    directories.append(path)
+            elif own or not keeps_deleted:
+                server("purge", path)
+
+
+def crawl_strictly(crawler: Any, crawl: Callable[[Any], None]) -> None:
+    """Fails where gsyncd would skip a batch that it cannot copy, and still report success (primary.py, process)."""
+    process, wait = crawler.process, crawler.syncdata_wait
+    is_copied = False
+
+    def wait_and_record() -> bool:
+        nonlocal is_copied
+        is_copied = bool(wait())
+        require_primary_sets()
+        return is_copied
+
+    def process_or_fail(*arguments: Any) -> None:
+        require_primary_sets()
+        process(*arguments)
+        if not is_copied:
+            raise OSError(errno.EIO, "cannot resync: some files were not copied to the secondary volume")
+
+    crawler.process, crawler.syncdata_wait = process_or_fail, wait_and_record
+    crawl(crawler)
+    crawler.process, crawler.syncdata_wait = process, wait
+
+
+def resync(crawler: Any, crawl: Callable[[Any], None], requested: int, is_first_set: bool, keeps_deleted: bool) -> None:
+    """Adds deletions to a full crawl, which only creates and overwrites (primary.py, Xcrawl).
+
+    The other sets wait for the first set's deletions, which could otherwise remove files that they have just copied.
+    """
+    server, mark = crawler.secondary.server, (requested, 0)
+
+    def is_pruned() -> bool:
+        return bool(server("xtime", ".", RESYNC_MARK) == mark)
+
+    crawler.status.set_worker_crawl_status("Hybrid Crawl")
+    # Only an explicit zero overrides the sync times of subdirectories.
+    server.set_stime(".", crawler.uuid, UNSYNCED)
+    if is_first_set and not is_pruned():
+        prune(server, keeps_deleted)
+        root = os.stat(".")
+        server("setattr", ".", {"own": (root.st_uid, root.st_gid), "mode": root.st_mode})
+        server("set_xtime_remote", ".", RESYNC_MARK, mark)
+        crawl_strictly(crawler, crawl)
+        return
+    while not is_pruned():
+        time.sleep(2)
+    # This process may have started after the deletions began. If the brick has changed since the request, the next
+    # process must replay its changelogs from that time, or files that clients deleted meanwhile would stay.
+    has_changed = crawler.xtime(".") >= mark
+    if has_changed:
+        crawler.live_changelog_start_time = mark
+    crawl_strictly(crawler, crawl)
+    if has_changed:
+        logging.info("restarting to replay the changes made during the resync")
+        sys.exit(0)
+
+
+def patch_crawl(module: Any) -> None:
+    xsync = sys.modules["primary"].GPrimaryXsyncMixin
+    crawl = xsync.crawl
+
+    def crawl_or_resync(crawler: Any) -> None:
+        requested = module.gconf.get("gd2-resync")
+        if requested and crawler.get_data_stime() in (None, UNSYNCED):
+            is_first_set = module.rconf.args.subvol_num == 1
+            resync(crawler, crawl, int(requested), is_first_set, module.gconf.get("ignore-deletes"))
+        else:
+            crawl(crawler)
+
+    xsync.crawl = crawl_or_resync
+
+
 class ResourceLoader(SourceFileLoader):
     """Patches gsyncd's resource.py when it is imported."""
 
@@ -121,6 +260,7 @@ class ResourceLoader(SourceFileLoader):
     def exec_module(self, module: Any) -> None:
         super().exec_module(module)
         patch_resource(module)
+        patch_crawl(module)
 
 
 sys.meta_path.insert(0, ResourceLoader)

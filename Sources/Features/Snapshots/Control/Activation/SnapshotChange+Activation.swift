@@ -60,8 +60,8 @@ extension SnapshotChange {
         clone.volume.head.snapshot = ServedSnapshot(name: name, id: snapshot.id, origin: origin.id)
         clone.volume.head.tasks = nil
         clone.volume.options = Self.servingOptions(then: clone.volume.options, now: origin.options)
-        for (place, brick) in snapshot.topology.bricks.enumerated()
-        where snapshot.disks?[brick.index] == nil {
+        for (place, brick) in clone.placed.topology.bricks.enumerated()
+        where clone.placed.disks?[brick.index] == nil {
             let path = brick.copyPath(of: clone.volume.id, on: nil)
             do { clone.volume.topology.bricks[place].path = try BrickPath(validating: path) } catch
             {

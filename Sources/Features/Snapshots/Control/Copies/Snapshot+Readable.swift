@@ -5,12 +5,11 @@ import GlusterModel
 
 extension Snapshot {
     /// Returns the missing bricks of the first set that has too few bricks left, or nil if all sets
-    /// are readable. At least half of a set must remain, because a single replica may have missed
-    /// changes.
+    /// are readable. Less than half of a set is enough only if no replica had missed changes.
     func blockers(among isMissing: (Brick) -> Bool) -> [Brick]? {
         topology.subvolumes.first { set in
             let left = set.filter { !isMissing($0) }
-            return 2 * left.count < set.count
+            return (2 * left.count < set.count && !isComplete(set, with: left))
                 || left.count { !$0.isArbiter } < topology.layout.sizeFactor
         }?.filter(isMissing)
     }
@@ -23,6 +22,34 @@ extension Snapshot {
         if let unhealed { return !set.contains { unhealed.contains($0.index) } }
         // With the default quorum, every write has reached a majority of the set.
         return 2 * copies > set.count
+    }
+
+    /// Returns the remaining brick to clone in place of a missing one, by the missing brick's
+    /// index. Without client quorum a set cannot even be read, so a minority is cloned repeatedly
+    /// until it is a majority.
+    func substitutes(for missing: Set<Int>) -> [Int: Brick] {
+        var substitutes: [Int: Brick] = [:]
+        for set in topology.subvolumes {
+            let left: [Brick] = set.filter { !missing.contains($0.index) }
+            guard 2 * left.count < set.count, let source = left.first(where: { !$0.isArbiter })
+            else { continue }
+            let gone: [Brick] = set.filter { missing.contains($0.index) && !$0.isArbiter }
+            let needed: Int = set.count / 2 + 1 - left.count
+            for brick in gone.prefix(needed) { substitutes[brick.index] = source }
+        }
+        return substitutes
+    }
+
+    /// Returns the snapshot with each of these bricks placed on the disk of its substitute.
+    func placing(_ substitutes: [Int: Brick]) -> Snapshot {
+        var placed = self
+        for (place, brick) in topology.bricks.enumerated() {
+            guard let source = substitutes[brick.index] else { continue }
+            placed.topology.bricks[place] = source
+            placed.topology.bricks[place].index = brick.index
+            placed.disks?[brick.index] = disks?[source.index]
+        }
+        return placed
     }
 
     /// Returns the indices of the bricks whose copies are missing or unreachable. Throws if too few

@@ -76,7 +76,15 @@ enum SnapshotHealth {
         let lost = missing.gone.filter { brick in
             !offline.contains { $0.peer == brick.peer && $0.path == brick.path }
         }
-        if snapshots[name]?.blockers(among: { lost.contains($0) }) != nil {
+        if let snapshot = snapshots[name], snapshot.blockers(among: { lost.contains($0) }) != nil {
+            let hasData = snapshot.topology.bricks.contains { !$0.isArbiter && !lost.contains($0) }
+            // A brick of a disperse set has only fragments of files.
+            if hasData, snapshot.topology.layout.sizeFactor == 1 {
+                finding.next =
+                    "if you cannot reattach the original disks, copy the files that you need from "
+                    + "the remaining bricks, which may be incomplete. To locate them, run"
+                return finding
+            }
             finding.next = "if you cannot reattach the original disks, delete the snapshot"
             finding.command = "glustercli snapshot delete \(name.shellWord)"
         } else if !lost.isEmpty, lost.count == missing.gone.count {

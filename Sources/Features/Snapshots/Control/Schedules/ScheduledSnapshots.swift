@@ -17,6 +17,8 @@ final class ScheduledSnapshots: Sendable {
 
     /// The latest due time of each schedule whose snapshot is known to exist.
     private let done = Mutex<[Key: Date]>([:])
+    /// When each recently stopped volume was last seen stopped. The store has no start times.
+    private let lastStopped = Mutex<[VolumeID: Date]>([:])
 
     private struct Key: Hashable {
         var volume: VolumeID
@@ -38,8 +40,28 @@ final class ScheduledSnapshots: Sendable {
         ) { try await self.runs(on: $0.node, $0.core) }
     }
 
+    var healthCheck: HealthCheck {
+        HealthCheck("snapshot schedules", codes: ["SNAPSHOT_MISSED"]) {
+            core async throws(GD2Error) in
+            let paused = self.recentlyStopped(among: try await core.volumes(), now: .now)
+            return try await ScheduleHealth.examine(core, paused: paused)
+        }
+    }
+
+    /// Records the stopped volumes, and returns those that were stopped within the grace period.
+    @discardableResult
+    func recentlyStopped(among volumes: [Volume], now: Date) -> Set<VolumeID> {
+        lastStopped.withLock { times in
+            for volume in volumes where volume.head.state != .started { times[volume.id] = now }
+            times = times.filter { now.timeIntervalSince($0.value) < ScheduleHealth.gracePeriod }
+            return Set(times.keys)
+        }
+    }
+
     private func runs(on node: PeerID, _ core: any VolumeCore) async throws -> [ReconcilerRun] {
-        let own = try await core.volumes().filter {
+        let volumes = try await core.volumes()
+        recentlyStopped(among: volumes, now: .now)
+        let own = volumes.filter {
             !$0.bricks(of: node).isEmpty && !SnapshotSchedules(of: $0).all.isEmpty
         }
         guard !own.isEmpty else { return [] }
@@ -66,6 +88,8 @@ final class ScheduledSnapshots: Sendable {
         _ schedule: SnapshotSchedule, _ volume: Volume, place: Int, _ core: any VolumeCore,
         now: Date
     ) async throws(GD2Error) {
+        // Snapshots of a stopped volume are identical, and would rotate its history away.
+        guard volume.head.state == .started else { return }
         let turn = schedule.turn(at: now)
         let key = Key(volume: volume.id, schedule: schedule.name)
         // Shorten the delay so that every node gets a chance within one interval.
@@ -101,16 +125,16 @@ final class ScheduledSnapshots: Sendable {
 /// Reports schedules that have missed a snapshot.
 enum ScheduleHealth {
     /// The grace period in seconds, which allows for the delays between standby nodes.
-    private static let gracePeriod = 900.0
+    static let gracePeriod = 900.0
 
-    static let healthCheck = HealthCheck(
-        "snapshot schedules", codes: ["SNAPSHOT_MISSED"], examine: ScheduleHealth.examine)
-
-    @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
+    /// The schedules of the `paused` volumes have not had time to catch up.
+    static func examine(_ core: any VolumeCore, paused: Set<VolumeID> = [])
+        async throws(GD2Error) -> [FeatureFinding]
     {
         let volumes = try await core.volumes()
         let scheduled = volumes.filter {
-            $0.head.state == .started && !SnapshotSchedules(of: $0).all.isEmpty
+            $0.head.state == .started && !paused.contains($0.id)
+                && !SnapshotSchedules(of: $0).all.isEmpty
         }
         let damaged = volumes.filter(SnapshotSchedules.areDamaged).map {
             FeatureFinding(

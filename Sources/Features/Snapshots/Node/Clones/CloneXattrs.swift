@@ -64,8 +64,9 @@ struct CloneXattrs {
         }
         for name in names where name.hasPrefix(prefix) {
             let renamed = "trusted.afr.\(own)-client-\(name.dropFirst(prefix.count))"
+            // Zero counters from an earlier name must not overwrite a pending heal.
             guard let value = xattrs.read(name, atMost: 64), !value.isEmpty,
-                xattrs.set(renamed, to: value), xattrs.remove(name)
+                value.allSatisfy({ $0 == 0 }) || xattrs.set(renamed, to: value), xattrs.remove(name)
             else { throw failed("rename the pending-heal attributes of \(path)") }
         }
     }

@@ -2,6 +2,7 @@ public import GD2Error
 public import GlusterModel
 
 /// A feature's check of changes to volumes. A change must pass all of them, also in a dry run.
+/// A refusal that depends only on the store belongs in ``Dependents``.
 public protocol Admission: Sendable {
     /// Throws if the change is refused. Otherwise returns one sentence for each loss of data that
     /// the change causes and that the request has accepted.
@@ -13,12 +14,8 @@ public enum VolumeChange: Hashable, Sendable {
     /// Each set of the volume gets more replicas.
     case moreCopies(Volume)
     case moreSets(Volume)
-    case stop(Volume)
-    case deletion(Volume)
-    case rename(Volume)
     /// `after` holds the options that the volume would have after a set or reset.
     case options(Volume, after: [String: String])
-    case peerRemoval(PeerID)
     /// The node enters maintenance, even if it has no bricks.
     case maintenance(PeerID)
 }

@@ -32,6 +32,8 @@ public struct FormerVolume: Hashable, Sendable, Codable {
         public var since: Int64
         /// True once its deletion has begun.
         public var isPurging = false
+        /// The retention that last applied to the brick. It outlasts a restore of the store.
+        public var keepSeconds: Int?
 
         public init(_ brick: Brick, since: Int64) { (self.brick, self.since) = (brick, since) }
     }
@@ -45,6 +47,8 @@ public struct FormerVolume: Hashable, Sendable, Codable {
     /// and no longer has the volume or that topology.
     public var unowned: [Brick]?
     public var trash: [TrashedBrick] = []
+    /// The volfile names that unfinished restores may have put in the pending-heal xattrs.
+    public var healNames: Set<VolumeName>?
 
     public init(id: VolumeID, name: VolumeName) { (self.id, self.name) = (id, name) }
 }
@@ -55,6 +59,8 @@ public enum FormerVolumeCalls {
     public static let record = NodeQuery<VolumeID, FormerVolume?>("former.record")
     /// Marks a volume that is missing from the store as deleted.
     public static let abandon = NodeAction<VolumeID, Bool>("former.abandon")
+    /// Records the retention of bricks in the trash, in seconds.
+    public static let retain = NodeAction<[BrickID: Int], Bool>("former.retain")
     /// Deletes these bricks if they are in the trash.
     public static let purge = NodeAction<[BrickID], Bool>("former.purge")
 }

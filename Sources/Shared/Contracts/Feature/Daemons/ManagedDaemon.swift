@@ -22,6 +22,9 @@ public protocol ManagedDaemon: Sendable {
     /// Whether it exits after completing the volume's task of its kind (``VolumeHead/tasks``). It
     /// is started again for the next task, or if it exited without reporting completion.
     var isTask: Bool { get }
+    /// The key in ``VolumeHead/tasks`` of the one-time work that it does, if any. The daemon does
+    /// not run if that task is from an earlier epoch.
+    var oneTimeTaskKind: String? { get }
     /// Whether a volume change waits for the daemon to run. A daemon that depends on another site
     /// may be down for days.
     var isAwaited: Bool { get }
@@ -53,6 +56,7 @@ public protocol ManagedDaemon: Sendable {
 extension ManagedDaemon {
     public var needsConfirmedTopology: Bool { false }
     public var isTask: Bool { false }
+    public var oneTimeTaskKind: String? { isTask ? kind : nil }
     public var needsOwnBrickProcesses: Bool { false }
     public var isAwaited: Bool { true }
     public var isGlusterFS: Bool { true }

@@ -1,3 +1,4 @@
+public import GlusterModel
 public import Transaction
 
 /// Steps on nodes, and the store records that go with them. The change is atomic: if a step fails,
@@ -12,6 +13,8 @@ public struct FeatureChange: Sendable {
     public var taken: [String]
     /// Names that the volume releases.
     public var released: [String]
+    /// Tasks that replace those of the same kind. The volume need not be started.
+    public var tasks: [String: VolumeTask] = [:]
 
     public init(
         operation: String, steps: [Step], records: [String: [UInt8]?], taken: [String] = [],

@@ -4,6 +4,13 @@ extension API {
         query: [.metadataKey, .metadataValue, .pageLimit, .pageStart], access: RouteAccess(.viewer))
     public static let getPeer = APIRoute<String, Void, PeerInfo>(
         "GetPeer", .get, "/v1/peers/{peer}", "Get a peer.", access: RouteAccess(.viewer))
+    public static let peerDependents = APIRoute<String, Void, [DependentInfo]>(
+        "PeerDependents", .get, "/v1/peers/{peer}/dependents",
+        "List what uses a peer, and the effect of each kind of change.")
+    public static let peerReplacePlan = APIRoute<String, Void, DryRunInfo>(
+        "PeerReplacePlan", .get, "/v1/peers/{peer}/replace-plan",
+        "Get the effects of replacing a peer on its dependents. Fails if one of them blocks it.",
+        query: [.flag("force", "Plan for a node that will be removed by force.")])
     public static let addPeer = APIRoute<Void, PeerAddReq, PeerInfo>(
         "AddPeer", .post, "/v1/peers", "Add a node to the cluster.", status: [201])
     public static let editPeer = APIRoute<String, PeerEditReq, PeerInfo>(

@@ -1,7 +1,10 @@
 extension API {
     public static let volumeList = APIRoute<Void, Void, [VolumeInfo]>(
         "VolumeList", .get, "/v1/volumes", "List volumes.",
-        query: [.metadataKey, .metadataValue, .pageLimit, .pageStart], access: RouteAccess(.viewer))
+        query: [
+            .metadataKey, .metadataValue, .pageLimit, .pageStart,
+            .flag("complete", "Return 403 if a rename has hidden a matching volume from the user."),
+        ], access: RouteAccess(.viewer))
     public static let volumeInfo = APIRoute<String, Void, VolumeInfo>(
         "VolumeInfo", .get, "/v1/volumes/{volume}", "Get a volume.")
     public static let volumeBricksStatus = APIRoute<String, Void, [BrickStatus]>(
@@ -12,6 +15,9 @@ extension API {
         "List the connected clients that fetched the volume's volfile from this node.")
     public static let volumeStatus = APIRoute<String, Void, VolumeStatus>(
         "VolumeStatus", .get, "/v1/volumes/{volume}/status", "Get the status and size of a volume.")
+    public static let volumeDependents = APIRoute<String, Void, [DependentInfo]>(
+        "VolumeDependents", .get, "/v1/volumes/{volume}/dependents",
+        "List what uses a volume, and the effect of each kind of change.")
     public static let volumeCreate = APIRoute<Void, VolCreateReq, VolumeInfo>(
         "VolumeCreate", .post, "/v1/volumes", "Create a volume.", status: [201],
         access: RouteAccess(.admin), traits: [.job])

@@ -94,6 +94,9 @@ public let laterEpochHeader = "Gd2-Later-Epoch"
 /// commas.
 public let silentNodesHeader = "Gd2-Silent-Nodes"
 
+/// Lists the unknown fields of a request, separated by commas.
+public let ignoredFieldsHeader = "Gd2-Ignored-Fields"
+
 /// An error field with the percentage of a long preparation. Nothing has changed yet, and repeating
 /// the request continues the preparation.
 public let preparationField = "prepared-percent"

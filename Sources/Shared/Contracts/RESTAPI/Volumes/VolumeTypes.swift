@@ -22,6 +22,8 @@ public struct VolumeInfo: Hashable, Sendable, Codable {
     public var id: String
     /// Name of the volume.
     public var name: String
+    /// Names that the volume had before. Absent if it was never renamed.
+    public var formerNames: [String]?
     /// Layout of the volume.
     public var type: Kind
     /// Always `tcp`.
@@ -83,10 +85,16 @@ public struct VolumeInfo: Hashable, Sendable, Codable {
         case disperseCount = "disperse-count"
         case disperseDataCount = "disperse-data-count"
         case disperseRedundancyCount = "disperse-redundancy-count"
+        case formerNames = "former-names"
         case snapList = "snap-list"
         case typedOptions = "typed-options"
         case thinArbiter = "thin-arbiter"
     }
+}
+
+extension VolumeInfo {
+    /// The field with the current name, in the 404 error for a former name.
+    public static let renamedField = "renamed-to"
 }
 
 /// The location of a volume's thin arbiter.

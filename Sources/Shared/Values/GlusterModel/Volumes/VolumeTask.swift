@@ -14,6 +14,9 @@ public struct VolumeTask: Hashable, Sendable, Codable {
     public var leaving: [Int]?
     /// `replace-brick` or `reset-brick` if that command has changed a brick since the task ended.
     public var resetBy: String?
+    /// The store's epoch when the task started, or nil before schema 5. Nodes do not run
+    /// one-time work from an earlier epoch.
+    public var epoch: Epoch?
 
     public init(id: String, command: String, startedMs: Int64, for topology: Topology) {
         self.id = id

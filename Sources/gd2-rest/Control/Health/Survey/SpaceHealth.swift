@@ -122,6 +122,10 @@ enum SpaceHealth {
         failed.hasFailedRebalance =
             status.state == RebalanceStatus.failed
             || status.isOver && status.nodes.contains { Int($0.failures) ?? 0 > 0 }
+        // The store does not record that a new epoch has stopped the task.
+        if status.state == RebalanceStatus.stopped {
+            failed.volume.head.tasks?[RebalanceDaemon.kind]?.isStopped = true
+        }
         return failed
     }
 

@@ -1,21 +1,23 @@
 import Feature
 import GlusterModel
 import RESTAPI
+import StoreAPI
 import StoreMirror
 
-/// Deletes a stopped volume, unless a feature's admission check refuses.
+/// Deletes a stopped volume, unless a dependent blocks the deletion.
 struct VolumeDeletion: Sendable {
-    let transactions: VolumeTransactions
-    let admissions: Admissions
-    private var cluster: ClusterAccess { transactions.cluster }
+    let core: FeatureCore
+    private var cluster: ClusterAccess { core.cluster }
 
     func delete(_ name: String, _ changeRequest: ChangeRequest) async throws {
-        let (volume, state) = try await deletable(name)
-        try await transactions.remove(volume, in: state, steps: nil, changeRequest)
+        let (volume, state, effects) = try await deletable(name)
+        try await core.transactions.remove(
+            volume, in: state, steps: nil,
+            events: StoredEvent.volume(effects.lossEvents, volume.head), changeRequest)
     }
 
     func plan(_ name: String) async throws -> DryRunInfo {
-        let (volume, state) = try await deletable(name)
+        let (volume, state, effects) = try await deletable(name)
         try await cluster.refuseLocked(volume.name)
         var changes = [
             PendingChange(
@@ -28,14 +30,14 @@ struct VolumeDeletion: Sendable {
                 .release, "brick/\(place)",
                 "\(place) would no longer be a brick; \(brick.fate)")
         }
-        return DryRunInfo(changes: changes)
+        return DryRunInfo(changes: changes).appending(effects)
     }
 
-    private func deletable(_ name: String) async throws -> (Volume, ClusterState) {
+    private func deletable(_ name: String) async throws -> (Volume, ClusterState, DryRunInfo) {
         let state = try await cluster.fresh()
         let volume = try cluster.volume(name, in: state)
         try state.checkDeletable(volume, named: name)
-        try await admissions.review(.deletion(volume))
-        return (volume, state)
+        let effects = try await core.effects(of: .volume(volume, .delete))
+        return (volume, state, effects)
     }
 }

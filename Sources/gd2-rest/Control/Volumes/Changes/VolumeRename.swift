@@ -3,6 +3,7 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 import StoreAPI
+import StoreMirror
 import StoreSchema
 
 /// Renames a volume. Its xlators keep their names, so bricks and clients are unaffected.
@@ -13,14 +14,17 @@ struct VolumeRename: Sendable {
     func rename(_ current: String, to text: String, _ grant: Grant, _ changeRequest: ChangeRequest)
         async throws -> ChangedVolume
     {
-        let (volume, name) = try await spec(current, text, grant)
-        return try await core.spaces.admitting(volume, as: name, changeRequest) { changeRequest in
+        let (volume, name, effects) = try await spec(current, text, grant)
+        let renamed = try await core.spaces.admitting(volume, as: name, changeRequest) {
+            changeRequest in
             try await write(volume, as: name, changeRequest)
         }
+        await core.reportLosses(in: effects, of: renamed.volume)
+        return renamed
     }
 
     func plan(_ current: String, to new: String, _ grant: Grant) async throws -> DryRunInfo {
-        let (volume, name) = try await spec(current, new, grant)
+        let (volume, name, effects) = try await spec(current, new, grant)
         try await cluster.refuseLocked(volume.name)
         try await core.spaces.admit(volume, as: name)
         let text =
@@ -29,11 +33,11 @@ struct VolumeRename: Sendable {
         return DryRunInfo(changes: [
             PendingChange(
                 .set, "volume/\(volume.name)", text, from: "\(volume.name)", to: "\(name)")
-        ])
+        ]).appending(effects)
     }
 
     private func spec(_ current: String, _ text: String, _ grant: Grant) async throws -> (
-        Volume, VolumeName
+        Volume, VolumeName, DryRunInfo
     ) {
         let name = try validating { () throws(VolumeNameError) in
             try VolumeName(validating: text)
@@ -52,9 +56,10 @@ struct VolumeRename: Sendable {
                 )
             }
         }
-        try await core.admissions.review(.rename(volume))
+        try ClaimDependents.requireAccess(to: volume, as: name, in: cluster.mirror.view)
+        let effects = try await core.limited(to: grant).effects(of: .volume(volume, .rename))
         try await cluster.gates.require(.rename)
-        return (volume, name)
+        return (volume, name, effects)
     }
 
     private func write(_ volume: Volume, as name: VolumeName, _ changeRequest: ChangeRequest)

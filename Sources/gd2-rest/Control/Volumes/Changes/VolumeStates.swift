@@ -4,6 +4,7 @@ import GlusterModel
 import RESTAPI
 import StoreAPI
 import StoreMirror
+import StoreSchema
 import Transaction
 
 /// A volume after a change, and the names of the unreachable nodes that will apply it later.
@@ -38,10 +39,12 @@ struct VolumeStates: Sendable {
         if force { head.startRequests += 1 }
     }
 
-    func stop(_ name: String, _ changeRequest: ChangeRequest) async throws -> ChangedVolume {
+    func stop(_ name: String, events: [FeatureEvent], _ changeRequest: ChangeRequest) async throws
+        -> ChangedVolume
+    {
         try await setState(name, "stop-volume", changeRequest) { head throws(GD2Error) in
             try Self.stop(&head)
-            return StoredEvent.volume(.volumeStopped, head)
+            return StoredEvent.volume(.volumeStopped, head) + StoredEvent.volume(events, head)
         }
     }
 
@@ -58,6 +61,13 @@ struct VolumeStates: Sendable {
         _ task: VolumeTask, for kind: String, of volume: Volume, events: [FeatureEvent],
         _ changeRequest: ChangeRequest
     ) async throws {
+        var task = task
+        let identity = try await cluster.store.identity()
+        // An older gd2-rest would copy the epoch into the next task, as an unknown field.
+        let version = cluster.mirror.view.values[identity.keys.schemaVersion]
+        if task.epoch == nil, cluster.gates.isOpen(.dependents, at: version) {
+            task.epoch = identity.epoch
+        }
         var following: [StoreAPI.Operation] = []
         if kind == MigrationCalls.task, !task.isStopped, let id = JobID(task.id) {
             var job = try await jobs.job(

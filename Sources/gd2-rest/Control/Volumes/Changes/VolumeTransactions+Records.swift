@@ -61,7 +61,8 @@ extension VolumeTransactions {
 
     /// `steps` replace the default steps, which remove the volume ID from the bricks.
     func remove(
-        _ volume: Volume, in state: ClusterState, steps: [Step]?, _ changeRequest: ChangeRequest
+        _ volume: Volume, in state: ClusterState, steps: [Step]?, events: [StoredEvent] = [],
+        _ changeRequest: ChangeRequest
     )
         async throws
     {
@@ -74,6 +75,7 @@ extension VolumeTransactions {
             .deleteVolume, steps ?? Step.perNode(.removeBricks, volume.topology.allBricks, volume))
         let schema = cluster.mirror.view.values[keys.schemaVersion]
         let hasRecords = cluster.gates.isOpen(.featureKeys, at: schema)
+        let removal = state.volumes[volume.id].map { Self.events(removing: $0.head) } ?? []
         let commit = TransactionRunner.Commit(
             begin: try changeRequest.keeping(
                 keys, job: changeRequest.job, answer: try StoredAnswer(status: 204)),
@@ -81,7 +83,7 @@ extension VolumeTransactions {
             operations: volume.allNames.map { .delete(key: keys.volumeName($0)) } + [
                 .deletePrefix(keys.volumes + "\(volume.id)/")
             ] + (hasRecords ? [.deletePrefix(keys.featureRecords(of: volume.id))] : []),
-            events: state.volumes[volume.id].map { Self.events(removing: $0.head) } ?? [],
+            events: removal + events,
             release: changeRequest.releasing(keys))
         try await perform(record, change, commit, changeRequest)
     }

@@ -78,6 +78,7 @@ struct BrickMove: Sendable {
             plan.change.state.place(of: plan.replacement.old),
             plan.change.state.place(of: plan.replacement.new)
         )
+        let effects = try await changes.effects(of: plan.change)
         return DryRunInfo(
             changes: [
                 PendingChange(
@@ -85,6 +86,7 @@ struct BrickMove: Sendable {
                     from: old, to: new)
             ] + plan.change.fences,
             notes: ["a dry run does not check that the brick's files have been moved to \(new)"]
-                + plan.change.notes)
+                + plan.change.notes
+        ).appending(effects)
     }
 }

@@ -185,6 +185,12 @@ struct BrickReplacement: Sendable {
     func plan(_ name: String, _ request: ReplaceBrickReq) async throws -> DryRunInfo {
         let plan = try await replacing(name, request)
         try await cluster.refuseLocked(plan.change.volume.name)
+        let effects = try await changes.effects(of: plan.change)
+        return try await describe(plan, request).appending(effects)
+    }
+
+    private func describe(_ plan: Replacing, _ request: ReplaceBrickReq) async throws -> DryRunInfo
+    {
         let (volume, state) = (plan.change.volume, plan.change.state)
         let brick = plan.replacement.new
         let release = PendingChange(

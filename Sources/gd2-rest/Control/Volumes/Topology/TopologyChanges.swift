@@ -1,7 +1,9 @@
+import Feature
 import FoundationEssentials
 import GD2Error
 import GlusterModel
 import Membership
+import RESTAPI
 import StoreAPI
 import StoreMirror
 import Transaction
@@ -21,8 +23,10 @@ struct TopologyChanges: Sendable {
     /// later.
     func make(_ plan: TopologyChange, _ changeRequest: ChangeRequest) async throws -> ChangedVolume
     {
+        let losses = try await effects(of: plan).lossEvents
         try await waitForLeases(plan.fencing)
         var plan = plan
+        plan.otherEvents += StoredEvent.volume(losses, plan.volume.head)
         if plan.addsSets {
             let peers = Set(plan.fencing.following.map(\.peer))
             try await BuiltInControl.prepareDirectories(of: plan.volume, on: peers, core)
@@ -47,6 +51,14 @@ struct TopologyChanges: Sendable {
         let unreachable = try await transactions.followed(plan.changed, plan.outcome)
         if plan.addsSets { await BuiltInControl.prepareAddedSets(of: plan.changed, core) }
         return ChangedVolume(volume: plan.changed, unreachable: unreachable)
+    }
+
+    /// Bricks that grow in place keep their graph, and an attachment only records what exists.
+    func effects(of plan: TopologyChange) async throws -> DryRunInfo {
+        guard plan.operation != .growVolume, plan.operation != .attachVolume else {
+            return DryRunInfo(changes: [])
+        }
+        return try await core.effects(of: .volume(plan.volume, .newGraph))
     }
 
     /// `refusal` is the "cannot ..." prefix of the error message.

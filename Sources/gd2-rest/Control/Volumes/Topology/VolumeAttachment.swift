@@ -4,6 +4,7 @@ import FeatureModel
 import GlusterModel
 import StoreAPI
 import StoreMirror
+import StoreSchema
 import Transaction
 import VolumeData
 
@@ -21,14 +22,20 @@ struct VolumeAttachment: Sendable {
         volume.head.digest = try TopologyDigest.hex(of: volume.topology)
         try state.checkOtherVolumes(volume.topology, but: volume.id)
         try await cluster.refuseLocked(volume.name)
+        let volfileName = try JSONValue(encoding: volume.head.volfileName)
         let steps = Step.perNode(
             .attachBricks,
             volume.topology.allBricks.filter {
                 present.contains($0.peer) && volume.head.resetting?.contains($0.index) != true
-            }, volume)
+            }, volume, BrickFlags(), volfileName)
         guard let old = state.volumes[volume.id] else {
             for name in volume.allNames { try state.checkFree(name) }
+            try state.checkLengths(of: volume.topology.bricks, named: volume.head.volfileName)
             guard let changeRequest else { return }
+            // The backup scheduler may not have seen the deletion. A revived schedule would prune.
+            if changes.core.isOpen(.featureKeys) {
+                try await BackupPlan.removeAll(of: volume.id, changes.core)
+            }
             return try await changes.spaces.admitting(volume, as: volume.name, changeRequest) {
                 changeRequest in
                 try await changes.transactions.create(volume, steps, changeRequest, state)

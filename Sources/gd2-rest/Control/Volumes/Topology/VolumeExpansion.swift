@@ -183,8 +183,9 @@ struct VolumeExpansion: Sendable {
             return PendingChange(
                 .prepare, "brick/\(place)", "\(place) would become a brick of \(volume.name)")
         }
-        return DryRunInfo(
-            changes: changes + plan.fences, notes: notes + plan.notes)
+        let effects = try await self.changes.effects(of: plan)
+        return DryRunInfo(changes: changes + plan.fences, notes: notes + plan.notes)
+            .appending(effects)
     }
 }
 

@@ -90,8 +90,10 @@ struct VolumeGrowth: Sendable {
             "volume \(plan.volume.name) would grow from \(old) to \(new)", from: old, to: new)
         let added = plan.changed.topology.bricks.dropFirst(plan.volume.topology.bricks.count)
         let made: [PendingChange] = [size] + added.map { plan.state.making($0) }
+        let effects = try await changes.effects(of: plan)
         return DryRunInfo(
             changes: made + plan.fences + growth.losses,
-            notes: growth.notes + plan.notes)
+            notes: growth.notes + plan.notes
+        ).appending(effects)
     }
 }

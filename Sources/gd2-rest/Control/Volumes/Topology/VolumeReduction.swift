@@ -102,6 +102,8 @@ struct VolumeReduction: Sendable {
                     + brick.fate
             )
         }
+        let effects = try await self.changes.effects(of: plan)
         return DryRunInfo(changes: changes + plan.fences + plan.lostData, notes: plan.notes)
+            .appending(effects)
     }
 }

@@ -46,6 +46,7 @@ const EVENTS = {
   "repair.finished": "Automatic repair of volume {volume.name} replaced brick {old-brick} with {new-brick}",
   "repair.stopped": "Automatic repair stopped: {reason}",
   "trash.purged": "Brick {brick.path} of {volume.name} was deleted from the trash",
+  "dependent.lost": "The {dependent.kind} {dependent.name} was lost",
   "networks.changed": "The cluster's networks were changed",
   afr_split_brain: "A file was found to be in split brain",
   bitrot_bad_file: "Bitrot detection found a corrupted file",

@@ -1,10 +1,16 @@
+import { at } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { bytes, count, isKnown } from "../lib/format.js";
 import { use } from "../lib/resources.js";
 import { may } from "../lib/session.js";
 import { action, badge, card, link, meter, quiet, twoLines } from "../widgets/basics.js";
+import { dependentsCard } from "../widgets/dependents.js";
 import { table } from "../widgets/table.js";
 import { editDevice, evacuate, removeDevice, replaceDevice } from "./device-changes.js";
+
+// The path of the device whose dependents are shown. A node can have many devices, so they load on request.
+let shown;
+addEventListener("hashchange", () => (shown = null));
 
 function stateBadge({ state, problem }) {
   if (state === "failed") return badge("bad", state);
@@ -38,11 +44,30 @@ function actions(device) {
   const about = device.device,
     hasBricks = device.bricks.length > 0;
   return [
+    may("DeviceDependents") &&
+      h(
+        "button",
+        {
+          type: "button",
+          key: "dependents",
+          "aria-label": `Show use of ${about}`,
+          "aria-expanded": String(shown === about),
+          onclick: () => (shown = shown === about ? null : about),
+        },
+        "Show use",
+      ),
     action("DeviceEdit", "Edit", () => editDevice(device), { about }),
     hasBricks && action("DeviceMoveStart", "Replace", () => replaceDevice(device), { about }),
     hasBricks && action("DeviceMoveStart", "Evacuate", () => evacuate(device), { about }),
     !hasBricks && action("DeviceDelete", "Remove", () => removeDevice(device), { about, style: "risky" }),
   ];
+}
+
+export function deviceDependentsCard(devices) {
+  const device = devices.find(each => each.device === shown);
+  if (!device) return null;
+  const path = at`device-dependents/${device["peer-name"]}` + shown.split("/").map(encodeURIComponent).join("/");
+  return dependentsCard(path, { replace: "Replace", remove: "Remove" }, `${shown} is used by`);
 }
 
 export function movesCard(node = "") {

@@ -7,10 +7,11 @@ import { may } from "../lib/session.js";
 import { problemList, useProblems } from "../overview/problems.js";
 import { action, badge, card, facts, link, loaded, pageTitle, quiet, twoLines, usage } from "../widgets/basics.js";
 import { charts, useSamples } from "../widgets/charts.js";
+import { dependentsCard } from "../widgets/dependents.js";
 import { pager, table } from "../widgets/table.js";
 import { editNode, endMaintenance, removeNode, startMaintenance } from "./changes.js";
 import { addDevice } from "./device-changes.js";
-import { deviceTable, movesCard } from "./devices.js";
+import { deviceDependentsCard, deviceTable, movesCard } from "./devices.js";
 import { isUp, stateBadge, storeRole, zoneOf } from "./state.js";
 import { whatIfCard } from "./what-if.js";
 
@@ -56,8 +57,11 @@ function content(peer) {
           deviceTable(all, { ifEmpty: "This node has no storage devices. Add one so that gd2 can create bricks." }),
         ),
       ),
+    deviceDependentsCard(devices.data ?? []),
     movesCard(name),
     brickCard(name),
+    may("PeerDependents") &&
+      dependentsCard(at`peers/${peer.id}/dependents`, { stop: "Maintenance", replace: "Replace", remove: "Remove" }),
     may("Samples") && charts(useSamples(at`samples?node=${name}`), "Totals for the bricks on this node."),
   ];
 }

@@ -1,7 +1,8 @@
 // Changes to a volume as a whole.
-import { at } from "../lib/api.js";
+import { at, get } from "../lib/api.js";
 import { command } from "../lib/input.js";
 import { go } from "../lib/router.js";
+import { may } from "../lib/session.js";
 import { open } from "../widgets/change.js";
 
 export function startVolume(name, isForced = false) {
@@ -18,11 +19,12 @@ export function startVolume(name, isForced = false) {
   });
 }
 
-// `next` is the change that needs the volume to be stopped, and `why` explains that.
-export function stopVolume(name, { next, why = "" } = {}) {
+// `next` is the change that needs the volume to be stopped, and `why` explains that. `before` is its kind.
+export function stopVolume(name, { next, why = "", before } = {}) {
   open({
     title: `Stop volume ${name}`,
     verb: "Stop volume",
+    precheck: before && (() => requireUnblocked(name, before)),
     intro: `${why} Clients lose access until the volume is started again.`,
     request: () => ({
       method: "POST",
@@ -35,10 +37,17 @@ export function stopVolume(name, { next, why = "" } = {}) {
   });
 }
 
+// Avoids stopping a volume for a change that would then be refused.
+async function requireUnblocked(name, change) {
+  if (!may("VolumeDependents")) return;
+  const blocker = (await get(at`volumes/${name}/dependents`)).find(({ effects }) => effects[change] === "blocks");
+  if (blocker) throw new Error(`cannot ${change} volume ${name}: delete ${blocker.kind} ${blocker.name} first`);
+}
+
 export function deleteVolume(name, isStarted) {
   if (isStarted) {
     const next = { label: "Delete volume…", open: () => deleteVolume(name, false) };
-    return stopVolume(name, { next, why: "A volume must be stopped before it is deleted." });
+    return stopVolume(name, { next, before: "delete", why: "A volume must be stopped before it is deleted." });
   }
   return open({
     title: `Delete volume ${name}`,

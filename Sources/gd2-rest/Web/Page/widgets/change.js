@@ -21,6 +21,7 @@ export const dialogs = [];
 //   done                 the result, or a function of the response that returns it
 //   next                 the next change, as { label, open }
 //   closed               called when the user closes the result
+// An optional `precheck()` runs before the dry run, and throws to refuse the change.
 export function open(change) {
   // A double click opens one dialog.
   if (dialogs[0]?.change.title === change.title) return;
@@ -55,6 +56,7 @@ export async function check(dialog) {
     const request = requestOf(dialog),
       { method, path, body } = request;
     enter(dialog, "checking", { request, typed: "" });
+    await dialog.change.precheck?.();
     // The plan of a volume's change is valid only for the current version of the volume.
     const volume = path.match(/^(?:volumes|quota)\/([^/?]+)/)?.[1];
     const tag = volume && (await send("GET", `volumes/${volume}`)).headers.get("ETag");

@@ -44,7 +44,8 @@ struct VolumeAddBrick: AsyncParsableCommand {
         try await running {
             try checkVolumeName(name)
             let request = try request()
-            guard let done = try await common.perform(API.volumeExpand(name, body: request), change)
+            let operation = ChangeOperation(try API.volumeExpand(name, body: request))
+            guard let done = try await common.perform(operation.confirmingLosses(), change)
             else { return }
             let volume = try await done.volume(common.client)
             let count = request.bricks?.count ?? 0

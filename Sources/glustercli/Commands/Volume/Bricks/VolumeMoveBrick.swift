@@ -40,7 +40,8 @@ struct VolumeMoveBrick: AsyncParsableCommand {
             body.fence = fences.field
             body.force = try VolumeOperations.force(arguments) || forced.force
             let request = try API.moveBrick(name, body: body)
-            guard let done = try await common.perform(request, change) else { return }
+            let operation = ChangeOperation(request).confirmingLosses()
+            guard let done = try await common.perform(operation, change) else { return }
             try common.report(
                 await done.volume(common.client), "updated: moved brick \(old) to \(new)")
         }

@@ -59,9 +59,10 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
             body.discardData = discard.field
             let request = try API.replaceBrick(name, body: body)
             let operation = ChangeOperation(request) { common in
-                try await common.confirmLoss(of: request, if: discard.discardData)
-                try common.confirm(Self.prompt(name, old, new, fences.fence))
-            }.confirmingLosses(if: new == nil)
+                try await common.confirm(
+                    Self.prompt(name, old, new, fences.fence), withPlanOf: request,
+                    discardsData: discard.discardData)
+            }
             guard let done = try await common.perform(operation, change) else { return }
             let volume = try await done.volume(common.client)
             try common.report(

@@ -79,11 +79,10 @@ package struct RemovalArguments {
                 ChangeOperation(shrink) { common in
                     try await common.confirmLoss(of: shrink, if: discardsData)
                     guard action == .force, !discardsData else { return }
-                    try common.confirm(
+                    try await common.confirm(
                         "Remove these bricks from volume \(name)? Files stored only on them will "
-                            + "be lost."
-                    )
-                })
+                            + "be lost.", withPlanOf: shrink)
+                }.confirmingLosses(if: action == .commit && !discardsData))
         }
     }
 

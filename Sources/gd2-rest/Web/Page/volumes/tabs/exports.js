@@ -30,7 +30,7 @@ export function exportsTab({ name }) {
           all.filter(each => each.volume === name),
           {
             Name: each => twoLines(h("b", each.name), `${each.path} through ${each.gateway}`),
-            Address: addresses,
+            Address: each => (each.paused ? "Paused until the volume is started" : addresses(each)),
             Access: ({ options, smb }) =>
               twoLines(
                 options["read-only"] ? "Read-only" : "Read and write",

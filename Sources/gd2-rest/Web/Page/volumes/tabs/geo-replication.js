@@ -45,7 +45,7 @@ function sessionCard(name, session) {
   );
   return card(
     `To ${remote}`,
-    [badge(MOODS[state] ?? "quiet", state), buttons],
+    [badge(MOODS[state] ?? "quiet", state), session.resync && badge(MOODS.Faulty, "Out of sync"), buttons],
     table(
       `Workers replicating to ${remote}`,
       session.workers,

@@ -8,10 +8,13 @@ import { isUp } from "../../nodes/state.js";
 import { problemList, useProblems } from "../../overview/problems.js";
 import { action, badge, card, copyable, facts, loaded, notice, twoLines, usage } from "../../widgets/basics.js";
 import { charts, useSamples } from "../../widgets/charts.js";
+import { dependentsCard } from "../../widgets/dependents.js";
 import { table } from "../../widgets/table.js";
 import { stopRebalance } from "../changes.js";
 import { forecast, tolerance } from "../health.js";
 import { picture } from "../picture.js";
+
+const CHANGES = { stop: "Stop", delete: "Delete", rename: "Rename", restore: "Restore", "new-graph": "Brick change" };
 
 export function summaryTab(volume) {
   const { name, health, isStarted } = volume,
@@ -48,6 +51,7 @@ export function summaryTab(volume) {
       loaded(peers, all => picture(volume, all)),
     ),
     isStarted && may("RebalanceStatus") && volume.subvols.length > 1 && rebalanceCard(name),
+    may("VolumeDependents") && dependentsCard(at`volumes/${name}/dependents`, CHANGES),
     isStarted &&
       may("VolumeSamples") &&
       charts(useSamples(at`volumes/${name}/samples`), "Each file is counted once, not once per replica."),

@@ -1,0 +1,68 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import Networks
+
+extension Export {
+    func contains(_ other: Export) -> Bool {
+        (other.source + "/").utf8.starts(with: (source + "/").utf8)
+    }
+
+    func overlaps(_ other: Export) -> Bool { contains(other) || other.contains(self) }
+
+    /// Whether this export admits a client, a user or a write that `other` would reject.
+    func permitsMore(than other: Export) -> Bool {
+        let coversClients =
+            !clients.isEmpty
+            && clients.allSatisfy { own in
+                other.clients.contains { $0.length <= own.length && $0.contains(own.address) }
+            }
+        let coversUsers = !nfs && !users.isEmpty && users.allSatisfy(other.users.contains)
+        return (other.readOnly && !readOnly) || (!other.clients.isEmpty && !coversClients)
+            || (!other.users.isEmpty && !coversUsers) || (guest && !other.guest)
+            || (nfs && (!other.nfs || other.rootSquash && !rootSquash))
+    }
+
+    /// Whether this version of an export permits more than the previous one.
+    func widensAccess(from before: Export) -> Bool {
+        guard !addsProtocol(to: before) else { return true }
+        var (withoutNFS, remaining) = (self, before)
+        // NFS ignores the list of users in both versions, so that is not a change.
+        withoutNFS.nfs = false
+        remaining.setProtocols(nfs: nfs, smb: smb)
+        return withoutNFS.permitsMore(than: remaining) || (remaining.rootSquash && !rootSquash)
+    }
+
+    func addsProtocol(to other: Export) -> Bool { (nfs && !other.nfs) || (smb && !other.smb) }
+
+    /// Also resets the options of a protocol that is off.
+    mutating func setProtocols(nfs: Bool, smb: Bool) {
+        (self.nfs, self.smb) = (nfs, smb)
+        if !nfs { rootSquash = false }
+        if !smb { (guest, users, previousVersions) = (false, [], false) }
+    }
+
+    func event(_ verb: String) -> FeatureEvent {
+        FeatureEvent(
+            "export.\(verb)", gluster: nil,
+            data: [
+                "export.name": "\(name)", "gateway.name": "\(gateway)",
+                "volume.name": "\(volume)", "path": "\(path)",
+            ])
+    }
+
+    func info(_ records: ExportRecords, _ volumes: ExportedVolumes) throws(GD2Error) -> ExportInfo {
+        var options = ExportOptions()
+        (options.clients, options.users) = (clients.map(\.description), users.map(\.description))
+        (options.readOnly, options.rootSquash) = (readOnly, rootSquash)
+        (options.guest, options.previousVersions) = (guest, previousVersions)
+        var info = ExportInfo(
+            name: "\(name)", gateway: "\(gateway)",
+            address: "\(try records.gateway(gateway.key).address.host)", volume: "\(volume)",
+            path: "\(path)", nfs: nfs, smb: smb, options: options)
+        if volumes.isPaused(self) { info.paused = true }
+        return info
+    }
+}
