@@ -185,8 +185,8 @@ let gsyncdScripts = ["login", "sitecustomize"].map {
 }
 
 let backupWorker = [
-    "backup", "catalog", "drill", "job", "placement", "restic", "restore", "sample", "store",
-    "target", "volume", "worker",
+    "backup", "catalog", "drill", "evidence", "job", "omissions", "placement", "quota", "restic",
+    "restore", "sample", "store", "target", "volume", "worker",
 ].map { Resource.embedInCode("Backups/Node/Worker/\($0).py") }
 
 let package = Package(
@@ -438,8 +438,8 @@ let package = Package(
     ]
 )
 
-// SwiftPM rebuilds a module only when one of its direct dependencies has changed. A module that uses
-// a type from an indirect dependency would keep the type's old layout, and crash.
+// SwiftPM rebuilds a module only when one of its direct dependencies has changed. A module that
+// uses a type from an indirect dependency would keep the type's old layout, and crash.
 func localDependencies(of target: Target) -> Set<String> {
     Set(
         target.dependencies.compactMap { dependency in

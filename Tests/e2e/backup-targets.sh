@@ -92,6 +92,57 @@ test_damaged() {
     must backup unschedule "$V" --target "$V"
 }
 
+test_old_damage() {
+    volume; on_disk; head -c 1M /dev/urandom >"$M/old"; backup || fail backup
+    local pack; pack=$(find "$R/data" -type f -size +400k | head -n 1)
+    rm -r "$M/old" "${M:?}/a"; echo new >"$M/new"; backup || fail backup
+    cp "$pack" "$B/pack"; printf damage | dd of="$pack" bs=1 seek=200000 conv=notrunc status=none
+    refused "the repository is damaged" drill
+    exits 3 "a drill found damage" cli backup restore "$V" "$V" --dry-run
+    cp "$B/pack" "$pack"
+    prints "part 1 of 1" drill
+}
+
+test_omitted() {
+    volume; on_disk; umount "$M"
+    mv "$B/brick/a/7" "$B/hidden"; backup || fail backup; mv "$B/hidden" "$B/brick/a/7"
+    refused "is missing at least 1 file .* /a/7" drill
+    remount; rm "$M/a/7"
+    refused "is missing at least 1 file" drill
+    backup || fail backup
+    mv "$M/a" "$M/b"; write a/new
+    drill || fail "later changes fail the drill"
+}
+
+test_guarded() {
+    . Tests/e2e/pki.sh
+    authority ours; certificate "$B/ssl" ours; use_certificate "$B/ssl"
+    create "$H/brick"; must volume set "$V" server.ssl on client.ssl on; start; write a; chmod 600 "$M/a/1"
+    must volume set "$V" server.root-squash on features.worm on
+    on_disk; backup && drill || fail "backup and drill"
+    refused "turn features.worm off" cli backup restore "$V" "$V" --dry-run
+    must backup restore "$V" "$V" --to sealed --bricks "$H/sealed" --force
+    intact "$B/sealed/a"
+    equal "owner and mode" "0 600" "$(stat -c '%u %a' "$B/sealed/a/1")"
+    prints "features.worm: on" cli volume info sealed
+    must volume stop sealed --yes
+}
+
+test_quota() {
+    volume; on_disk; head -c 12M /dev/urandom >"$M/a/large"
+    must volume quota "$V" enable; must volume quota "$V" limit-usage /a 20MB
+    backup || fail backup
+    restore() { cli backup restore "$V" "$V" --path /a --overwrite --yes; }
+    counted() { eventually 60 prints "^/a .* 12\.[0-9] \?M" cli volume quota "$V" list; }
+    counted; prints "restored 21 files" restore
+    remount; mv "$M/a/large" "$M/a/other"; echo newer >"$M/a/1"; counted
+    refused "to /a, but its quota has room for" restore
+    equal "a file after the refusal" newer "$(cat "$B/brick/a/1")"
+    rm -r "${M:?}/a"
+    prints "not restored: 1 quota limit" restore
+    must volume quota "$V" limit-usage /a 20MB; counted
+}
+
 test_unreadable() {
     volume replica 2 "$H"/{0,1}; on_disk; backup || fail backup
     echo text >"$M/torn"; umount "$M"
@@ -183,7 +234,10 @@ test_stopped() {
 }
 
 test_small() {
-    volume; on_disk; head -c 60M /dev/urandom >"$M/large"; backup || fail backup
+    volume; on_disk; head -c 60M /dev/urandom >"$M/large"
+    # No client has this address, so only the nodes' own credentials admit the worker.
+    must volume set "$V" auth.allow 127.0.0.99
+    backup || fail backup
     disk ext4 40M "$B/small"
     refused "but the volume has .* free" cli backup restore "$V" "$V" --to tiny --bricks "$H/small/brick" --create-brick-dir
     refused "the volume is full" cli backup restore "$V" "$V" --to tiny --skip-space-check

@@ -108,3 +108,44 @@ exits '[01]' BACKUP_RETENTION_HELD cli doctor -o json
 must backup schedule photos --every 1d --keep-last 1
 eventually 60 cli backup prune disk
 equal "backups after the confirmation" 1 "$(count photos)"
+
+say "a live backup has the files that are saved by rename, also with root squash"
+V=live M=/run/mnt/live B=/run/bricks/xfs
+disk xfs 400M $B
+create localhost:$B/{0,1}; must volume start live; mounted live
+FILES=100 write d; chmod 600 $M/d/1; chmod 777 $M/d
+for i in 1 2 3; do head -c 20M /dev/urandom >$M/d/0$i; done
+must volume set live server.root-squash on
+last() { cli backup list disk live -o json | jq -c "last | $1"; }
+JOB=$(cli backup create live --async --limit 8M) || fail "the backup does not start"
+eventually 60 job '.progress.text | test("reading")'
+for i in $(seq 2 40); do echo new >$M/d/tmp && mv -f $M/d/tmp "$M/d/$i" || fail "cannot replace file $i"; done
+must job wait "$JOB"
+equal "completeness" true "$(last .complete)"
+equal "saved files" 103 "$(restic -r "$R" ls latest --host live | grep -c '^/files/d/[0-9]')"
+must volume set live server.root-squash off
+
+say "a full read finds a punched hole, and a sharp drop holds the retention"
+umount $M; mounted live
+fallocate -p -l 512K $M/d/01 && rm $M/d/{61..100} || fail "cannot change the files"
+prints "confirm-drop live" cli backup create live --full
+cmp <(restic -r "$R" dump latest --host live /files/d/01) $M/d/01 || fail "the backup has the old contents"
+must backup schedule live --every 1d --at 00:00 --keep-last 1 --drill-every never
+before=$(count live)
+eventually 60 cli backup prune disk
+equal "backups after the drop" "$before" "$(count live)"
+exits '[01]' "confirm-drop live" cli doctor -o json
+eventually 60 cli backup prune disk --confirm-drop live
+equal "backups after the confirmation" 1 "$(count live)"
+
+say "a bad sector makes a backup doubtful"
+touch $M/d/a-name-that-is-too-long-to-stay-in-the-inode-{1..40}; umount $M; must volume stop live --yes
+sector=$(xfs_bmap $B/0/d | sed -n '2s/.*: \([0-9]*\)\.\..*/\1/p')
+eventually 30 umount $B
+dd if=/dev/zero of=$B.disk seek="${sector:?}" count=8 conv=notrunc status=none && mount -o loop $B.disk $B || fail "cannot damage the disk"
+must volume start live
+prints "warning: the backup is doubtful" cli backup create live
+prints "false.*partly unreadable" last '[.complete, .doubts]'
+eventually 60 cli backup prune disk
+equal "backups after a doubtful one" 2 "$(count live)"
+prints "restored [0-9]* files" cli backup restore disk live --id "$(last .id | xargs)" --to photos

@@ -61,10 +61,47 @@ import Testing
         ]
         #expect(choice(entries) == nil)
         #expect(choice(entries, local: volume) == "mine")
-        #expect(choice(entries, until: 1, local: volume) == "past")
+        #expect(choice(entries, until: 1, local: volume) == nil)
+        #expect(choice(entries, until: 1) == "past")
+        #expect(choice(entries, id: "past", local: volume) == "past")
+        #expect(BackupRestoration.originNotes(of: entries[0], local: volume).isEmpty)
+        #expect(BackupRestoration.originNotes(of: entries[1], local: volume).count == 1)
         let notes = BackupRestoration.namesakeNotes(of: entries[0], among: entries)
         #expect(notes.map { $0.hasSuffix("--id else") } == [true])
         #expect(BackupRestoration.namesakeNotes(of: entries[0], among: [entries[0]]).isEmpty)
+    }
+
+    @Test func aDoubtfulBackupIsMentionedWhetherChosenOrSkipped() {
+        var entries = [entry("aaaa", 1), entry("bbbb", 2, isComplete: false)]
+        entries[1].doubts = ["a brick was offline"]
+        let notes = entries.flatMap {
+            BackupRestoration.warnings(about: $0, among: entries, BackupRestoreReq(), until: nil)
+        }
+        #expect(notes.first?.hasSuffix("--id bbbb") == true)
+        #expect(notes.last?.hasSuffix("a brick was offline") == true)
+    }
+
+    @Test(arguments: [
+        ("features.read-only", false, true), ("features.worm", false, true),
+        ("features.worm-file-level", true, true), ("features.worm-file-level", false, false),
+        ("server.root-squash", true, false),
+    ])
+    func protectedFilesAreNotWritten(key: String, overwrites: Bool, isBlocked: Bool) throws {
+        var volume = BackupSite.volume
+        volume.options[key] = "on"
+        var restore = BackupRun.Restore(path: try #require(VolumePath("/")), label: "restored")
+        restore.overwrites = overwrites
+        #expect((BackupRestoration.blocker(of: restore, into: volume) != nil) == isBlocked)
+    }
+
+    @Test(arguments: [4, 5]) func anExtraBrickIsTheThinArbiter(count: Int) throws {
+        let shape = try #require(
+            BackupShape(tags: ["layout": "replica-2-0", "thin-arbiter": "yes"]))
+        var request = BackupRestoreReq()
+        request.bricks = (1...count).map { BrickReq(peerid: "h\($0)", path: "/b") }
+        let creation = try shape.request("new", request)
+        #expect(creation.subvols?.count == 2)
+        #expect(creation.thinArbiter == (count == 5 ? "h5:/b" : nil))
     }
 
     @Test func aNewVolumeListsWhatItDeletesFromTheTrash() async throws {

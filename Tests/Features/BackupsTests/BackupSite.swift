@@ -8,6 +8,7 @@ import GD2Error
 import GlusterModel
 import NodeTesting
 import Synchronization
+import VolumeData
 
 @testable import FeatureControl
 
@@ -25,6 +26,9 @@ final class BackupSite: QuietCore {
         var report = BackupReport(.running, "reading")
         /// Replaces `report` once a worker has been started to clean up.
         var cleaningReport: BackupReport?
+        /// What the one entry in each brick's heal index blames.
+        var accused: [HealKind: Set<Int>] = [:]
+        var delivered: BackupEvidence?
         var elapsed = Duration.zero
     }
 
@@ -136,6 +140,19 @@ final class BackupSite: QuietCore {
                 let isCleaning = state.started.last?.spec.operation == .clean
                 let report = (isCleaning ? state.cleaningReport : nil) ?? state.report
                 return [isKnown ? report : nil]
+            case BackupCalls.deliver.name:
+                state.delivered = (argument as? BackupEvidence.Delivery)?.evidence
+                return [true]
+            case BackupCalls.tally.name:
+                guard var tally = argument as? BrickTally else { return nil }
+                tally.cursor = []
+                tally.files = 10 * Int64(node)
+                return [tally]
+            case HealCalls.pending.name:
+                return [[Int(node) - 1: HealCount(entries: 1, isOnline: true)]]
+            case HealCalls.notes.name:
+                let note = HealNote(gfid: "1", path: "/", accused: state.accused)
+                return [[Int(node) - 1: PendingHeals(files: [note], isPart: false)]]
             case LimitCalls.usage.name: return [[String: LimitCalls.Usage]()]
             case SnapshotCalls.offers.name:
                 return [[Int(node) - 1: SnapshotSupport(problem: "not on btrfs")]]

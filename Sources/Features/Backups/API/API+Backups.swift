@@ -27,6 +27,12 @@ extension API {
     public static let backupPrune = APIRoute<String, Void, BackupJobInfo>(
         "BackupPrune", .post, "/v1/backup-targets/{name}/prune",
         "Start deleting expired backups and freeing their space.",
+        query: [
+            .text(
+                "confirm-drop",
+                "Name of a volume whose sharp drop in files or bytes is intended. Its older "
+                    + "backups can expire again.")
+        ],
         status: [202])
 
     public static let backupStatusList = APIRoute<Void, Void, [BackupStatus]>(

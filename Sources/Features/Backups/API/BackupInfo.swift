@@ -12,15 +12,17 @@ public struct BackupInfo: Hashable, Sendable, Codable {
     public var origin: String
     /// When the backup began to read (RFC 3339, UTC).
     public var time: String
-    /// True if every file was read.
+    /// True if every file was read, and there are no doubts.
     public var complete: Bool
+    /// Why files may be missing although the backup finished. Absent unless it is doubtful.
+    public var doubts: [String]?
     /// True if the files were read from a snapshot, and are therefore from one moment.
     public var fromSnapshot: Bool
-    /// Number of files. Absent unless the backup is complete.
+    /// Number of files. Absent if the backup failed.
     public var files: Int64?
-    /// Total size of the files in bytes. Absent unless the backup is complete.
+    /// Total size of the files in bytes. Absent if the backup failed.
     public var size: UInt64?
-    /// Bytes that the backup added to the target, before compression. Absent unless it is complete.
+    /// Bytes that the backup added to the target, before compression. Absent if it failed.
     public var added: UInt64?
 
     public init(
@@ -35,7 +37,7 @@ public struct BackupInfo: Hashable, Sendable, Codable {
     }
 
     enum CodingKeys: String, CodingKey {
-        case id, target, volume, origin, time, complete, files, size, added
+        case id, target, volume, origin, time, complete, doubts, files, size, added
         case fromSnapshot = "from-snapshot"
     }
 }
@@ -46,6 +48,8 @@ public struct BackupStartReq: Hashable, Sendable, Codable {
     public var target: String?
     /// Bandwidth limit in bytes per second, at least 1024. The default is the schedule's limit.
     public var limit: UInt64?
+    /// For a backup: read every file, even if it looks unchanged. Default false.
+    public var full: Bool?
 
     public init() {}
 }

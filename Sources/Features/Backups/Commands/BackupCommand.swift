@@ -57,7 +57,8 @@ struct BackupJobOptions: ParsableArguments {
 
     func run(
         _ request: APIRequest<BackupJobInfo>, _ common: CommonOptions,
-        confirming prompt: String? = nil, mayLose: Bool = false
+        confirming prompt: String? = nil, mayLose: Bool = false,
+        afterwards: (_ result: String) async -> Void = { _ in }
     ) async throws {
         let operation = ChangeOperation(request, confirming: prompt).confirmingLosses(if: mayLose)
         guard let started = try await common.apply(operation, change)?.value else { return }
@@ -70,6 +71,7 @@ struct BackupJobOptions: ParsableArguments {
         let job = try await JobWatch(client: common.client, limit: .seconds(common.timeout))
             .follow(started.job)
         try render(job, as: common.output, names: [job.id]) { job.progress.text + "\n" }
+        await afterwards(job.progress.text)
     }
 }
 
@@ -100,17 +102,32 @@ struct BackupCreate: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var job: BackupJobOptions
     @OptionGroup var start: BackupStartOptions
+    @Flag(help: "Read every file, even if it looks unchanged.") var full = false
 
     func run() async throws {
         try await running {
-            let (subject, body) = (start.subject, start.body)
+            let subject = start.subject
+            var body = start.body
+            if full { body.full = true }
             let request =
                 try subject.volume.map { try API.volumeBackupCreate($0, body: body) }
                 ?? API.storeBackupCreate(body: body)
             try await job.run(
                 request, common,
-                confirming: subject.store ? BackupCommand.storePrompt(body.target) : nil
+                confirming: subject.store ? BackupCommand.storePrompt(body.target) : nil,
+                afterwards: warnIfDoubtful
             )
+        }
+    }
+
+    /// The job of a doubtful backup succeeds, but its result becomes a failure in the status.
+    private func warnIfDoubtful(_ result: String) async {
+        // The result already has the doubts, so an error here must not fail the command.
+        guard let volume = start.subject.volume,
+            let all = try? await common.client.get(API.volumeBackupStatus(volume))
+        else { return }
+        for failure in all.flatMap(\.failures) where failure.text.hasPrefix(result) {
+            writeError("warning: the backup is doubtful\(failure.text.dropFirst(result.count))")
         }
     }
 }
@@ -122,7 +139,8 @@ struct BackupDrill: AsyncParsableCommand {
             Example: glustercli backup drill gv0
             A drill restores up to 24 files to a temporary directory, and compares them with \
             the checksums and metadata that were recorded during the backup. It then checks the \
-            restic repository's structure and 256 MiB of its data. The volume is not changed.
+            restic repository's structure and the next part of its data, and looks in the volume \
+            for files that are missing from the backup. The volume is not changed.
             """)
 
     @OptionGroup var common: CommonOptions
@@ -153,9 +171,18 @@ struct BackupPrune: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var job: BackupJobOptions
     @Argument(help: "The target's name.", completion: .backupTargets) var target: String
+    @Option(
+        help: ArgumentHelp(
+            "Let this volume's backups expire again after a sharp drop in files or bytes.",
+            valueName: "volume"),
+        completion: .volumes)
+    var confirmDrop: String?
 
     func run() async throws {
-        try await running { try await job.run(API.backupPrune(target), common, mayLose: true) }
+        try await running {
+            let request = try API.backupPrune(target).query("confirm-drop", confirmDrop)
+            try await job.run(request, common, mayLose: true)
+        }
     }
 }
 

@@ -31,7 +31,8 @@ struct BackupRestore: AsyncParsableCommand {
             "Use the last complete backup taken by this time: a UTC date, or 2d for 2 days "
                 + "ago."))
     var at: String?
-    @Option(help: "Use the backup with this ID, even if it is incomplete.") var id: String?
+    @Option(help: "Use the backup with this ID, even if it is incomplete or from another cluster.")
+    var id: String?
     @Option(help: "Restore only this path, relative to the volume's root.") var path: String?
     @Option(help: "The volume to restore into (default: the original).", completion: .volumes)
     var to: String?
@@ -39,9 +40,11 @@ struct BackupRestore: AsyncParsableCommand {
     var overwrite = false
     @Flag(help: "If the volume already exists, also restore its options and quota.")
     var withOptions = false
-    @Flag(help: "Restore even if the volume may not have enough free space.")
+    @Flag(help: "Restore even if the volume may not have enough free space or quota.")
     var skipSpaceCheck = false
-    @Option(parsing: .upToNextOption, help: "The bricks of a new volume, as HOST:/PATH.")
+    @Option(
+        parsing: .upToNextOption,
+        help: "The bricks of a new volume, as HOST:/PATH, with any thin arbiter last.")
     var bricks: [String] = []
     @Option(
         help: ArgumentHelp(

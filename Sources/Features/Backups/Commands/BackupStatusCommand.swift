@@ -51,7 +51,10 @@ struct BackupList: AsyncParsableCommand {
                 let headers = [
                     "ID", "VOLUME", "ORIGIN", "TIME", "STATE", "SOURCE", "FILES", "SIZE",
                 ]
-                return Table(headers: headers, rows: all.map(\.row)).text
+                let doubts: [String] = all.flatMap { backup in
+                    (backup.doubts ?? []).map { "backup \(backup.id) is doubtful: \($0)\n" }
+                }
+                return Table(headers: headers, rows: all.map(\.row)).text + doubts.joined()
             }
         }
     }
@@ -59,9 +62,10 @@ struct BackupList: AsyncParsableCommand {
 
 extension BackupInfo {
     fileprivate var row: [String] {
-        [
+        let state = complete ? "complete" : doubts == nil ? "incomplete" : "doubtful"
+        return [
             id, volume ?? "(store)", String(origin.prefix(8)), time,
-            complete ? "complete" : "incomplete", fromSnapshot ? "snapshot" : "live",
+            state, fromSnapshot ? "snapshot" : "live",
             files?.description ?? "-", size.map(bytes) ?? "-",
         ]
     }

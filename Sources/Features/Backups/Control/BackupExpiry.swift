@@ -11,14 +11,15 @@ struct BackupExpiry {
     let target: BackupTarget
     let core: any VolumeCore
 
-    /// Returns what the prune after the plan's next backup would delete. A failed drill only
-    /// delays these losses.
+    /// Returns what the prune after the plan's next backup would delete. A failed drill or a
+    /// sharp drop only delays these losses.
     func losses(after plan: BackupPlan, now: Int64) async -> [PendingChange] {
         guard let keep = plan.schedule?.spec.keep else { return [] }
         guard let origin = plan.volume?.description ?? plan.good?.origin else {
             return [unknown("no backup of the store to this target is on record")]
         }
         var policy = BackupSpec.Policy(GoodBackup(run: "", origin: origin, seconds: 0), keep: keep)
+        policy.confirmedDropSeconds = plan.dropSeconds ?? plan.confirmedDropSeconds
         policy.nextSeconds = max(now, plan.backupDue(at: now) ?? now)
         return await losses(under: [policy])
     }

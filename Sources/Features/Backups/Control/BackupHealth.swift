@@ -101,6 +101,14 @@ enum BackupHealth {
                     + "(see glustercli job list), or start the \(operation) now",
                 command: "glustercli backup \(commands[operation] ?? "")")
         }
+        if let volume, let seconds = plan.dropSeconds, plan.schedule?.spec.keep != nil {
+            all += finding(
+                code: "BACKUP_RETENTION_HELD", isError: false, volume,
+                why: "no backups \(place) expire, because the backup from \(seconds.utcText) has "
+                    + "far fewer files or bytes than an earlier backup",
+                next: "restore any files that were lost, then confirm the drop",
+                command: "glustercli backup prune \(plan.target) --confirm-drop \(volume.name)")
+        }
         return all + heldRetention(of: plan, volume, place: place, arguments: arguments)
     }
 

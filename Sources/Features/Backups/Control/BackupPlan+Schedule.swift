@@ -57,6 +57,13 @@ extension BackupPlan {
         return min(turn + interval, Self.retry(backupFailure, started, interval) ?? .max)
     }
 
+    /// A drill can fail because a file's contents changed without its times.
+    func needsFullRead(at now: Int64) -> Bool {
+        guard let last = fullSeconds ?? firstGoodSeconds else { return true }
+        return abs(now - last) >= BackupLimits.fullReadSeconds
+            || (drillFailure?.seconds ?? .min) >= last
+    }
+
     func drillDue(at now: Int64) -> Int64? {
         guard let interval = schedule?.drillIntervalSeconds, let firstGoodSeconds else {
             return nil

@@ -4,6 +4,7 @@ import FeatureModel
 import FoundationEssentials
 import GD2Error
 import GlusterModel
+import StoreSchema
 
 /// The feature's records, without the results of finished runs.
 struct BackupRecords: Sendable {
@@ -95,9 +96,14 @@ extension BackupRecords {
     /// What a prune may delete. After a failed drill, the newest backup is not known to be good.
     func policies(of target: String) -> [BackupSpec.Policy] {
         plans.values.filter { $0.target == target && $0.drillFailure == nil }.compactMap { plan in
-            guard let good = plan.good, let keep = plan.schedule?.spec.keep else { return nil }
+            guard targets[target]?.damage == nil else { return nil }
+            // Doubtful backups expire even if none was ever complete.
+            guard plan.good != nil || plan.baseline != nil, let keep = plan.schedule?.spec.keep
+            else { return nil }
+            let good = plan.good ?? GoodBackup(run: "", origin: plan.origin, seconds: 0)
             var policy = BackupSpec.Policy(good, keep: keep)
             policy.confirmedSeconds = plan.schedule?.confirmedSeconds ?? 0
+            policy.confirmedDropSeconds = plan.confirmedDropSeconds
             return policy
         }
     }
@@ -108,7 +114,12 @@ extension BackupRecords {
     {
         let existing = Set(try await existingPlans(core).map(\.0.key))
         var records = self
-        records.plans = plans.filter { existing.contains($0.key) }
+        // An older worker would ignore a sharp drop, and delete the largest doubtful backup.
+        let isUpgraded = try await BackupRoutes.isAvailable(core, gate: .dependents)
+        records.plans = plans.filter { key, plan in
+            let isPlain = plan.dropSeconds == nil && plan.backupFailure?.isDoubtful != true
+            return existing.contains(key) && (isUpgraded || isPlain)
+        }
         return records.policies(of: target)
     }
 }

@@ -47,8 +47,14 @@ struct BackupRestoration {
         (run.backup, run.limit) = (entry.id, limit)
         notes = ["using backup \(entry.id.prefix(8)) from \(entry.seconds.utcText)"]
         if request.id == nil { notes += Self.namesakeNotes(of: entry, among: entries) }
-        if entry.receipt == nil {
-            notes.append("the selected backup is incomplete: some files are missing")
+        if request.volume != nil { notes += Self.originNotes(of: entry, local: local) }
+        notes += Self.warnings(about: entry, among: entries, request, until: moment)
+        let known = records[local?.id, target.name].omission
+        if let known, known.run == entry.tags["run"] {
+            notes.append("a drill of the selected backup failed: \(known.failure.text)")
+        }
+        if target.damage != nil {
+            notes.append("a drill found damage in the repository, so the restore may fail")
         }
         do throws(GD2Error) {
             if let source = request.volume {
@@ -82,7 +88,7 @@ struct BackupRestoration {
             changes: (creation == nil ? [] : [create]) + [write],
             notes: notes + [
                 "a dry run does not check that the path exists in the backup, "
-                    + "that there is enough free space, or that any new bricks can be created"
+                    + "that there is enough free space and quota, or that new bricks can be created"
             ])
         if let creation {
             let placement = await Self.placement(of: creation, core)
@@ -115,9 +121,10 @@ struct BackupRestoration {
                 throw GD2Error(error.code, error.message + hint)
             }
             run.volume = volume?.id
+            let backup = (run.backup ?? "").prefix(8)
             notes.append(
                 "volume \(creation.name) was created. If you need to retry this restore, "
-                    + "omit --bricks and --size, and add --with-options "
+                    + "omit --bricks, --size and --at, pass --id \(backup), and add --with-options "
                     + "to restore the volume's options and quota")
         }
         let job = try await BackupRecords.update(core) { [run, volume, core] in
@@ -145,11 +152,10 @@ struct BackupRestoration {
                         + "volume \(name); create it yourself, then restore again")
             }
             creation = try shape.request("\(try Snapshot.name(name, of: "volume"))", request)
-            if shape.hasThinArbiter {
+            if shape.hasThinArbiter, creation?.thinArbiter == nil {
                 notes.append(
-                    "the original volume had a thin arbiter, which a restore does not recreate; "
-                        + "if you need one, create the volume yourself with --thin-arbiter, "
-                        + "then restore into it using --with-options")
+                    "the original volume had a thin arbiter; the new volume gets one only if "
+                        + "--bricks lists the thin arbiter after the other bricks")
             }
             return
         }
@@ -159,15 +165,29 @@ struct BackupRestoration {
                 "volume \(name) already exists; choose a new name with --to, or omit --bricks "
                     + "and --size to restore into the existing volume")
         }
-        guard volume.head.snapshot == nil, volume.options["features.read-only"] != "on" else {
-            throw GD2Error(
-                .conflict, "volume \(name) is read-only; choose another volume with --to")
-        }
+        if let cause = Self.blocker(of: restore, into: volume) { throw GD2Error(.conflict, cause) }
         if !restore.appliesDefinition { _ = try await core.startedVolume("\(volume.id)") }
     }
 
-    /// Returns the last complete backup up to `moment`, or the one with the requested ID. The
-    /// backups of this cluster's own volume or store take precedence.
+    /// Bricks do not enforce these options on a mount with `--no-root-squash` (read-only-common.c,
+    /// `is_readonly_or_worm_enabled`; worm.c, `worm_rename`), so gd2 must.
+    static func blocker(of restore: BackupRun.Restore, into volume: Volume) -> String? {
+        func isOn(_ key: String) -> Bool {
+            ["on", "yes", "true", "enable", "1"].contains(volume.options[key]?.lowercased() ?? "")
+        }
+        let (name, elsewhere) = (volume.name, "choose another volume with --to")
+        if volume.head.snapshot != nil { return "volume \(name) is read-only; \(elsewhere)" }
+        for (key, state) in [("features.read-only", "read-only"), ("features.worm", "write-once")]
+        where isOn(key) {
+            return "volume \(name) is \(state); turn \(key) off for the restore, or \(elsewhere)"
+        }
+        guard restore.overwrites, isOn("features.worm-file-level") else { return nil }
+        return "the files of volume \(name) are write-once (features.worm-file-level); "
+            + "omit --overwrite, or \(elsewhere)"
+    }
+
+    /// Returns the last complete backup up to `moment`, or the one with the requested ID. If the
+    /// volume exists, only an ID selects the backup of another volume with its name.
     static func choose(
         among entries: [BackupReport.Entry], _ request: BackupRestoreReq, until moment: Int64?,
         own origin: String?, in target: BackupTarget
@@ -194,6 +214,15 @@ struct BackupRestoration {
                 .notFound,
                 "target \(target.name) has no complete backup of \(subject)\(time); \(see)")
         }
+        guard request.volume == nil || origin == nil || !own.isEmpty else {
+            let time = moment.map { " up to \($0.utcText)" } ?? ""
+            throw GD2Error(
+                .conflict,
+                "target \(target.name) has no complete backup of \(subject)\(time), only of a "
+                    + "different volume with the same name (deleted, or in another cluster); "
+                    + "to restore that volume's files, select its backup with "
+                    + "--id \(newest.id.prefix(8)) (\(see))")
+        }
         guard candidates.allSatisfy({ $0.tags["origin"] == newest.tags["origin"] }) else {
             throw GD2Error(
                 .conflict,
@@ -201,6 +230,38 @@ struct BackupRestoration {
                     + "such as different clusters; choose a backup with --id (\(see))")
         }
         return newest
+    }
+
+    static func originNotes(of chosen: BackupReport.Entry, local: Volume?) -> [String] {
+        guard let origin = chosen.tags["origin"], origin != local?.id.description else { return [] }
+        return [
+            "the selected backup is of a volume that was deleted or belongs to another cluster "
+                + "(\(chosen.host), ID \(origin))"
+        ]
+    }
+
+    /// Describes the flaws of the chosen backup, or the newer backup that was skipped for its
+    /// flaws.
+    static func warnings(
+        about chosen: BackupReport.Entry, among entries: [BackupReport.Entry],
+        _ request: BackupRestoreReq, until moment: Int64?
+    ) -> [String] {
+        if let doubts = chosen.doubts, !doubts.isEmpty {
+            let reasons = doubts.joined(separator: "; ")
+            return ["the selected backup is doubtful, so files may be missing: \(reasons)"]
+        }
+        guard chosen.receipt != nil else {
+            return ["the selected backup is incomplete: some files are missing"]
+        }
+        let (origin, end) = (chosen.tags["origin"], moment ?? Int64.max)
+        let own = entries.filter { $0.tags["origin"] == origin && $0.seconds <= end }
+        guard request.id == nil, let newest = own.max(by: { $0.seconds < $1.seconds }),
+            newest.seconds > chosen.seconds
+        else { return [] }
+        return [
+            "a newer backup (\(newest.seconds.utcText)) was skipped because files may be missing "
+                + "from it; to restore that backup instead, pass --id \(newest.id.prefix(8))"
+        ]
     }
 
     /// After a volume was deleted and created again, the user may want the old one's files.

@@ -1,5 +1,6 @@
 import FeatureAPI
 import FeatureModel
+import GlusterModel
 
 extension BackupRetention {
     /// A backup's `keep` tag, for `newer_keep` in catalog.py. restic splits tags at commas.
@@ -13,6 +14,26 @@ extension BackupRetention {
 extension BackupPlan {
     /// `SKEW_SECONDS` in catalog.py.
     private static let skewSeconds: Int64 = 300
+
+    /// The `origin` tag of the plan's backups.
+    var origin: String { good?.origin ?? volume?.description ?? "" }
+
+    /// Older versions recorded only the number of files.
+    var expectedTotals: BackupTotals { baseline ?? BackupTotals(files: good?.files ?? 0, size: 0) }
+
+    mutating func recordTotals(of outcome: BackupOutcome, startedAt seconds: Int64) {
+        guard let saved = outcome.saved else { return }
+        let old = outcome.isDoubtful ? expectedTotals : saved
+        baseline = BackupTotals(files: max(old.files, saved.files), size: max(old.size, saved.size))
+        if saved.isFull == true { fullSeconds = seconds }
+        if saved.hasDropped == true { dropSeconds = outcome.good?.seconds }
+    }
+
+    /// Covers only the backups that have finished, not one that is running.
+    mutating func confirmDrop() {
+        confirmedDropSeconds = max(good?.seconds ?? 0, dropSeconds ?? 0, confirmedDropSeconds ?? 0)
+        dropSeconds = nil
+    }
 
     mutating func replaceSchedule(with new: Schedule, now: Int64) {
         var new = new
@@ -43,13 +64,15 @@ extension BackupPlan {
 
 extension BackupRecords {
     /// Records which of the target's policies a prune has skipped (``BackupReport/held``).
-    mutating func hold(_ held: [String: BackupRetention], in target: String) {
-        let changed = plans.values.filter { plan in
-            guard plan.target == target, let schedule = plan.schedule else { return false }
-            return schedule.newerKeep != held[plan.good?.origin ?? ""]
+    mutating func hold(
+        _ held: [String: BackupRetention], drops: [String: Int64]? = nil, in target: String
+    ) {
+        let changed = plans.values.compactMap { old -> BackupPlan? in
+            var plan = old
+            plan.schedule?.newerKeep = held[old.origin]
+            plan.dropSeconds = drops?[old.origin] ?? old.dropSeconds
+            return old.target == target && plan != old ? plan : nil
         }
-        for plan in changed.prefix(BackupLimits.plansPerWrite) {
-            plans[plan.key]?.schedule?.newerKeep = held[plan.good?.origin ?? ""]
-        }
+        for plan in changed.prefix(BackupLimits.plansPerWrite) { plans[plan.key] = plan }
     }
 }

@@ -136,6 +136,19 @@ enum BackupRoutes {
         var run = BackupRun(operation, plan, of: volume)
         run.limit = try BackupRun.valid(limit: request.limit) ?? run.limit
         run.isThorough = true
+        if operation == .backup, request.full == true {
+            try await core.require(.dependents)
+            run.isFull = true
+        }
+        if operation == .backup, !call.isAdmin {
+            guard records.plans[plan.key] != nil else {
+                throw GD2Error(
+                    .notAllowed,
+                    "cannot \(run.action): the volume does not use that target; an admin must "
+                        + "schedule its backups or create the first one")
+            }
+            run.isByOperator = true
+        }
         try records.requireCapacity(for: run)
         do throws(GD2Error) {
             guard operation == .backup || plan.good != nil else {

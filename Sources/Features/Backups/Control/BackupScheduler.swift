@@ -108,9 +108,7 @@ final class BackupScheduler: Sendable {
             ]
             for case (let operation, let seconds?) in times where seconds <= now {
                 var run = BackupRun(operation, plan, of: volume)
-                // The volumes of a target share one check a day.
-                run.isThorough =
-                    plan.drillFailure != nil || now - (target.checkedSeconds ?? 0) >= day
+                run.isThorough = target.isCheckDue(at: now)
                 due.append((seconds, run))
             }
         }

@@ -59,7 +59,12 @@ struct BackupShape: Hashable {
     func request(_ name: String, _ restore: BackupRestoreReq) throws(GD2Error) -> VolCreateReq {
         var request = VolCreateReq(name: name, subvols: [])
         (request.force, request.flags) = (restore.force, restore.flags)
-        let (bricks, size) = (restore.bricks ?? [], layout.bricksCount)
+        var bricks = restore.bricks ?? []
+        let size = layout.bricksCount
+        if hasThinArbiter, bricks.count > size, bricks.count % size == 1 {
+            let last = bricks.removeLast()
+            request.thinArbiter = "\(last.peerid):\(last.path)"
+        }
         guard !bricks.isEmpty else {
             guard let bytes = restore.size ?? capacity else {
                 throw GD2Error(

@@ -72,7 +72,8 @@ enum BackupTargetRoutes {
             let text =
                 "expired backups in target \(run.target) would be deleted"
             let change = PendingChange(.delete, "backup-target/\(run.target)", text)
-            let records = try await BackupRecords(core)
+            var records = try await BackupRecords(core)
+            try await confirmDrop(call, in: &records, core)
             let expiry = BackupExpiry(target: try records.target(run.target), core: core)
             let policies = try await records.policies(of: run.target, core)
             let losses = await expiry.losses(under: policies)
@@ -80,11 +81,27 @@ enum BackupTargetRoutes {
         },
         answer: { call, core in
             let (run, notes) = try await pruning(call, core)
-            let job = try await BackupRecords.update(core) {
-                try await $0.begin(run, of: nil, core, for: call, now: .unixSeconds)
+            let job = try await BackupRecords.update(core) { records in
+                try await confirmDrop(call, in: &records, core)
+                return try await records.begin(run, of: nil, core, for: call, now: .unixSeconds)
             }
             return BackupJobInfo(job: job, notes: notes)
         })
+
+    private static func confirmDrop(
+        _ call: RouteCall, in records: inout BackupRecords, _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        guard let name = call.query["confirm-drop"] else { return }
+        let volume = try await core.volume(name)
+        let target = try records.target(call.target).name
+        let key = records[volume.id, target].key
+        guard records.plans[key] != nil else {
+            throw GD2Error(
+                .notFound,
+                "volume \(volume.name) is not backed up to \(target); see glustercli backup status")
+        }
+        records.plans[key]?.confirmDrop()
+    }
 
     private static func pruning(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error)
         -> (BackupRun, notes: [String])
@@ -94,7 +111,8 @@ enum BackupTargetRoutes {
         run.isThorough = true
         try records.requireCapacity(for: run)
         let isHeld = records.plans.values.contains {
-            $0.target == run.target && $0.drillFailure != nil
+            $0.target == run.target
+                && ($0.drillFailure != nil || records.targets[run.target]?.damage != nil)
         }
         return (
             run,
@@ -138,6 +156,7 @@ extension BackupReport.Entry {
             time: seconds.utcText, complete: receipt != nil,
             fromSnapshot: tags["source"] == "snapshot")
         info.volume = host == BackupReport.storeHost ? nil : host
+        info.doubts = doubts
         info.files = tags["files"].flatMap { Int64($0) }
         (info.size, info.added) = (
             tags["size"].flatMap { UInt64($0) }, tags["added"].flatMap { UInt64($0) }

@@ -14,6 +14,9 @@ package enum BackupCalls {
     /// Renews the lease of the named worker, or stops it, as the store requires. Returns nil if the
     /// node has no such worker.
     package static let poll = NodeAction<String, BackupReport?>("backups.poll")
+    package static let tally = NodeQuery<BrickTally, BrickTally>("backups.tally")
+    /// Responds to ``BackupReport/needsEvidence``.
+    package static let deliver = NodeAction<BackupEvidence.Delivery, Bool>("backups.deliver")
 }
 
 /// The input of Node/Worker/worker.py.
@@ -30,11 +33,16 @@ package struct BackupSpec: Hashable, Sendable, Codable {
         /// The name of the graph's top xlator.
         package var top: VolumeName
         package var layout: String
+        /// True if the bricks map root to an unprivileged user.
+        package var isSquashed: Bool?
 
         /// `served` is the volume itself, or the hidden volume of its snapshot.
         package init(_ served: Volume, of volume: Volume) {
             (name, volfile, top) = (volume.name, served.name, served.head.volfileName)
             formerNames = volume.head.formerNames
+            isSquashed = ["server.root-squash", "server.all-squash"].contains {
+                (served.options[$0] ?? "off") != "off"
+            }
             layout =
                 switch served.topology.layout {
                 case .distribute: "distribute"
@@ -52,6 +60,8 @@ package struct BackupSpec: Hashable, Sendable, Codable {
         package var nextSeconds: Int64?
         /// If set, a backup from after this Unix time with another `keep` tag can hold the policy.
         package var confirmedSeconds: Int64?
+        /// ``BackupPlan/confirmedDropSeconds``.
+        package var confirmedDropSeconds: Int64?
 
         package init(_ good: GoodBackup, keep: BackupRetention) {
             (origin, lastGood, self.keep) = (good.origin, good.run, keep)
@@ -77,6 +87,13 @@ package struct BackupSpec: Hashable, Sendable, Codable {
     package var definition: VolumeDefinition?
     /// The files in the last good backup, from which the progress is estimated.
     package var expectedFiles: Int64?
+    /// ``BackupPlan/baseline``.
+    package var baseline: BackupTotals?
+    /// Read every file, even if it looks unchanged.
+    package var isFull: Bool?
+    /// The state of the volume at the start, and whether the worker can request final evidence.
+    package var evidence: BackupEvidence?
+    package var awaitsEvidence: Bool?
     /// The restic snapshot to restore, or the ``GoodBackup/run`` to drill.
     package var backup: String?
     package var restore: BackupRun.Restore?
@@ -106,6 +123,7 @@ package struct BackupReport: Hashable, Sendable, Codable {
         package var tags: [String: String]
         /// Nil if the backup is incomplete.
         package var receipt: String?
+        package var doubts: [String]?
 
         package init(id: String, host: String, seconds: Int64, tags: [String: String]) {
             (self.id, self.host, self.seconds, self.tags) = (id, host, seconds, tags)
@@ -125,6 +143,10 @@ package struct BackupReport: Hashable, Sendable, Codable {
     package var unlocked: [String] = []
     /// True if a restore has not deleted its staging directory.
     package var hasStaging: Bool?
+    package var drill: DrillFindings?
+    package var needsEvidence: Bool?
+    /// A doubtful backup sets only `saved`.
+    package var saved: BackupTotals?
     package var good: GoodBackup?
     package var definition: VolumeDefinition?
     package var backups: [Entry]?
@@ -132,6 +154,8 @@ package struct BackupReport: Hashable, Sendable, Codable {
     package var expiring: [Entry]?
     /// For each origin that a prune has skipped, the newer retention that its backups carry.
     package var held: [String: BackupRetention]?
+    /// For each origin that a prune has held, ``BackupPlan/dropSeconds``.
+    package var drops: [String: Int64]?
     package var voters: [String]?
     /// The results of `open`.
     package var repository: String?

@@ -45,6 +45,10 @@ package struct BackupTarget: BackupRecord {
     /// When space was last freed, and when the repository last passed a check.
     package var freedSeconds: Int64?
     package var checkedSeconds: Int64?
+    /// The part that passed last. If an older version drops these two, a new round of checks
+    /// starts.
+    package var checkedPart: RepositoryPart?
+    package var damage: RepositoryDamage?
 
     package init(name: String, url: String) { (self.name, self.url) = (name, url) }
 
@@ -89,6 +93,7 @@ package struct BackupPlan: BackupRecord {
     /// Each is cleared by the next success.
     package var backupFailure: BackupOutcome?
     package var drillFailure: BackupOutcome?
+    package var omission: BackupOmission?
     /// When the last backup and the last drill were started, whatever their result.
     package var startedSeconds: Int64?
     package var drillStartedSeconds: Int64?
@@ -96,6 +101,14 @@ package struct BackupPlan: BackupRecord {
     /// They only delay a finding, so an older version may drop them.
     package var isPaused: Bool?
     package var resumedSeconds: Int64?
+    /// The highest totals among the last complete backup and the doubtful ones after it.
+    package var baseline: BackupTotals?
+    /// When a backup last read every file.
+    package var fullSeconds: Int64?
+    /// The time of a backup whose sharp drop holds the retention, and of the last backup that a
+    /// user has confirmed. The drop is a tag in the target, so losing these deletes nothing.
+    package var dropSeconds: Int64?
+    package var confirmedDropSeconds: Int64?
 
     package init(volume: VolumeID?, target: String) {
         (self.volume, self.target) = (volume, target)
@@ -163,10 +176,14 @@ package struct BackupOutcome: Hashable, Sendable, Codable {
     /// ``BackupReport/command``.
     package var command: String?
     package var good: GoodBackup?
+    /// ``BackupReport/saved``.
+    package var saved: BackupTotals?
     /// True if the run was stopped because it started in an earlier epoch.
     package var isFromEarlierEpoch: Bool?
 
     package init(_ state: State, _ text: String, next: String? = nil, at seconds: Int64) {
         (self.state, self.text, self.next, self.seconds) = (state, text, next, seconds)
     }
+
+    package var isDoubtful: Bool { saved != nil && good == nil }
 }

@@ -45,6 +45,10 @@ package struct BackupRun: BackupRecord {
     package var limit: UInt64?
     /// A drill also checks the repository, and a prune also frees space.
     package var isThorough = false
+    /// A backup reads every file, even if it looks unchanged.
+    package var isFull: Bool?
+    /// True if the user who started the backup may not prune.
+    package var isByOperator: Bool?
     /// The restic snapshot to restore.
     package var backup: String?
     package var restore: Restore?

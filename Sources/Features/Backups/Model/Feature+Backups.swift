@@ -36,5 +36,18 @@ package enum BackupLimits {
     package static let nodeWait = Duration.seconds(600)
     /// How long a backup tries to take a snapshot before it reads the volume itself.
     package static let snapshotWait = Duration.seconds(30)
+    /// GlusterFS can change a file's contents but not its times, so all files are read this often.
+    package static let fullReadSeconds: Int64 = 30 * 86_400
+    /// How long one call counts a brick's files, and how long the disk may block it.
+    package static let tallyTime = Duration.seconds(3)
+    package static let tallyDiskWait = Duration.seconds(8)
+    package static let tallyTries = 3
+    package static let talliesAtOnce = 64
+    /// Deeper directories are not counted. Each level needs a file descriptor.
+    package static let tallyDepth = 128
+    /// Files that changed this long before a backup started are not counted either.
+    package static let tallyMarginSeconds: Int64 = 2
+    /// How many deletions may have reached only some bricks of a busy set.
+    package static let changesInFlight: Int64 = 64
     package static let resultsKeptSeconds: Int64 = 3_600
 }

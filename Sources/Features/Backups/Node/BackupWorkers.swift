@@ -36,7 +36,9 @@ struct BackupWorkers {
     private static let callKeptSeconds: TimeInterval = 120
     private static let scripts = [
         "backup": PackageResources.backup_py, "catalog": PackageResources.catalog_py,
+        "evidence": PackageResources.evidence_py,
         "drill": PackageResources.drill_py, "job": PackageResources.job_py,
+        "omissions": PackageResources.omissions_py, "quota": PackageResources.quota_py,
         "placement": PackageResources.placement_py, "restic": PackageResources.restic_py,
         "restore": PackageResources.restore_py, "sample": PackageResources.sample_py,
         "store": PackageResources.store_py, "target": PackageResources.target_py,

@@ -25,6 +25,17 @@ extension NodePart {
                 try await workers.follow()
                 return workers.names.contains(name) ? workers.directory(name).report() : nil
             },
+            NodeHandler(BackupCalls.tally) { tally, node throws(GD2Error) in
+                try await TallyWalk.handle(tally, node)
+            },
+            NodeHandler(BackupCalls.deliver) { delivery, node throws(GD2Error) in
+                let workers = BackupWorkers(node: node)
+                guard workers.names.contains(delivery.worker) else { return false }
+                do { try workers.directory(delivery.worker).deliver(delivery.evidence) } catch {
+                    throw GD2Error(.conflict, "cannot write to the backup worker: \(error)")
+                }
+                return true
+            },
         ],
         reconcilers: [
             NodeReconciler(

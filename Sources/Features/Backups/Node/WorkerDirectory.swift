@@ -9,6 +9,7 @@ import HostSystem
 /// - `spec.json`: the worker's input. It deletes the file once it holds `lock`.
 /// - `lease`: rewritten whenever the store confirms the run. The worker pauses if that stops.
 /// - `stop`: makes the worker clean up and exit.
+/// - `evidence.json`: the response to a request in the report. The worker deletes it once read.
 /// - `report.json`: the worker's progress or result.
 struct WorkerDirectory: Sendable {
     /// How long a worker may take to read its input.
@@ -29,6 +30,11 @@ struct WorkerDirectory: Sendable {
     func renewLease() throws { try DurableFile.replace(path + "/lease", with: []) }
     func requestStop() throws { try DurableFile.replace(path + "/stop", with: []) }
 
+    func deliver(_ evidence: BackupEvidence) throws {
+        try DurableFile.replace(
+            path + "/evidence.json", with: Array(JSONEncoder().encode(evidence)))
+    }
+
     /// The order of the checks follows the worker: it locks, deletes its input, reports and exits.
     var isRunning: Bool {
         if let age = age(of: "spec.json"), age < Self.startSeconds { return true }
@@ -41,7 +47,11 @@ struct WorkerDirectory: Sendable {
     /// A result counts only once the worker has exited, because its mounts end with it.
     func report() -> BackupReport {
         let isRunning = isRunning
-        switch (savedReport(), isRunning) {
+        // The worker withdraws its request before it deletes the evidence.
+        let hasEvidence = access(path + "/evidence.json", F_OK) == 0
+        var saved = savedReport()
+        if hasEvidence { saved?.needsEvidence = nil }
+        switch (saved, isRunning) {
         case (let report?, _) where (report.state == .running) == isRunning: return report
         case (nil, true): return BackupReport(.running, "starting")
         case (_?, true): return BackupReport(.running, "finishing")

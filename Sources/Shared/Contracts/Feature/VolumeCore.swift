@@ -198,6 +198,8 @@ public struct RouteCall: Sendable {
     public var parameters: [String: String]
     /// The query string parameters.
     public var query: [String: String]
+    /// False if the caller has a lesser role. gd2's own calls count as an admin's.
+    public var isAdmin = true
 
     public init(caller: String, parameters: [String: String], query: [String: String] = [:]) {
         self.caller = caller

@@ -36,9 +36,10 @@ struct FeatureRoutes: Sendable {
             if let gate { try await core.require(gate) }
         }
         let query = call.query.filter { name, _ in route.query.contains { $0.name == name } }
+        var request = RouteCall(
+            caller: call.caller.description, parameters: call.parameters, query: query)
+        request.isAdmin = call.caller.grant.role == .admin
         return try await handler(
-            body,
-            RouteCall(caller: call.caller.description, parameters: call.parameters, query: query),
-            core.limited(to: call.caller.grant, isChange: isChange))
+            body, request, core.limited(to: call.caller.grant, isChange: isChange))
     }
 }

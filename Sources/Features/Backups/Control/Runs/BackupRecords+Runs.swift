@@ -109,7 +109,8 @@ extension BackupRecords {
                 // The schedule has paused, and repeats the backup once the volume is started.
                 plan.startedSeconds = nil
             } else if run.operation == .backup {
-                plan.backupFailure = failure
+                plan.backupFailure = outcome.isDoubtful ? outcome : failure
+                plan.recordTotals(of: outcome, startedAt: run.admittedSeconds ?? now)
                 if let good = outcome.good { (plan.good, plan.goodText) = (good, outcome.text) }
                 plan.firstGoodSeconds = plan.firstGoodSeconds ?? outcome.good?.seconds
                 // Even after a failure: the target may be full of expired backups. A restored store
@@ -120,7 +121,6 @@ extension BackupRecords {
             } else {
                 (plan.drill, plan.drillFailure) = (failure == nil ? outcome : plan.drill, failure)
                 if failure == nil, run.isThorough { targets[run.target]?.checkedSeconds = now }
-                if failure != nil { targets[run.target]?.checkedSeconds = nil }
             }
             plans[plan.key] = plan
         case .prune:

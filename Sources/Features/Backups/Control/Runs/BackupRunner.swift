@@ -20,6 +20,8 @@ final class BackupRunner: Sendable {
     /// When each wait of each run began. These are not stored, because clocks differ between
     /// nodes. A new owner waits again from the start.
     private let waits = Mutex<[String: [Wait: Duration]]>([:])
+    /// The unfinished inspection of each run, and its worker. A new owner starts them again.
+    let inspections = Mutex<[String: (worker: String, state: BackupInspection)]>([:])
 
     init(clock: ServiceClock = .system) { self.clock = clock }
 
@@ -80,6 +82,7 @@ final class BackupRunner: Sendable {
         -> Workflow.State
     {
         waits.withLock { $0[key] = nil }
+        inspections.withLock { $0[key] = nil }
         guard let result = try await FinishedBackupRun.all(core)[key] else {
             return .failed(
                 GD2Error(

@@ -8,7 +8,8 @@ import GlusterModel
 
 /// Applies a backup's options and quota to the volume that it is restored into.
 extension BackupStep {
-    /// Options that would keep the files from being written.
+    /// Options that would keep the files from being written. Access options are not among them,
+    /// because the restored files must never be open to more clients than the originals were.
     private static let lateOptions = ["features.read-only", "features.worm"]
     /// Options whose features have state that a backup does not contain.
     private static let lostOptions = ["geo-replication.", "changelog.", "features.barrier"]
@@ -41,6 +42,10 @@ extension BackupStep {
                 try await existingVolume().topology.thinArbiter == nil
             {
                 notes.append("the thin arbiter")
+            }
+            // features/worm protects only the files that it has marked at their creation.
+            if definition?.options["features.worm-file-level"] == "on" {
+                notes.append("the WORM retention of each file")
             }
         } catch {
             return failure(

@@ -1,3 +1,4 @@
+import EventLoops
 import BrickFormat
 import Feature
 import FeatureAPI
@@ -5,6 +6,7 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 import StoreSchema
+import Synchronization
 
 /// What a worker reads and writes.
 extension BackupStep {
@@ -58,22 +60,30 @@ extension BackupStep {
         switch run.operation {
         case .backup:
             (spec.host, spec.tags) = (BackupReport.storeHost, ["source": "snapshot"])
-            spec.expectedFiles = records[run.volume, run.target].good?.files
-            if let volume { try await describe(volume, in: &spec) }
-            // An older node can change the retention without recording when.
+            let plan = records[run.volume, run.target]
+            spec.expectedFiles = plan.good?.files
+            spec.isFull = run.isFull == true || plan.needsFullRead(at: runner.now)
+            if let volume {
+                try await describe(volume, in: &spec)
+                spec.baseline = plan.expectedTotals
+            }
+            if run.isByOperator == true { spec.tags["by"] = "operator" }
+            // An older node can change the retention without recording when, and counts no files.
             if try await BackupRoutes.isAvailable(core, gate: .dependents) {
-                let keep = records[run.volume, run.target].schedule?.spec.keep
-                spec.tags["keep"] = (keep ?? BackupRetention()).tag
+                spec.tags["keep"] = (plan.schedule?.spec.keep ?? BackupRetention()).tag
+                spec.awaitsEvidence = true
             }
         case .restore where run.deferredOutcome != nil: spec.operation = .clean
         case .restore:
             spec.operation = run.restore?.isPrepared == false ? .inspect : .restore
             (spec.backup, spec.restore) = (run.backup, run.restore)
+            spec.definition = volume.map { VolumeDefinition($0, bricks: [], quota: []) }
         case .drill:
             guard let good = records[run.volume, run.target].good else {
                 throw GD2Error(.notFound, "the backup schedule was removed")
             }
             (spec.operation, spec.backup) = (.drill, good.run)
+            if volume?.head.state != .started { spec.mount = nil }
         case .prune:
             spec.operation = .prune
             spec.policies = try await records.policies(of: run.target, core)
@@ -81,13 +91,51 @@ extension BackupStep {
         return spec
     }
 
+    /// Works on the evidence for the worker on `node`, and delivers it once it is finished.
+    func inspect(for node: PeerID) async throws(GD2Error) {
+        var inspection: BackupInspection
+        let saved = runner.inspections.withLock { $0.removeValue(forKey: run.key) }
+        if let saved, saved.worker == run.worker {
+            inspection = saved.state
+        } else if let serving = try await servingVolume() {
+            inspection = await BackupInspection(serving, core)
+        } else {
+            var evidence = BackupEvidence()
+            evidence.doubts = ["the snapshot was deactivated before its bricks were examined"]
+            return try await deliver(evidence, to: node)
+        }
+        let since = (run.admittedSeconds ?? 0) - BackupLimits.tallyMarginSeconds
+        let age: @Sendable () -> Int64 = { [runner] in runner.now - since }
+        let deadline = runner.clock.now() + BackupLimits.tallyDiskWait
+        repeat {
+            if let evidence = await inspection.advance(ageSeconds: age, core) {
+                return try await deliver(evidence, to: node)
+            }
+        } while runner.clock.now() < deadline && !inspection.isRetrying
+        let unfinished = (worker: run.worker, state: inspection)
+        runner.inspections.withLock { $0[run.key] = unfinished }
+    }
+
+    private func deliver(_ evidence: BackupEvidence, to node: PeerID) async throws(GD2Error) {
+        let delivery = BackupEvidence.Delivery(worker: run.worker, evidence: evidence)
+        let answers = await core.perform(BackupCalls.deliver, delivery, on: [node])
+        if case .failure(let error) = answers[node] { throw error }
+    }
+
+    /// The volume that a backup mounts, or nil if it is gone.
+    private func servingVolume() async throws(GD2Error) -> Volume? {
+        guard case .snapshot(let id, _) = run.source else { return try await volume() }
+        return try await BackupRestoration.find("\(id)", core)
+    }
+
     private func describe(_ volume: Volume, in spec: inout BackupSpec) async throws(GD2Error) {
         (spec.host, spec.origin) = ("\(volume.name)", "\(volume.id)")
         spec.tags = BackupShape(of: volume).tags.merging(["source": "live"]) { $1 }
-        if case .snapshot(let id, let seconds) = run.source {
-            guard let serving = try await BackupRestoration.find("\(id)", core) else {
-                throw GD2Error(.notFound, "snapshot \(run.snapshotName) is no longer active")
-            }
+        guard let serving = try await servingVolume() else {
+            throw GD2Error(.notFound, "snapshot \(run.snapshotName) is no longer active")
+        }
+        spec.evidence = await BackupInspection(serving, core).evidence
+        if case .snapshot(_, let seconds) = run.source {
             (spec.mount, spec.takenSeconds) = (BackupSpec.Mount(serving, of: volume), seconds)
             spec.tags["source"] = "snapshot"
         }

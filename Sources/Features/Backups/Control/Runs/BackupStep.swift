@@ -76,6 +76,11 @@ struct BackupStep {
     private func volumeProblem() async throws(GD2Error) -> String? {
         guard run.volume != nil, run.operation != .drill else { return nil }
         guard let volume = try await volume() else { return "the volume was deleted" }
+        if let restore = run.restore, run.deferredOutcome == nil,
+            let cause = BackupRestoration.blocker(of: restore, into: volume)
+        {
+            return cause
+        }
         guard volume.head.state != .started else { return nil }
         if case .live = run.source { return "the volume is stopped" }
         return run.restore?.isPrepared == true ? "the volume was stopped" : nil
@@ -132,6 +137,7 @@ struct BackupStep {
         switch report.state {
         case .running:
             guard run.stop == nil else { return .running(left: 100 - report.percent, "stopping") }
+            if report.needsEvidence == true { try await inspect(for: node) }
             return .running(left: 100 - report.percent, "\(report.text) (on \(name))")
         case .dead: return try await update(loseWorker)
         case .done, .failed: return try await collect(report, on: name)
@@ -191,6 +197,7 @@ struct BackupStep {
     {
         var outcome = BackupOutcome(.done, report.text, at: runner.now)
         outcome.good = report.good
+        (outcome.saved, outcome.next) = (report.saved, report.next)
         if report.state == .failed {
             outcome = run.stop ?? failure("on \(name), \(report.text)", next: report.next)
             outcome.command = report.command
@@ -215,10 +222,11 @@ struct BackupStep {
         }
         return try await update { run, records in
             records.targets[run.target]?.deadWorkers.removeAll(where: report.unlocked.contains)
-            if let held = report.held { records.hold(held, in: run.target) }
+            if let held = report.held { records.hold(held, drops: report.drops, in: run.target) }
             // restic cannot remove its lock from a target that has disappeared.
             if report.state == .failed { records.bury(workerOf: run) }
-            (run.outcome, run.node) = (outcome, nil)
+            let result = records.recordDrill(run, report.drill, outcome)
+            (run.outcome, run.node) = (result, nil)
             if report.hasStaging == true { Self.cleanUp(&run, before: outcome) }
         }
     }
@@ -273,6 +281,7 @@ struct BackupStep {
         if isFirst, outcome.state == .done {
             var data = ["operation": "\(run.operation)", "target": run.target, "job.id": run.job]
             if run.operation == .prune { data["result"] = outcome.text }
+            if outcome.isDoubtful { data["doubtful"] = "true" }
             try? await core.emit(
                 [FeatureEvent("backup.succeeded", gluster: nil, data: data)], of: volume())
         }

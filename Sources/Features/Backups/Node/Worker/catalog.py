@@ -2,11 +2,13 @@
 
 restic saves a snapshot even if it could not read some files, and does not record that in it. Changing its tags needs an
 exclusive lock. So a complete backup is followed by a receipt: a second, tiny snapshot with the same `run=` tag.
+A doubtful backup gets a note instead, whose tags differ so that an older gd2 cannot mistake it for a receipt.
 """
 import datetime
 import json
 import re
 import time
+import urllib.parse
 from typing import Optional
 
 from job import Failure, Job, Json, counted
@@ -31,10 +33,17 @@ def read(restic: Restic) -> tuple[list[Json], list[Json]]:
     return pair(json.loads(b"".join(parts)) or [])
 
 
+def doubt_tags(origin: str, run: str, doubts: list[str]) -> dict[str, str]:
+    """The tags of a note. restic splits tags at commas."""
+    return {"doubted-origin": origin, "doubted-run": run, "doubts": urllib.parse.quote("\n".join(doubts), safe=" /:")}
+
+
 def pair(snapshots: list[Json]) -> tuple[list[Json], list[Json]]:
     backups, receipts = [], {}
     for snapshot in snapshots:
         tags = dict(tag.split("=", 1) for tag in snapshot.get("tags", []) if "=" in tag)
+        if "doubts" in tags:
+            tags = {key.replace("doubted-", ""): value for key, value in tags.items()}
         if "run" not in tags or "origin" not in tags:
             continue
         moment = datetime.datetime.strptime(re.sub(r"\.\d+", "", snapshot["time"]), "%Y-%m-%dT%H:%M:%S%z")
@@ -47,7 +56,11 @@ def pair(snapshots: list[Json]) -> tuple[list[Json], list[Json]]:
     for backup in backups:
         receipt = receipts.get(backup["tags"]["run"])
         if receipt:
-            backup.update(receipt=receipt["id"], tags={**receipt["tags"], **backup["tags"]})
+            tags = backup["tags"] = {**receipt["tags"], **backup["tags"]}
+            if "doubts" in tags:
+                backup.update(note=receipt["id"], doubts=urllib.parse.unquote(tags.pop("doubts")).split("\n"))
+            else:
+                backup["receipt"] = receipt["id"]
     runs = {backup["tags"]["run"] for backup in backups}
     backups.sort(key=lambda backup: (backup["seconds"], backup["id"]))
     return backups, [receipt for run, receipt in receipts.items() if run not in runs]
@@ -102,16 +115,37 @@ def expired(backups: list[Json], policy: Json, seconds: float) -> list[Json]:
     return unselected(backups, policy, seconds) if newer_keep(backups, policy, seconds) is None else []
 
 
+def unconfirmed_drop(backups: list[Json], policy: Json) -> Optional[int]:
+    """Returns the time of the last backup that was much smaller than an earlier one, unless a user has confirmed it."""
+    return max((backup["seconds"] for backup in backups
+                if backup["tags"]["origin"] == policy["origin"] and "drop" in backup["tags"]
+                and backup["seconds"] > policy.get("confirmedDropSeconds", 0)), default=None)
+
+
+def retained(backups: list[Json], keep: dict[str, int]) -> set[str]:
+    """Applies the counts separately to the complete backups, and to the doubtful and the failed ones after them."""
+    complete = [backup for backup in backups if "receipt" in backup]
+    later = [backup for backup in backups if "receipt" not in backup
+             and (not complete or backup["seconds"] >= complete[-1]["seconds"])]
+    doubtful = [backup for backup in later if "note" in backup]
+    # A newer doubtful backup may be missing more.
+    largest = {max(reversed(doubtful), key=lambda backup: int(backup["tags"].get(key, 0)))["id"]
+               for key in ("files", "size") if doubtful}
+    return selected(complete, keep) | selected(later, keep) | selected(doubtful, keep) | largest
+
+
 def unselected(backups: list[Json], policy: Json, seconds: float) -> list[Json]:
     """Returns the backups of the policy's volume that it does not keep.
 
     An incomplete backup never displaces a complete one. Neither does a backup from the future, whose clock was wrong.
+    An operator may not prune, so an operator's backup displaces only those of operators.
     """
     own = [backup for backup in backups if backup["tags"]["origin"] == policy["origin"] and backup["seconds"] <= seconds]
-    complete = [backup for backup in own if "receipt" in backup]
-    later = [backup for backup in own if "receipt" not in backup
-             and (not complete or backup["seconds"] >= complete[-1]["seconds"])]
-    kept = selected(complete, policy["keep"]) | selected(later, policy["keep"])
+    regular = [backup for backup in own if backup["tags"].get("by") != "operator"]
+    kept = retained(own, policy["keep"]) | retained(regular, policy["keep"])
+    drop = unconfirmed_drop(own, policy)
+    if drop:
+        kept |= {backup["id"] for backup in own if "receipt" in backup or backup["seconds"] <= drop}
     return [backup for backup in own if backup["id"] not in kept and backup["tags"]["run"] != policy.get("lastGood")]
 
 
@@ -135,15 +169,17 @@ def prune(job: Job) -> Json:
     old = [backup for policy in policies for backup in expired(backups, policy, seconds)]
     held = {policy["origin"]: keep for policy in policies if (keep := newer_keep(backups, policy, seconds)) is not None}
     note = "; kept backups that a newer retention selects (see glustercli doctor)" if held else ""
+    drops = {policy["origin"]: drop for policy in policies if (drop := unconfirmed_drop(backups, policy))}
+    note += "; kept the backups of a volume that has shrunk sharply (see glustercli doctor)" if drops else ""
     origins = {policy["origin"] for policy in policies}
     # Each receipt follows its backup, so an interruption leaves no kept backup without a receipt.
-    ids = [backup["id"] for backup in old] + [backup["receipt"] for backup in old if "receipt" in backup]
+    ids = [backup["id"] for backup in old] + [backup[key] for backup in old for key in ("receipt", "note") if key in backup]
     ids += [receipt["id"] for receipt in orphans if receipt["tags"]["origin"] in origins]
     for start in range(0, len(ids), 1000):
         restic.run(["forget"] + ids[start:start + 1000], lock_wait=60)
     text = f"deleted {counted(len(old), 'backup')}"
     if not job.spec.get("isThorough"):
-        return {"text": text + note, "held": held}
+        return {"text": text + note, "held": held, "drops": drops}
     job.progress("freeing space", 50)
     try:
         output = prune_data(restic, [])
@@ -153,7 +189,7 @@ def prune(job: Job) -> Json:
         # Repacking needs free space.
         output = prune_data(restic, ["--max-repack-size=0"])
     freed = re.search(r"total prune:.* / (.*)", output)
-    return {"text": text + (f" and freed {freed[1].strip()}" if freed else "") + note, "held": held}
+    return {"text": text + (f" and freed {freed[1].strip()}" if freed else "") + note, "held": held, "drops": drops}
 
 
 def prune_data(restic: Restic, options: list[str]) -> str:

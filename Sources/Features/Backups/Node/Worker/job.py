@@ -108,6 +108,8 @@ class Job:
         self.unlocked: list[str] = []
         # True while the volume may have the staging directory of this restore.
         self.has_staging = False
+        # True while a backup expects evidence.json.
+        self.needs_evidence = False
         # Runs before the worker exits, also after a stop.
         self.clean_up: Callable[[], None] = lambda: None
         self._began = self._reported = now()
@@ -146,7 +148,8 @@ class Job:
                          "text": phase + (": " + detail() if detail else "")})
 
     def report(self, values: Json) -> None:
-        values = {"percent": 0, "text": "", **values, "unlocked": self.unlocked, "hasStaging": self.has_staging}
+        values = {"percent": 0, "text": "", **values, "unlocked": self.unlocked, "hasStaging": self.has_staging,
+                  "needsEvidence": self.needs_evidence}
         for key in ("text", "next"):
             if values.get(key):
                 values[key] = self.printable(values[key])

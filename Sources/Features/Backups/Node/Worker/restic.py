@@ -1,4 +1,5 @@
 """Runs restic 0.14 or newer. File names in comments refer to restic's source."""
+import datetime
 import json
 import os
 import re
@@ -88,6 +89,13 @@ def parsed(line: Union[str, bytes]) -> Optional[Json]:
 def literal(path: str) -> str:
     """Returns an --include pattern that matches only this path (internal/filter/filter.go)."""
     return re.sub(r"([\\\[\]*?])", r"\\\1", path)
+
+
+def nanoseconds(text: str) -> int:
+    """Parses RFC 3339. datetime would keep only microseconds."""
+    moment = datetime.datetime.strptime(re.sub(r"\.\d+", "", text), "%Y-%m-%dT%H:%M:%S%z")
+    fraction = re.search(r"\.(\d+)", text)
+    return int(moment.timestamp()) * 10**9 + (int(fraction[1].ljust(9, "0")) if fraction else 0)
 
 
 class Enough(Exception):
@@ -307,6 +315,8 @@ class Restic:
             selector.register(process.stdout, selectors.EVENT_READ, on_data)
             selector.register(process.stderr, selectors.EVENT_READ, on_errors)
             while selector.get_map():
+                # restic can write its last output and exit just after select() has timed out.
+                has_exited = process.poll() is not None
                 events = selector.select(0.25)
                 for key, _ in events:
                     data = os.read(key.fd, 1 << 16)
@@ -315,7 +325,7 @@ class Restic:
                     if not data:
                         selector.unregister(key.fileobj)
                 # ssh can keep the pipes open.
-                if not events and process.poll() is not None:
+                if has_exited and not events:
                     break
                 self.job.check()
                 if self.deadline and now() > self.deadline:

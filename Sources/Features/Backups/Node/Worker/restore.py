@@ -4,7 +4,6 @@ restic overwrites files and follows symbolic links in its target, so it only eve
 """
 import contextlib
 import ctypes
-import datetime
 import errno
 import json
 import os
@@ -12,19 +11,23 @@ import re
 import shutil
 import stat
 import time
-from typing import Optional
+from typing import Iterator, Optional
 
 import catalog
 import store
 from backup import STAGING_PREFIX
 from job import OPEN_DIRECTORY, Failure, Job, Json, bind, checked, counted, libc, size_text, unmount
 from placement import Placement, check_parents
-from restic import Restic, ResticFailure, literal
+from quota import USAGE, Quota, has_quota, lost_limits, recount
+from restic import Restic, ResticFailure, literal, nanoseconds
 from volume import Mount
 
 BLOCK_BYTES = 64 << 10
 SHARD_BYTES_MIN = 4 << 20  # The minimum of features.shard-block-size.
 REMOVAL_PASSES, REMOVAL_PAUSE_SECONDS = 3, 1.1
+ACCESS_OPTIONS = ("auth.", "ssl.", "client.ssl", "server.ssl")
+# The times of features/ctime, and the marks without which features/worm never protects a file (worm-helper.c).
+KEPT_ATTRIBUTES = ("trusted.glusterfs.mdata", "trusted.worm_file", "trusted.start_time")
 PUNCH_HOLE = 3  # FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE
 
 
@@ -55,6 +58,22 @@ def measure(restic: Restic, path: str) -> list[int]:
     return totals
 
 
+@contextlib.contextmanager
+def mounted(job: Job) -> Iterator[Mount]:
+    """Access options from another cluster can lock this node out, which looks like offline bricks."""
+    with contextlib.ExitStack() as stack:
+        try:
+            mount = stack.enter_context(Mount(job, job.private + "/volume", is_writable=True))
+        except Failure as failure:
+            options = job.spec.get("definition", {}).get("options", {})
+            keys = sorted(key for key, value in options.items() if key.startswith(ACCESS_OPTIONS) and value != "off")
+            if keys and failure.advice:
+                failure.advice += (f"; if the bricks are online, change {', '.join(keys)} to admit this node, "
+                                   "then restore again without --with-options")
+            raise
+        yield mount
+
+
 def restore(job: Job) -> Json:
     job.progress("reading the list of files")
     restic = Restic(job)
@@ -66,18 +85,23 @@ def restore(job: Job) -> Json:
     source = "/".join(["/files"] + parts)
     saved = definition(restic)
     count, size = measure(restic, source)
-    with Mount(job, job.private + "/volume", is_writable=True) as mount:
+    with mounted(job) as mount:
         job.aliases += [(job.private + "/staging/files", ""), (mount.path, "")]
         root = os.open(mount.path, OPEN_DIRECTORY)
         remove_staging(mount.path)
         check_parents(root, parts)
+        quota = None
         if not request["skipsSpaceCheck"]:
             check_space(restic, mount.path, size, saved["usedBytes"])
+            quota = Quota(job.check, root, parts, request["overwrites"]) if has_quota(job) else None
         staging = STAGING_PREFIX + job.spec["run"]
         placement = Placement(job.check, request["overwrites"], request["label"])
         job.has_staging = True
         try:
             extract(job, restic, mount, make_staging(job, root, staging), source, size)
+            if quota:
+                job.progress("checking the quota", 98)
+                quota.require_room(staging)
             job.can_stop = False
             job.progress("moving the files into place", 99)
             placement.publish(root, staging, parts)
@@ -93,7 +117,10 @@ def restore(job: Job) -> Json:
             if not job.is_paused:
                 job.has_staging = remove_tree(f"{mount.path}/{staging}") is not None
         placement.finish(root)
-    return {"text": f"restored {counted(count, 'file')} ({size_text(size)}) {placement.summary}", "definition": saved}
+        text = f"restored {counted(count, 'file')} ({size_text(size)}) {placement.summary}"
+        if has_quota(job) and not request["appliesDefinition"]:
+            text += lost_limits(mount.path, parts, saved["quota"])
+    return {"text": text, "definition": saved}
 
 
 def clean(job: Job) -> Json:
@@ -232,12 +259,17 @@ def finish_tree(job: Job, path: str, punched: Optional[set[str]]) -> None:
     status = os.lstat(path)
     if not (stat.S_ISDIR(status.st_mode) or stat.S_ISREG(status.st_mode)):
         return
-    for name in os.listxattr(path):
-        if name.startswith(("trusted.", "glusterfs.")):
+    attributes = os.listxattr(path)
+    kept = KEPT_ATTRIBUTES + ((USAGE,) if has_quota(job) else ())
+    for name in attributes:
+        if name.startswith(("trusted.", "glusterfs.")) and name not in kept:
             os.removexattr(path, name)
     if stat.S_ISDIR(status.st_mode):
         for name in os.listdir(path):
             finish_tree(job, f"{path}/{name}", punched)
+        # restic may have replaced the usage with the value in the backup.
+        if USAGE in attributes and has_quota(job):
+            recount(path)
     elif punched is not None and status.st_size >= BLOCK_BYTES and punch_holes(job, path):
         os.chmod(path, stat.S_IMODE(status.st_mode))
         os.utime(path, ns=(status.st_atime_ns, status.st_mtime_ns))
@@ -258,13 +290,6 @@ def restore_times(restic: Restic, staging: str, source: str, paths: set[str]) ->
             os.utime(matches.pop(0), ns=(nanoseconds(node["atime"]), nanoseconds(node["mtime"])))
 
     restic.messages(["ls", "--no-lock", "--recursive", restic.job.spec["backup"], source], on_node)
-
-
-def nanoseconds(text: str) -> int:
-    """Parses RFC 3339. datetime would keep only microseconds."""
-    moment = datetime.datetime.strptime(re.sub(r"\.\d+", "", text), "%Y-%m-%dT%H:%M:%S%z")
-    fraction = re.search(r"\.(\d+)", text)
-    return int(moment.timestamp()) * 10**9 + (int(fraction[1].ljust(9, "0")) if fraction else 0)
 
 
 def punch_holes(job: Job, path: str) -> bool:

@@ -6,6 +6,7 @@ import time
 from typing import Optional
 
 from job import Failure, Job, now, spawn, unmount
+from quota import has_quota
 
 MOUNT_SECONDS = 60
 # A backup visits each file twice, and needs no change that is made after it has started.
@@ -13,6 +14,9 @@ READ_OPTIONS = ["--read-only", "--attribute-timeout=600", "--entry-timeout=600",
                 "--xlator-option=*-md-cache.md-cache-timeout=60",
                 # An unchanged file costs one listxattr(2), which no xlator caches, so shorten the path of a request.
                 "--no-mem-accounting", "--xlator-option=*-write-behind.pass-through=true"]
+# Follows files that are replaced by rename(2). open-behind would report their ESTALE too late for the kernel to retry.
+UNCACHED_OPTIONS = ["--read-only", "--attribute-timeout=0", "--entry-timeout=0"] + [
+    f"--xlator-option=*-{name}.pass-through=true" for name in ("md-cache", "nl-cache", "open-behind", "readdir-ahead")]
 # With flush-behind, close(2) returns before the bricks have reported a failed write.
 WRITE_OPTIONS = ["--xlator-option=*-write-behind.flush-behind=off"]
 # The messages of protocol/client, cluster/afr and cluster/ec for a set that has become unusable.
@@ -24,9 +28,13 @@ class Mount:
     """While a set is offline, DHT lists directories without that set's files and reports no error (dht-common.c,
     `dht_readdirp_cbk`). So all sets must be online at the start, and the client's log must show no outage."""
 
-    def __init__(self, job: Job, path: str, is_writable: bool) -> None:
+    def __init__(self, job: Job, path: str, is_writable: bool, is_cached: bool = True) -> None:
         self._job, self.path, self._spec = job, path, job.spec["mount"]
-        self._options = WRITE_OPTIONS if is_writable else READ_OPTIONS
+        self._options = WRITE_OPTIONS if is_writable else READ_OPTIONS if is_cached else UNCACHED_OPTIONS
+        # This also lists GlusterFS's own attributes (posix-helpers.c, `posix_handle_mdata_xattr`), which slows a backup.
+        # It bypasses quota, which a restore checks by itself, and storage.reserve (posix.h, `DISK_SPACE_CHECK_AND_GOTO`).
+        if self._spec.get("isSquashed") or (is_writable and has_quota(job)):
+            self._options = self._options + ["--no-root-squash"]
         if not is_writable and self._spec["layout"] != "disperse":
             # Only erasure coding gains more from the client's threads than they cost.
             self._options = self._options + ["--xlator-option=*-io-threads.pass-through=true"]
@@ -35,6 +43,8 @@ class Mount:
         self._kept_log = f"{job.node['logs']}/{self._spec['name']}-backup-mnt.log"
         self._position, self._graph = 0, b"0"
         self._is_writable, self._brick_count = is_writable, 0
+        # The indices of the bricks that were unreachable at some time.
+        self.offline: set[str] = set()
 
     def __enter__(self) -> "Mount":
         os.makedirs(self.path, exist_ok=True)
@@ -54,6 +64,7 @@ class Mount:
                 time.sleep(0.05)
             self._position = os.path.getsize(self._log)
             self._brick_count = self._count_bricks()
+            self._note_offline()
             if not self._has_all_sets():
                 raise Failure("some of the volume's files are on offline bricks", self._advice)
         except BaseException:
@@ -90,6 +101,11 @@ class Mount:
             # After some changes of options, the client builds a new graph and disconnects the old one.
             switch = re.search(rb"switched to graph (\d+)", line)
             self._graph = switch[1] if switch else self._graph
+            if switch:
+                self._note_offline()
+            lost = re.search(rb"\] " + self._graph + rb"-\S*-client-(\d+): disconnected from", line)
+            if lost:
+                self.offline.add(lost[1].decode())
             outage = rb"\] " + self._graph + rb"-\S*" + SET_DOWN[self._spec["layout"]]
             if re.search(outage, line) or (switch and not self._has_all_sets()):
                 raise Failure("bricks of the volume went offline", self._advice)
@@ -109,6 +125,14 @@ class Mount:
 
     def _count_bricks(self) -> int:
         return sum(bool(re.search(r"-client-\d+$", name)) for name in os.listdir(self.path + "/.meta/graphs/active"))
+
+    def _note_offline(self) -> None:
+        graph = self.path + "/.meta/graphs/active"
+        for name in os.listdir(graph) if self._spec["layout"] == "replicate" else []:
+            if client := re.search(r"-client-(\d+)$", name):
+                with open(f"{graph}/{name}/private", "rb") as file:
+                    if not re.search(rb"\bconnected = 1", file.read()):
+                        self.offline.add(client[1])
 
     def _has_all_sets(self) -> bool:
         graph = self.path + "/.meta/graphs/active"

@@ -95,7 +95,8 @@ function backupTable(label, name, backups) {
     [...backups].reverse(),
     {
       Taken: backup => twoLines(moment(backup.time), `${backup.id} in ${backup.target}`),
-      State: backup => (backup.complete ? badge("good", "complete") : badge("warn", "incomplete")),
+      State: backup => (backup.complete ? badge("good", "complete")
+        : [badge("warn", backup.doubts ? "doubtful" : "incomplete"), " ", (backup.doubts ?? []).join("; ")]),
       Source: backup => (backup["from-snapshot"] ? "Snapshot" : "Live volume"),
       Contents: backup => isKnown(backup.files) && `${count(backup.files, "file")}, ${bytes(backup.size)}`,
       Actions: backup => action("BackupRestore", "Restore", () => restore(name, backup), { about: backup.id }),
