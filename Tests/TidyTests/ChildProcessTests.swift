@@ -24,7 +24,7 @@ import Testing
             ["/Disks/"]
         ),
         (["getxattr(", "setxattr(", "removexattr(", "listxattr("], ["/HostSystem/Xattrs.swift"]),
-        (["opendir(", "readdir("], ["/HostSystem/DirectoryReader.swift"]),
+        (["opendir(", "readdir("], ["/HostSystem/DirectoryReader.swift", "/TallyWalk.swift"]),
     ])
     func callsStayInTheirFiles(calls: [String], allowed: [String]) throws {
         for file in try SourceTree.files(below: "Sources")

@@ -73,8 +73,19 @@ node_release gd2-rest; node_release gd2-etcd
 say "a dead client is replaced"
 stats() { csi NodeGetVolumeStats "{\"volume_id\": \"$handle\", \"path\": \"/run/pods/a\"}"; }
 stats | jq -e '.usage[0].total == "10485760" and (.condition.abnormal | not)' >/dev/null || fail "stats: $(stats)"
-kill -9 "$(cat /run/csi/node/*.pid)" || fail "not exactly one client: $(ls /run/csi/node)"
-wait_for 30 repair grep -q "dead mount replaced" "$RUN/gd2-csi.log" && grep -q one /run/pods/a/file || fail "no repair"
+is_replaced() { [ ! -e "$1.json" ] && grep -q one /run/pods/a/file; }
+for signal in KILL TERM; do
+    client=$(echo /run/csi/node/*.pid)
+    kill -$signal "$(cat "$client")" || fail "not exactly one client: $client"
+    wait_for 30 repair is_replaced "${client%.pid}" || fail "no repair after SIG$signal"
+    rm "${client%.pid}.log" || fail "the dead client's log is gone"
+done
+
+say "the node service returns the specification's codes"
+csi_fails NOT_FOUND NodeGetVolumeStats '{"volume_id": "k8s-pool/other", "path": "/run/pods/a"}'
+with_mount() { publication "$handle" a | jq -c ".capability.mount = $1"; }
+csi_fails ALREADY_EXISTS NodePublishVolume "$(with_mount '{"mount_flags": ["noexec"]}')"
+csi_fails FAILED_PRECONDITION NodePublishVolume "$(with_mount '{"fs_type": "ext4"}')"
 unpublish "$handle" a
 
 say "nothing is left"

@@ -76,4 +76,25 @@ no_output docker volume ls -q || fail "Docker still has $(docker volume ls -q)"
 [ "$(cli volume list -o json | jq -r '.[].name')" = shared ] && grep -q old /run/bricks/pool/kept || fail "volumes: $(cli volume list)"
 left=$(find /run/bricks/pool/claims /run/{gd2-docker,other}/volumes -mindepth 1)
 [ -z "$left" ] || fail "left: $left"
+
+say "a pool with an offline set"
+mkdir /run/two && mount -t tmpfs -o size=100M test /run/two || fail "no disk"
+cli volume create two localhost:/run/two/{a,b} --create-brick-dir force && cli volume set two storage.reserve 50 &&
+    cli volume start two || fail "no second pool"
+# Docker's plugin has never seen this claim.
+podman volume create --driver gd2 -o pool=two -o size=10M far && in_podman far 'echo far >/d/file' || fail "no claim"
+brick=$(pgrep -f -- '[-]-brick-name /run/two/b ') || fail "no brick process"
+# gd2-brickd must keep running for the other pool, and cannot start a brick without its directory.
+kill -STOP "$brick" && mv /run/two/{b,away} && kill -9 "$brick" || fail "cannot stop the brick"
+exits '@(1|12[567])' 'cannot mount gd2 volume far' in_docker far true
+exits '@(1|12[567])' 'cannot mount gd2 volume far' in_podman far true
+docker volume create -d gd2 -o pool=shared -o size=10M near && in_docker near true || fail "the healthy pool is affected"
+mv -T /run/two/{away,b} && cli volume start two force || fail "cannot start the brick"
+wait_for 60 "the claim" in_docker far 'grep -x far /d/file' || fail "the claim is hidden"
+
+say "a full pool"
+head -c 60M /dev/zero >/run/two/filler
+is_full() { in_docker far "for i in $(echo {1..20}); do ! touch /d/$RANDOM.\$i || exit 1; done"; }
+wait_for 30 "a full pool" is_full || fail "the pool is not full"
+docker volume rm far || fail "cannot remove a claim from a full pool"
 say "done"

@@ -11,7 +11,7 @@ from pathlib import Path
 from suites import ROOT, Step, all_scripts
 
 # A run with one of these variables tests something other than the default.
-SETTINGS = ("SHORT", "CASES", "SEED", "COMMANDS", "ONLY_VOLUMES", "RELEASED")
+SETTINGS = ("SHORT", "CASES", "SEED", "COMMANDS", "ONLY_VOLUMES", "PART", "RELEASED")
 
 
 @dataclass

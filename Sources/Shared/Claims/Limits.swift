@@ -20,6 +20,17 @@ enum Limits {
     /// does not make all of them time out. Quota requests stay below the client's connection limit.
     static let poolCallsAtOnce = 8
     static let limitsAtOnce = 24
+    /// How long a request waits for a pool that it does not depend on.
+    static let skimTime = Duration.seconds(3)
+    /// Attempts to reach a symbolic link that has moved to another set.
+    static let staleTries = 4
+    /// XATTR_SIZE_MAX of xattr(7).
+    static let attributeBytes = 64 << 10
+
+    static let trashHours = 24
+    /// With less free space, a pool's trash is purged early.
+    static let trashFreePercent: Int64 = 10
+    static let sweepPeriod = Duration.seconds(600)
 
     /// Longer than `network.ping-timeout` (42 s), for which a client waits for a dead brick.
     static let fileTime = Duration.seconds(60)
@@ -39,6 +50,13 @@ enum Limits {
     static let connectSeconds: Int64 = 3
     static let clientStartTime = Duration.seconds(30)
     static let clientRecordBytes = 64 << 10
+    /// A client's log that exceeds `logBytes` is cut down to its last `logTailBytes`.
+    static let logBytes = 4 << 20
+    static let logTailBytes = 1 << 20
+    static let deadLogs = 16
+    static let dumpAttempts = 5
+    /// Longer than the `eager-lock-timeout` in `ClientCommand`.
+    static let flushTime = Duration.seconds(3)
     static let repairPeriod = Duration.seconds(10)
     /// The number of repair periods for which an unused pool stays mounted.
     static let idlePeriods = 30

@@ -6,8 +6,8 @@ package import RESTAPI
 package struct Provisioner: Sendable {
     private let api: any VolumeAPI
     private let owner: ClaimOwner
-    private let volumes: VolumeClaims
-    private let pools: PoolClaims
+    let volumes: VolumeClaims
+    let pools: PoolClaims
     private let running = KeyedGate()
 
     /// `servers` are tried for mounts, in addition to the hosts of a volume's bricks.
@@ -79,7 +79,7 @@ package struct Provisioner: Sendable {
         if let claim = try await api.volume(key).flatMap(volumes.claim), claim.name == name {
             return claim
         }
-        if let claim = try await pools.claim(named: name) { return claim }
+        if let claim = try await pools.claim(named: name, last: last) { return claim }
         // This throws if the pool was not searched because the plugin has lost access to it.
         if let last { _ = try await api.volume(last.volume) }
         return nil

@@ -11,7 +11,14 @@ struct GD2CSI: AsyncParsableCommand {
         abstract: "Provide GlusterFS volumes to Kubernetes and other CSI orchestrators.",
         discussion: DaemonOptions.discussion(
             of: "gd2-csi", example: "gd2-csi --set services=node --set socket=/csi/csi.sock"),
-        version: suiteVersion)
+        version: suiteVersion, subcommands: [Serve.self, Trash.self],
+        defaultSubcommand: Serve.self)
+}
+
+struct Serve: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "Serve the CSI protocol (the default).",
+        discussion: "Example: gd2-csi serve --set services=node")
 
     @OptionGroup var options: DaemonOptions
 

@@ -29,6 +29,7 @@ package enum CSIDaemon {
                     name: configuration.driverName, prefix: configuration.volumePrefix),
                 servers: servers)
             calls.append(ControllerService(provisioner: provisioner, log: log))
+            services.append(PoolMaintenance(provisioner: provisioner))
         }
         if configuration.runs("node") {
             guard getpid() != 1 else {

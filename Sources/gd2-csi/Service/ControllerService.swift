@@ -29,11 +29,13 @@ struct ControllerService: CSIController.SimpleServiceProtocol {
             guard request.mutableParameters.isEmpty else {
                 throw ClaimError(.invalid, "volume attribute classes are not supported")
             }
-            let claim = try await provisioner.create(
-                ClaimRequest(
-                    name: name, size: SizeRange(request.capacityRange),
-                    parameters: ClaimParameters(storageClass: request.parameters),
-                    origin: ClaimOrigin(request.contentSource)))
+            let wanted = try ClaimRequest(
+                name: name, size: SizeRange(request.capacityRange),
+                parameters: ClaimParameters(storageClass: request.parameters),
+                origin: ClaimOrigin(request.contentSource))
+            if case .claim(let source) = wanted.origin { try await requireProvisioned(source) }
+            try await provisioner.requireNoClaim(named: name, outside: wanted.parameters.pool)
+            let claim = try await provisioner.create(wanted)
             log.info("claim created", metadata: ["handle": "\(claim.handle)"])
             return CSIVolumeResponse(claim)
         }
@@ -100,8 +102,10 @@ struct ControllerService: CSIController.SimpleServiceProtocol {
             guard request.hasCapacityRange else {
                 throw ClaimError(.invalid, "the requested size (capacity_range) is missing")
             }
-            let bytes = try await provisioner.expand(
-                ClaimHandle(volumeID: request.volumeID), to: SizeRange(request.capacityRange))
+            let handle = try ClaimHandle(volumeID: request.volumeID)
+            let size = try SizeRange(request.capacityRange)
+            try await requireProvisioned(handle)
+            let bytes = try await provisioner.expand(handle, to: size)
             var response = CSIExpansionResponse()
             response.capacityBytes = Int64(clamping: bytes)
             return response
@@ -137,6 +141,7 @@ struct ControllerService: CSIController.SimpleServiceProtocol {
                 )
             }
             let source = try ClaimHandle(volumeID: request.sourceVolumeID)
+            try await provisioner.requireNoSnapshot(named: name, awayFrom: source)
             return CSISnapshotResponse(try await provisioner.createSnapshot(name, of: source))
         }
     }
@@ -182,6 +187,15 @@ struct ControllerService: CSIController.SimpleServiceProtocol {
             list.nextToken = page.nextToken
             return list
         }
+    }
+
+    /// The specification has one code for a missing volume, and another for an unsupported one.
+    private func requireProvisioned(_ handle: ClaimHandle) async throws {
+        guard case .existing = handle else { return }
+        _ = try await provisioner.ready(handle)
+        throw ClaimError(
+            .invalid,
+            "volume \(handle) was not created by gd2's CSI driver; manage it with glustercli")
     }
 
     private func snapshot(_ id: String) async throws -> ClaimSnapshot? {

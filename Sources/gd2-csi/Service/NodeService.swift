@@ -31,11 +31,7 @@ struct NodeService: CSINode.SimpleServiceProtocol {
     {
         try await serving(context, log) {
             let target = try required(request.targetPath, "the target path")
-            guard request.hasCapability else {
-                throw ClaimError(.invalid, "the volume capability is missing from the request")
-            }
-            var options = try MountOptions(request.capability)
-            if request.readonly { options.flags.insert("ro") }
+            let options = try Self.options(request)
             let handle = try ClaimHandle(volumeID: request.volumeID)
             let own = try MountSource.servers(
                 ClaimParameters.list(request.volumeContext[serversKey] ?? ""))
@@ -66,7 +62,7 @@ struct NodeService: CSINode.SimpleServiceProtocol {
             let handle = try ClaimHandle(volumeID: request.volumeID)
             var stats = CSIVolumeStats()
             do {
-                let usage = try await mounter.usage(at: path)
+                let usage = try await mounter.usage(at: path, of: handle)
                 stats.usage = [.init(usage.bytes, .bytes)]
                 // A directory would report the inodes of its whole pool.
                 if handle.path.isEmpty { stats.usage.append(.init(usage.inodes, .inodes)) }
@@ -77,5 +73,19 @@ struct NodeService: CSINode.SimpleServiceProtocol {
             }
             return stats
         }
+    }
+
+    /// The specification requires `INVALID_ARGUMENT` for a missing capability, but
+    /// `FAILED_PRECONDITION` for an unsupported one.
+    private static func options(_ request: CSIPublishRequest) throws -> MountOptions {
+        guard request.capability.access.mode != .unknown else {
+            throw ClaimError(.invalid, "the volume capability or its access mode is missing")
+        }
+        var options: MountOptions
+        do { options = try MountOptions(request.capability) } catch {
+            throw ClaimError(.refused, "\(error)")
+        }
+        if request.readonly { options.flags.insert("ro") }
+        return options
     }
 }

@@ -11,7 +11,7 @@ struct GD2Docker: AsyncParsableCommand {
         abstract: "Provide GlusterFS volumes to Docker, Swarm and Podman.",
         discussion: DaemonOptions.discussion(
             of: "gd2-docker", example: "gd2-docker --check-config"),
-        version: suiteVersion, subcommands: [Serve.self, Release.self],
+        version: suiteVersion, subcommands: [Serve.self, Release.self, Trash.self],
         defaultSubcommand: Serve.self)
 }
 

@@ -8,6 +8,7 @@ package struct DockerConfiguration: DaemonConfiguration {
     var mountDirectory = "/run/gd2-docker"
     var logDirectory = "/var/log/glusterfs"
     var mountWaitSeconds = 20
+    var strictLookups = false
     var defaultOptions: [String: String] = [:]
     var servers: [String] = []
     var endpoints = [RESTVolumes.localEndpoint]
@@ -24,6 +25,9 @@ package struct DockerConfiguration: DaemonConfiguration {
         "mount-wait-seconds":
             "Seconds (0 to 60) to wait for a volume to become available when mounting it. "
             + "At boot, this wait delays Docker's startup.",
+        "strict-lookups":
+            "While gd2 is unreachable, treat every new volume name as a gd2 volume, so that "
+            + "Docker creates no local volume with that name.",
         "default-options":
             "Table of default options for new volumes, with the same keys as docker volume "
             + "create -o.",

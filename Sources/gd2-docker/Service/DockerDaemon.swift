@@ -22,11 +22,12 @@ package enum DockerDaemon {
         }
         let driver = try VolumeDriver(
             configuration, api: configuration.api, host: SystemMounts(outlivesPlugin: true),
-            hostName: ProcessInfo.processInfo.hostName, resume: resume, log: log)
+            hostName: ProcessInfo.processInfo.hostName, machine: HostIdentity.thisMachine(),
+            resume: resume, log: log)
         let descriptor = try context.listener(
             "plugin", or: .unix(path: configuration.socket, mode: 0o600))
         return [
-            Maintenance(driver: driver),
+            Maintenance(driver: driver), PoolMaintenance(provisioner: driver.provisioner),
             PluginServer(descriptor: descriptor, plugin: PluginProtocol(driver: driver), log: log),
         ]
     }
@@ -76,7 +77,8 @@ package enum DockerDaemon {
 extension VolumeDriver {
     init(
         _ configuration: DockerConfiguration, api: any VolumeAPI, host: any MountHost,
-        hostName: String, resume: @escaping @Sendable (String) async throws -> Void,
+        hostName: String, machine: String,
+        resume: @escaping @Sendable (String) async throws -> Void,
         clock: ServiceClock = .system, log: Logger
     ) throws {
         let (state, runtime) = (configuration.stateDirectory, configuration.mountDirectory)
@@ -86,17 +88,19 @@ extension VolumeDriver {
         try FileManager.default.createDirectory(
             atPath: runtime + "/volumes", withIntermediateDirectories: true,
             attributes: [.posixPermissions: 0o711])
-        let identity = try Records<String>(in: state)
-        let own = try identity.get("host") ?? "\(hostName)@\(String.nonce())"
-        if try identity.get("host") == nil { try identity.set("host", own) }
+        let identity = try HostIdentity.load(
+            state: state, runtime: runtime, hostName: hostName, machine: machine)
         self.init(
+            api: api,
             provisioner: Provisioner(
                 api: api, mounter: mounter,
                 owner: ClaimOwner(name: "gd2-docker", prefix: configuration.volumePrefix),
                 servers: try MountSource.servers(configuration.servers), clock: clock),
             mounter: mounter, known: try Records(in: state + "/volumes"),
-            uses: try Records(in: runtime + "/uses"),
-            marks: UseMarks(prefix: host.attributePrefix, host: own), configuration: configuration,
+            uses: try Records(in: runtime + "/uses"), assumed: try Records(in: state + "/assumed"),
+            marks: UseMarks(
+                prefix: host.attributePrefix, host: identity.current, former: identity.former),
+            configuration: configuration,
             resume: resume, clock: clock, log: log)
     }
 }

@@ -12,6 +12,8 @@ struct KnownVolume: Hashable, Sendable, Codable {
     var mayBeMarked = false
     /// True if a removal was interrupted, so that some files may be missing.
     var isHalfRemoved = false
+    /// For an existing volume, whether `-o servers` was given. Nil in older records.
+    var hasOwnServers: Bool?
 
     init(_ claim: Claim) {
         (handle, servers, bytes) = ("\(claim.handle)", claim.servers, claim.bytes)
@@ -31,6 +33,8 @@ struct VolumeUse: Hashable, Sendable, Codable {
     var mounts: [String] = []
     /// True while the volume is mounted without this host's mark, which could not be written.
     var needsMark = false
+    /// The host ID in the mark. Nil in older records.
+    var markedAs: String?
     /// True if a mount has failed, so that a container may be waiting to be started.
     var isAwaited = false
 }

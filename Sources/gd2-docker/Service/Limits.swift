@@ -7,11 +7,15 @@ enum Limits {
     /// after 5 s by default.
     static let lookupTime = Duration.seconds(2)
     static let listTime = Duration.seconds(20)
+    static let probeTime = Duration.seconds(10)
     static let mountPause = Duration.seconds(1)
     /// A removal's attribute is ignored after this time, because the removal may have been killed
     /// or the volume restored from the trash.
     static let removalSeconds: Int64 = 600
     /// After a reboot, this host's marks are kept this long, so that its containers can restart.
     static let returnTime = Duration.seconds(600)
+    /// The number of boots whose marks a host recognizes as its own.
+    static let bootsMax = 256
+    static let assumedNamesMax = 1_000
     static let systemctlTime = Duration.seconds(10)
 }

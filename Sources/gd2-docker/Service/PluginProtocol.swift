@@ -73,12 +73,7 @@ struct PluginProtocol: Sendable {
         case "Unmount": try await driver.unmount(name, id: id)
         case "Release": try await driver.release(name, from: request.host ?? "")
         case "Get":
-            do {
-                return Response(body: ["Volume": try info(name, await driver.get(name))])
-            } catch let error as ClaimError where error.isRenamed {
-                // After an error, Docker would create an empty local volume. `Mount` reports it.
-                return Response(body: ["Volume": try info(name)])
-            }
+            return Response(body: ["Volume": try info(name, await driver.getOrAssume(name))])
         case "Path": return Response(body: ["Mountpoint": try mountPoint(name)])
         case "Mount":
             return Response(body: ["Mountpoint": .string(try await driver.mount(name, id: id))]) {

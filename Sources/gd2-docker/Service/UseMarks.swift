@@ -10,20 +10,16 @@ import HostSystem
 struct UseMarks: Sendable {
     /// The namespace of the attributes.
     let prefix: String
-    /// This host's name and a random suffix, because names need not be unique.
+    /// This host's current and former IDs (``HostIdentity``).
     let host: String
+    let former: [String]
 
     private var usePrefix: String { prefix + "used-by." }
     private var removal: String { prefix + "removal" }
 
-    /// Returns false if the volume is full or read-only. It must still be mounted, so that
-    /// files can be read or deleted, and ``beginRemoval(_:nowSeconds:)`` fails for the same reason.
-    func mark(_ directory: Directory, nowSeconds: Int64) throws -> Bool {
-        var isMarked = true
-        do { try directory.setAttribute(usePrefix + host, to: "yes") } catch {
-            guard Self.isUnwritable(error) else { throw error }
-            isMarked = false
-        }
+    /// Throws an error for which ``isUnwritable(_:)`` is true if the volume is full or read-only.
+    func mark(_ directory: Directory, nowSeconds: Int64) throws {
+        let written = Result { try directory.setAttribute(usePrefix + host, to: "yes") }
         if let began = try directory.attribute(removal).flatMap({ Int64($0) }),
             (nowSeconds - Limits.removalSeconds...nowSeconds + Limits.removalSeconds).contains(
                 began)
@@ -31,10 +27,14 @@ struct UseMarks: Sendable {
             throw ClaimError(
                 .refused, "the volume is being removed, or was removed less than 10 min ago")
         }
-        return isMarked
+        try written.get()
+        try removeFormerMarks(directory)
     }
 
-    func unmark(_ directory: Directory) throws { try directory.removeAttribute(usePrefix + host) }
+    func unmark(_ directory: Directory) throws {
+        try directory.removeAttribute(usePrefix + host)
+        try removeFormerMarks(directory)
+    }
 
     /// Removes the marks of all hosts with this name, and returns their number.
     func unmark(_ directory: Directory, hostName: String) throws -> Int {
@@ -51,11 +51,7 @@ struct UseMarks: Sendable {
             try checkUnused(directory)
         } catch {
             try? cancelRemoval(directory)
-            guard Self.isUnwritable(error) else { throw error }
-            throw ClaimError(
-                .refused,
-                "cannot check whether other hosts use the volume: "
-                    + "the check needs to write to the volume, which is full or read-only")
+            throw error
         }
     }
 
@@ -65,7 +61,7 @@ struct UseMarks: Sendable {
         [host, Self.name(of: host)].map { $0.lowercased() }.contains(name.lowercased())
     }
 
-    private static func isUnwritable(_ error: any Error) -> Bool {
+    static func isUnwritable(_ error: any Error) -> Bool {
         (error as? FileError).map { [ENOSPC, EDQUOT, EROFS].contains($0.code) } ?? false
     }
 
@@ -76,8 +72,14 @@ struct UseMarks: Sendable {
             .map { String($0.dropFirst(usePrefix.count)) }.sorted()
     }
 
+    private func removeFormerMarks(_ directory: Directory) throws {
+        for id in try users(directory) where former.contains(id) {
+            try directory.removeAttribute(usePrefix + id)
+        }
+    }
+
     private func checkUnused(_ directory: Directory) throws {
-        let others = try users(directory).filter { $0 != host }.map(Self.name)
+        let others = try users(directory).filter { $0 != host && !former.contains($0) }
         guard !others.isEmpty else { return }
         throw ClaimError(
             .refused,

@@ -71,20 +71,22 @@ extension VolumeDriver {
         let use = try uses.get(name)
         if use?.isAwaited == true {
             do {
-                try await mounter.withDirectory(of: source(require(name))) { _ in }
+                try await checkAvailable(require(name))
                 try await resume(name)
                 log.notice("starting waiting containers", metadata: ["volume": "\(name)"])
             } catch  where ClaimError(error).isFinal {}
             try update(name) { $0.isAwaited = false }
         } else if use?.mounts.isEmpty == false {
-            if use?.needsMark == true { try await mark(name, require(name)) }
+            guard use?.needsMark == true || use?.markedAs != marks.host else { return }
+            let volume = try await require(name)
+            if !volume.isExisting { try await mark(name, volume) }
         } else if try use != nil || (clearsOldMark && known.get(name)?.mayBeMarked == true) {
             try await vacate(name, throwsIfMarked: true)
         }
     }
 
     private func mountOnce(_ name: String, id: String) async throws -> String {
-        let volume = try await require(name)
+        let volume = try await confirm(name)
         guard !volume.isHalfRemoved else {
             throw ClaimError(
                 .refused,
@@ -98,6 +100,7 @@ extension VolumeDriver {
             if isFirst { try await mounter.unpublish(target) }
             try await mounter.publish(source(volume), at: target, flags: [])
             if isFirst, !volume.isExisting { try await mark(name, volume) }
+            if !isFirst { try await checkAvailable(volume) }
         } catch {
             if isFirst { try? await mounter.unpublish(target) }
             throw error
@@ -106,14 +109,27 @@ extension VolumeDriver {
         return target
     }
 
+    private func checkAvailable(_ volume: KnownVolume) async throws {
+        try await mounter.withDirectory(of: source(volume), checksSets: true) { _ in }
+    }
+
     private func mark(_ name: String, _ volume: KnownVolume) async throws {
         var marked = volume
         marked.mayBeMarked = true
         if marked != volume { try known.set(name, marked) }
-        let isMarked = try await mounter.withDirectory(of: source(volume)) { [marks, nowSeconds] in
-            try marks.mark($0, nowSeconds: nowSeconds)
+        var isMarked = true
+        do {
+            try await writing(to: source(volume)) { [marks, nowSeconds] in
+                try marks.mark($0, nowSeconds: nowSeconds)
+            }
+        } catch  where UseMarks.isUnwritable(error) {
+            // The files must remain accessible, and a removal fails for the same reason.
+            isMarked = false
         }
-        try update(name) { $0.needsMark = !isMarked }
+        try update(name) { use in
+            use.needsMark = !isMarked
+            use.markedAs = marks.host
+        }
     }
 
     /// Unmounts an unused volume and removes this host's mark. If the volume is unavailable, the

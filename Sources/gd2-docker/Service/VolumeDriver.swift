@@ -9,10 +9,13 @@ import Logging
 /// `lookupVolume`). A volume that this host has seen is therefore reported until gd2 confirms that
 /// it is gone.
 struct VolumeDriver: Sendable {
+    let api: any VolumeAPI
     let provisioner: Provisioner
     let mounter: Mounter
     let known: Records<KnownVolume>
     let uses: Records<VolumeUse>
+    /// The names that ``getOrAssume(_:)`` has reported without finding them.
+    let assumed: Records<Bool>
     let marks: UseMarks
     let configuration: DockerConfiguration
     /// Starts the containers that failed to start without this volume.
@@ -28,7 +31,13 @@ struct VolumeDriver: Sendable {
         let spec = try VolumeSpec(options, defaults: configuration.defaultOptions)
         try await gate.run(name) {
             // Like both runtimes, keep an existing volume regardless of its options.
-            guard try await find(name) == nil else { return }
+            guard try await find(name) == nil else {
+                guard !options.isEmpty else { return }
+                let list = options.keys.sorted().joined(separator: ", ")
+                log.warning(
+                    "parameters ignored", metadata: ["volume": "\(name)", "parameters": "\(list)"])
+                return
+            }
             switch spec {
             case .claim(let size, let parameters):
                 let claim = try await provisioner.create(
@@ -36,8 +45,9 @@ struct VolumeDriver: Sendable {
                 try known.set(name, KnownVolume(claim))
                 log.info("claim created", metadata: ["handle": "\(claim.handle)"])
             case .existing(let handle, let servers):
-                let volume = KnownVolume(
+                var volume = KnownVolume(
                     existing: handle, servers: servers.isEmpty ? try await hosts(handle) : servers)
+                volume.hasOwnServers = !servers.isEmpty
                 try await mounter.withDirectory(of: source(volume)) { _ in }
                 try known.set(name, volume)
             }
@@ -87,6 +97,7 @@ struct VolumeDriver: Sendable {
                 try await delete(claim)
             }
             try uses.set(name, nil)
+            try assumed.set(name, nil)
             try known.set(name, nil)
         }
     }
@@ -121,10 +132,23 @@ struct VolumeDriver: Sendable {
         return volume
     }
 
+    /// Runs `body`, which sets an attribute. On full bricks, it uses their reserved space.
+    /// All sets must be online, because a mark may be on only some of them.
+    func writing(to source: MountSource, _ body: @escaping @Sendable (Directory) throws -> Void)
+        async throws
+    {
+        do {
+            try await mounter.withDirectory(of: source, checksSets: true, body)
+        } catch  where ClaimError(error).kind == .noSpace {
+            try await mounter.withDirectory(of: source.usingReserve, checksSets: true, body)
+        }
+    }
+
     /// Returns the volume, and updates its record if gd2 is reachable. Call it inside the gate.
     private func find(_ name: String) async throws -> KnownVolume? {
         let saved = try known.get(name)
-        if let saved, try saved.isExisting || isMounted(name) { return saved }
+        if let saved, try isMounted(name) { return saved }
+        if let saved, saved.isExisting { return try await refreshServers(name, saved) }
         let claim: Claim?
         do {
             claim = try await within(saved == nil ? Limits.listTime : Limits.lookupTime) {
@@ -134,6 +158,8 @@ struct VolumeDriver: Sendable {
             guard let saved else { throw error }
             return saved
         }
+        // A claim that was complete never becomes incomplete, so the lookup was outdated.
+        if let claim, claim.phase == .creating, saved?.handle == "\(claim.handle)" { return saved }
         // `Create` finishes a claim that is half created, and `Remove` one that is half deleted.
         var volume = claim.flatMap { $0.phase == .creating ? nil : KnownVolume($0) }
         if let saved, saved.handle == volume?.handle { volume?.mayBeMarked = saved.mayBeMarked }
@@ -148,17 +174,41 @@ struct VolumeDriver: Sendable {
 
     private func delete(_ claim: Claim) async throws {
         let (source, marks, now) = (try source(KnownVolume(claim)), marks, nowSeconds)
-        if claim.phase == .ready {
-            try await provisioner.start(claim.handle)
-            try await mounter.withDirectory(of: source) {
-                try marks.beginRemoval($0, nowSeconds: now)
-            }
+        try await provisioner.start(claim.handle)
+        do {
+            try await writing(to: source) { try marks.beginRemoval($0, nowSeconds: now) }
+        } catch  where UseMarks.isUnwritable(error) {
+            throw ClaimError(
+                .refused,
+                "the check for other hosts' mounts cannot write to the volume, which is full or "
+                    + "read-only; delete some files from a container, or make the volume writable")
+        } catch  where claim.phase != .ready && ClaimError(error).kind == .notFound {
+            // The claim has no directory that a host could have mounted.
         }
         do { try await provisioner.delete(claim.handle) } catch  where ClaimError(error).isFinal {
             try? await mounter.withDirectory(of: source) { try marks.cancelRemoval($0) }
             throw error
         }
         log.info("claim deleted", metadata: ["handle": "\(claim.handle)"])
+    }
+
+    /// Updates the servers of an existing volume, unless the user has specified them.
+    private func refreshServers(_ name: String, _ saved: KnownVolume) async throws -> KnownVolume {
+        guard saved.hasOwnServers != true, let handle = ClaimHandle(saved.handle) else {
+            return saved
+        }
+        let shared = try MountSource.servers(configuration.servers)
+        let found = try? await within(Limits.lookupTime) {
+            try await provisioner.ready(handle).servers
+        }
+        // An older record may be for another cluster, unless it has a server in common with ours.
+        let ours = Set(shared + (found ?? []))
+        if saved.hasOwnServers == nil, ours.isDisjoint(with: saved.servers) { return saved }
+        var volume = saved
+        volume.hasOwnServers = false
+        volume.servers = shared + (found ?? saved.servers).filter { !shared.contains($0) }
+        if volume != saved { try known.set(name, volume) }
+        return volume
     }
 
     /// Returns the volfile servers of an existing volume. The token need not cover the volume.
@@ -172,7 +222,7 @@ struct VolumeDriver: Sendable {
         }
     }
 
-    private func within<Value: Sendable>(
+    func within<Value: Sendable>(
         _ limit: Duration, _ body: @escaping @Sendable () async throws -> Value
     ) async throws -> Value {
         try await withThrowingTaskGroup(of: Value.self) { group in

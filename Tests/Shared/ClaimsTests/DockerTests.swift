@@ -9,7 +9,7 @@ import Testing
 @testable import DockerService
 
 /// A host that runs gd2-docker. The plugin restarts for each call.
-private final class DockerHost: Sendable {
+final class DockerHost: Sendable {
     let mounts: FakeMounts
     let resumed = Mutex<[String]>([])
     private let site: Site
@@ -20,15 +20,16 @@ private final class DockerHost: Sendable {
         mounts = FakeMounts(site.cluster, disk: site.directory + "/disk")
     }
 
-    func driver() throws -> VolumeDriver {
+    func driver(_ change: (inout DockerConfiguration) -> Void = { _ in }) throws -> VolumeDriver {
         var configuration = DockerConfiguration()
         let directory = "\(site.directory)/\(name)"
         (configuration.stateDirectory, configuration.mountDirectory) = (
             directory, directory + "/run"
         )
         configuration.mountWaitSeconds = 0
+        change(&configuration)
         return try VolumeDriver(
-            configuration, api: site.cluster, host: mounts, hostName: name,
+            configuration, api: site.cluster, host: mounts, hostName: name, machine: name,
             resume: { volume in self.resumed.withLock { $0.append(volume) } },
             clock: ManualClock().service, log: Site.log)
     }
@@ -50,7 +51,7 @@ private final class DockerHost: Sendable {
 }
 
 @Suite struct DockerTests {
-    private static func with(
+    static func with(
         inPool: Bool, _ body: (Site, DockerHost, DockerHost) async throws -> Void
     )
         async throws

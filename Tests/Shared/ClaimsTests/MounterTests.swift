@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Synchronization
+import TestTiming
 import Testing
 
 @testable import Claims
@@ -22,7 +23,8 @@ import Testing
                 for _ in 0..<2 { try await site.mounter().publish(source, at: target, flags: []) }
             }
             try await Self.settle(site)
-            #expect(site.host.current.entries.map(\.root) == ["/"] + sources.map { "/" + $0.path })
+            #expect(
+                site.host.current.entries.map(\.root) == ["/", "/"] + sources.map { "/" + $0.path })
             for (source, flags) in zip(sources.reversed(), [[], ["ro"]] as [Set<String>]) {
                 #expect(
                     await failure {
@@ -67,7 +69,93 @@ import Testing
             site.host.state.withLock { $0.isReachable = true }
             #expect(await mounter.repair(checksAll: false))
             #expect(try await mounter.usage(at: target).bytes.total > 0)
-            #expect(site.host.current.entries.map(\.flags) == [[], ["ro"]])
+            #expect(site.host.current.entries.map(\.flags) == [[], [], ["ro"]])
+        }
+    }
+
+    @Test(arguments: [true, false])
+    func aClientThatUnmountsItselfIsReplacedAndKeepsItsLog(isFromOlderVersion: Bool) async throws {
+        try await Site.with { site in
+            let (source, target) = (try await Self.source(site, "a"), site.directory + "/a")
+            let mounter = try site.mounter()
+            try await mounter.publish(source, at: target, flags: [])
+            let client = try #require(try mounter.clients.all(key: source.clientKey).first)
+            if isFromOlderVersion {
+                try site.host.unmount(client.anchor)
+                try await Self.settle(site)
+            }
+            try site.write("cause", to: client.logFile)
+            try site.host.unmount(client.point)
+            #expect(await mounter.repair(checksAll: false))
+            #expect(try await mounter.usage(at: target).bytes.total > 0)
+            #expect(site.read(client.logFile) == "cause")
+        }
+    }
+
+    @Test(arguments: [0, 1]) func aClaimIsPublishedOnlyWithAllSets(status: Int) async throws {
+        try await Site.with { site in
+            let (source, target) = (try await Self.source(site, "a"), site.directory + "/a")
+            let dht = site.path(.existing(volume: "pool", path: ".meta/graphs/active/pool-dht"))
+            try FileManager.default.createDirectory(atPath: dht, withIntermediateDirectories: true)
+            try site.write(
+                "subvolume_status[0] = 1\nsubvolume_status[1] = \(status)\n", to: dht + "/private")
+            let kind = await failure {
+                try await site.mounter().publish(source, at: target, flags: [])
+            }
+            let expected: ClaimError.Kind? = status == 0 ? .unavailable : nil
+            #expect(kind == expected)
+        }
+    }
+
+    @Test func aSetThatReturnsInvalidatesAListing() async throws {
+        try await Site.with { site in
+            let source = try await Self.source(site, "a")
+            let dht = site.path(.existing(volume: "pool", path: ".meta/graphs/active/pool-dht"))
+            try FileManager.default.createDirectory(atPath: dht, withIntermediateDirectories: true)
+            try site.write("subvolume_status[0] = 1\ngen = 2\n", to: dht + "/private")
+            let root = MountSource(.existing(volume: "pool", path: ""), servers: source.servers)
+            let kind = await failure {
+                try await site.mounter().withAllSets(of: root) {
+                    try site.write("subvolume_status[0] = 1\ngen = 3\n", to: dht + "/private")
+                }
+            }
+            #expect(kind == .unavailable)
+        }
+    }
+
+    @Test func logsAreBounded() async throws {
+        try await Site.with { site in
+            let (source, mounter) = (try await Self.source(site, "a"), try site.mounter())
+            try await mounter.publish(source, at: site.directory + "/a", flags: [])
+            let log = try #require(try mounter.clients.all(key: source.clientKey).first).logFile
+            try site.write(String(repeating: "x", count: Limits.logBytes) + "end", to: log)
+            let old = (0...Limits.deadLogs).map { "\(site.directory)/clients/old\($0).log" }
+            for path in old { try site.write("x", to: path) }
+            try await Self.settle(site)
+            let text = try #require(site.read(log))
+            #expect(text.utf8.count == Limits.logTailBytes && text.hasSuffix("end"))
+            #expect(old.compactMap { site.read($0) }.count == Limits.deadLogs)
+        }
+    }
+
+    @Test(arguments: [true, false]) func unpublishingWaitsOnlyForShards(isSharded: Bool)
+        async throws
+    {
+        try await Site.with { site in
+            let handle = ClaimHandle.existing(volume: "pool", path: "")
+            for name in ["pool-disperse-0", isSharded ? "pool-shard" : "top"] {
+                try FileManager.default.createDirectory(
+                    atPath: site.path(handle) + ".meta/graphs/active/" + name,
+                    withIntermediateDirectories: true)
+            }
+            let clock = ManualClock(skipping: [Limits.flushTime])
+            let mounter = try Mounter(
+                host: site.host, directory: site.directory + "/clients", clock: clock.service,
+                log: Site.log)
+            let target = site.directory + "/a"
+            try await mounter.publish(MountSource(handle, servers: ["h1"]), at: target, flags: [])
+            try await mounter.unpublish(target)
+            #expect(clock.now == (isSharded ? Limits.flushTime : Duration.zero))
         }
     }
 

@@ -12,7 +12,10 @@ extension API {
     public static let quotaList = APIRoute<String, Void, [DirectoryUsage]>(
         "QuotaList", .get, "/v1/quota/{volume}/limit",
         "List directories with their limits and usage.",
-        query: [.text("path", "List only this directory, even if it has no limit.")])
+        query: [
+            .text("path", "List only this directory, even if it has no limit."),
+            .text("show", "With `paths`, list only the paths and GFIDs. This needs no bricks."),
+        ])
     public static let quotaLimit = APIRoute<String, QuotaLimitReq, Void>(
         "QuotaLimit", .post, "/v1/quota/{volume}/limit", "Set the limits of a directory.",
         access: RouteAccess(.operator))

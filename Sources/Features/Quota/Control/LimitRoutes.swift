@@ -11,6 +11,7 @@ import RESTAPI
 enum LimitRoutes {
     static let all: [FeatureRoute] = [
         API.quotaList.read { call, core in
+            if call.query["show"] == "paths" { return try await paths(call, core) }
             let volume = try await QuotaRoutes.listed(call, core)
             if let path = call.query["path"] {
                 return [try await LimitList(volume, core).usage(of: LimitText.path(path))]
@@ -24,6 +25,19 @@ enum LimitRoutes {
             await core.reportLosses(in: plan(ofRemoval: change), of: change.volume)
         },
     ]
+
+    private static func paths(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error)
+        -> [DirectoryUsage]
+    {
+        var volume = try await core.volume(call.volume)
+        if !QuotaOption.isOn(volume) || LimitRecovery.isPending(volume) {
+            // This throws the reason why there is no complete list.
+            volume = try await QuotaRoutes.listed(call, core)
+        }
+        let records = try await LimitList(volume, core).records().filter { !$0.value.isEmpty }
+        let paths = records.map { DirectoryUsage(path: $0.value.path, gfid: $0.key) }
+        return paths.sorted { $0.path < $1.path }
+    }
 
     /// New limits of one directory.
     struct Change {

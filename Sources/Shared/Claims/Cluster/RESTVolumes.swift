@@ -90,6 +90,22 @@ package final class RESTVolumes: VolumeAPI {
         return found ?? []
     }
 
+    package func limitedPaths(ofVolume id: String) async throws -> [String] {
+        let limits: [DirectoryUsage] = try await call {
+            try await $0.get(API.quotaList(id).query("show", "paths"))
+        }
+        return limits.map(\.path)
+    }
+
+    /// Older versions of gd2 deny this to a provisioner, and listings must keep working with them.
+    package func migration(ofVolume id: String) async throws -> RebalanceStatus? {
+        do {
+            return try await call { try await $0.get(API.rebalanceStatus(id)) }
+        } catch let error as GD2Error where [.notFound, .notAllowed].contains(error.code) {
+            return nil
+        }
+    }
+
     package func snapshot(_ name: String) async throws -> SnapInfo? {
         try await call { client in
             try await Self.ifFound { try await client.get(API.snapshotInfo(name)) }

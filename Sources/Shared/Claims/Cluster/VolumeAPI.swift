@@ -10,6 +10,10 @@ package protocol VolumeAPI: Sendable {
     /// Returns the volumes whose metadata has `key`, or all. With `isComplete`, it throws if a
     /// rename has moved one of them out of the token's patterns.
     func volumes(withKey key: String?, isComplete: Bool) async throws -> [VolumeInfo]
+    /// Returns the running or last rebalance or brick removal.
+    func migration(ofVolume id: String) async throws -> RebalanceStatus?
+    /// Returns the directories with a quota limit. Only older versions of gd2 need bricks for this.
+    func limitedPaths(ofVolume id: String) async throws -> [String]
     func exports(ofVolume id: String) async throws -> [ExportedPath]
     /// Returns nil if the snapshot does not exist.
     func snapshot(_ name: String) async throws -> SnapInfo?

@@ -62,8 +62,10 @@ package final class Directory: Sendable {
     /// Returns the target of a symbolic link, or nil if the link does not exist.
     func link(_ name: Name) throws -> Name? {
         var target = [CChar](repeating: 0, count: Int(PATH_MAX))
-        let count = readlinkat(descriptor, name.terminated, &target, target.count)
-        guard try succeeded(count, "readlink", name, except: [ENOENT]) else { return nil }
+        let count = try followingMigration(of: name, "readlink") {
+            readlinkat(descriptor, name.terminated, &target, Int(PATH_MAX))
+        }
+        guard let count else { return nil }
         return target.prefix(count).map(UInt8.init(bitPattern:))
     }
 
@@ -75,7 +77,31 @@ package final class Directory: Sendable {
 
     /// Does nothing if the file does not exist.
     func removeFile(_ name: Name) throws {
-        try succeeded(unlinkat(descriptor, name.terminated, 0), "unlink", name, except: [ENOENT])
+        // Locates a migrated link: `dht_unlink_cbk` treats a miss on the old set as success.
+        _ = try? link(name)
+        _ = try followingMigration(of: name, "unlink") {
+            Int(unlinkat(descriptor, name.terminated, 0))
+        }
+    }
+
+    /// Returns the result of a system call on `name`, or nil if the file does not exist.
+    ///
+    /// After a rebalance moves a symbolic link, a client still sends calls to the old set. A lookup
+    /// corrects this only for regular files (dht-common.c, `dht_revalidate_cbk`), but listing the
+    /// directory corrects it for links too (`dht_readdirp_cbk`).
+    func followingMigration(of name: Name, _ call: String, _ body: () -> Int) throws -> Int? {
+        var isListed = false
+        for _ in 0..<Limits.staleTries {
+            let result = body()
+            let code = errno
+            if result >= 0 { return result }
+            if code == ENOENT, !isListed { return nil }
+            guard code == ESTALE || code == ENOENT else {
+                throw FileError(label(of: name), call, code)
+            }
+            isListed = try names().contains(name)
+        }
+        throw FileError(label(of: name), call, ESTALE)
     }
 
     /// Does nothing if the directory does not exist.

@@ -33,6 +33,8 @@ enum ClientCommand {
         return [
             "glusterfs", "--process-name=fuse", "--log-level=WARNING",
             "--log-file=\(client.logFile)", "--pid-file=\(client.pidFile)",
+            // GlusterFS's default, on which `Mounter.flush` relies.
+            "--xlator-option=*-disperse-*.eager-lock-timeout=1",
             "--volfile-id=\(source.volume)",
         ] + servers.map { "--volfile-server=\($0)" } + source.arguments + [client.point]
     }

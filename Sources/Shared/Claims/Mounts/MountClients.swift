@@ -31,15 +31,25 @@ struct MountClients: Sendable {
         return client
     }
 
+    /// Mounts the client's ``MountClient/anchor`` if it is missing.
+    func anchor(_ client: MountClient, _ table: MountTable) throws {
+        guard table[client.anchor] == nil, table[client.point] != nil else { return }
+        guard mkdir(client.anchor, 0o700) == 0 || errno == EEXIST else {
+            throw FileError(client.anchor, "mkdir", errno)
+        }
+        try host.duplicate(client.point, at: client.anchor)
+    }
+
     /// The client exits when its last mount is gone, including those in containers.
-    func remove(_ client: MountClient) throws {
-        for point in [client.scratch, client.point] {
+    func remove(_ client: MountClient, keepsLog: Bool) throws {
+        for point in [client.scratch, client.anchor, client.point] {
             try host.unmount(point)
             guard rmdir(point) == 0 || errno == ENOENT else {
                 throw FileError(point, "rmdir", errno)
             }
         }
-        for file in [client.pidFile, client.logFile, client.recordFile] { unlink(file) }
+        if !keepsLog { unlink(client.logFile) }
+        for file in [client.pidFile, client.recordFile] { unlink(file) }
     }
 
     /// Unmounts and removes `target`, and returns the clients that served it.
@@ -70,7 +80,10 @@ struct MountClients: Sendable {
         let points = table.entries.filter {
             $0.device == entry.device && $0.point.hasPrefix(prefix)
         }
-        return try points.flatMap { try all(key: String($0.point.dropFirst(prefix.count))) }.first
+        let names: [String] = points.map {
+            String($0.point.dropFirst(prefix.count)).replacing(MountClient.anchorSuffix, with: "")
+        }
+        return try names.flatMap { try all(key: $0) }.first
     }
 
     private func client(_ source: MountSource, name: String) -> MountClient {

@@ -14,6 +14,8 @@ package protocol MountHost: Sendable {
     func open(_ point: String, label: String) throws -> Directory
     /// Mounts `directory` at `target` with `flags`. `scratch` is a path for temporary use.
     func bind(_ directory: Directory, at target: String, flags: Set<String>, scratch: String) throws
+    /// Mounts the file system at `point` at `target` too, without a request to its client.
+    func duplicate(_ point: String, at target: String) throws
     /// Detaches the topmost mount at `point`. Does nothing if there is none.
     func unmount(_ point: String) throws
 }
@@ -28,4 +30,10 @@ package struct MountClient: Hashable, Sendable {
     var pidFile: String { point + ".pid" }
     var recordFile: String { point + ".json" }
     var scratch: String { point + ".bind" }
+    /// A second mount of the root, which identifies the client's bind mounts after it has died. On
+    /// SIGTERM, a client unmounts `point` (glusterfsd.c, `cleanup_and_exit`). A recorded device
+    /// number would not do, because the kernel reuses the number.
+    var anchor: String { point + Self.anchorSuffix }
+
+    static let anchorSuffix = ".anchor"
 }

@@ -10,15 +10,18 @@ package struct MountSource: Hashable, Sendable, Codable {
     /// The volfile servers.
     package let servers: [String]
     /// Additional arguments for the client.
-    package let arguments: [String]
+    package private(set) var arguments: [String]
     /// Whether the client stays mounted for a while after its last use.
     var lingers = false
+    /// True for a claim, which is published only while all sets are online. Nil in older records.
+    var needsAllSets: Bool?
 
     package init(_ handle: ClaimHandle, servers: [String], options: MountOptions = MountOptions()) {
         (volume, path) = (handle.volume, handle.path)
         volumeID = if case .volume(_, let id) = handle { id } else { nil }
         self.servers = Self.distinct(servers)
         arguments = options.arguments
+        if case .existing = handle { needsAllSets = false } else { needsAllSets = true }
     }
 
     /// A mount for managing a pool. It caches nothing, because other hosts change the pool too.
@@ -40,6 +43,14 @@ package struct MountSource: Hashable, Sendable, Codable {
             }
             return "\(host)"
         }
+    }
+
+    /// The same directory through a client that may write to full bricks. A negative PID exempts it
+    /// from `storage.reserve` (posix.h, `DISK_SPACE_CHECK_AND_GOTO`), so never publish it.
+    package var usingReserve: MountSource {
+        var source = self
+        source.arguments.append("--client-pid=-100")
+        return source
     }
 
     /// Sources with the same key share a client.

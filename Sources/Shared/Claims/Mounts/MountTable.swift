@@ -12,6 +12,12 @@ package struct MountTable: Sendable {
         package var source: String
 
         var isGluster: Bool { type == "fuse.glusterfs" }
+
+        /// Whether this is a mount of the directory, which may since have been deleted.
+        func shows(_ handle: ClaimHandle) -> Bool {
+            source.hasSuffix(":" + handle.volume)
+                && ["/\(handle.path)", "/\(handle.path)//deleted"].contains(root)
+        }
     }
 
     package var entries: [Entry]
@@ -38,10 +44,11 @@ package struct MountTable: Sendable {
     /// The topmost mount at `point`.
     subscript(point: String) -> Entry? { entries.last { $0.point == point } }
 
-    /// The bind mounts of the file system that is mounted at `point`.
-    func binds(of point: String) -> [Entry] {
-        let device = self[point]?.device
-        return entries.filter { $0.device == device && $0.point != point }
+    /// The bind mounts of a client, apart from those for the plugin's own use.
+    func binds(of client: MountClient) -> [Entry] {
+        guard let own = self[client.anchor] ?? self[client.point], own.isGluster else { return [] }
+        let ownPoints = [client.point, client.anchor, client.scratch]
+        return entries.filter { $0.device == own.device && !ownPoints.contains($0.point) }
     }
 
     /// The kernel writes spaces, tabs, newlines and backslashes as three octal digits.

@@ -26,6 +26,10 @@ extension Mounter {
             try clients.all().map { (client: $0, isRunning: try clients.host.isRunning($0)) }
         }
         guard let found else { return false }
+        let current = found.map { $0.client }
+        do { try await change("the logs") { try $0.limitLogs(current: current) } } catch {
+            log.warning("cannot limit client logs", metadata: ["error": "\(error)"])
+        }
         let due = found.filter {
             checksAll || !$0.isRunning || idle.contains($0.client.source.clientKey)
         }
@@ -74,14 +78,41 @@ extension Mounter {
             }
             try await change(key) { clients in
                 let table = try clients.host.table()
-                for client in try clients.all(key: key)
-                where table.binds(of: client.point).allSatisfy({ $0.point == client.scratch }) {
-                    if try isUnused || !clients.isAlive(client, table) {
-                        try clients.remove(client)
+                for client in try clients.all(key: key) {
+                    if !table.binds(of: client).isEmpty {
+                        // An older version may have started the client.
+                        try clients.anchor(client, table)
+                        continue
                     }
+                    let isDead = try !clients.isAlive(client, table)
+                    if isUnused || isDead { try clients.remove(client, keepsLog: isDead) }
                 }
             }
         }
+    }
+
+    /// Waits until the client behind `target` has recorded the sizes of the shards that it wrote.
+    ///
+    /// close(2) flushes only the first shard (shard.c, `shard_flush`). cluster/ec records the size
+    /// of each other shard when its eager lock expires, and a client exits without waiting for
+    /// that.
+    func flush(_ target: String) async throws {
+        let client = try await change(target) { clients -> MountClient? in
+            let table = try clients.host.table()
+            return try table[target].flatMap { try clients.client(of: $0, table) }
+        }
+        guard let client else { return }
+        // A client that is dead or disconnected cannot flush, and a timeout has waited long enough.
+        let xlators = try? await BlockingWork.run(on: target, within: Limits.flushTime) {
+            [host] () -> [String] in
+            let root = try host.open(client.point, label: target)
+            return try root.child(Mounter.graphPath.bytes)?.names().map(\.text) ?? []
+        }
+        try Task.checkCancellation()
+        guard let xlators, xlators.contains(where: { $0.hasSuffix("-shard") }),
+            xlators.contains(where: { $0.contains("-disperse-") })
+        else { return }
+        try await clock.sleep(Limits.flushTime)
     }
 
     private func running(_ source: MountSource) async throws -> MountClient {
@@ -100,7 +131,7 @@ extension Mounter {
         }
         if isNew {
             do { try await host.start(client) } catch {
-                try await change(key) { try $0.remove(client) }
+                try await change(key) { try $0.remove(client, keepsLog: false) }
                 throw error
             }
         }
@@ -110,9 +141,9 @@ extension Mounter {
 
     private func repair(_ client: MountClient, isRunning: Bool) async -> Bool {
         do {
-            let binds = isRunning ? [] : try await table().binds(of: client.point)
+            let binds = isRunning ? [] : try await table().binds(of: client)
             var failure: (any Error)?
-            for bind in binds where bind.point != client.scratch {
+            for bind in binds {
                 // A deleted claim must not keep the other claims of its pool from being repaired.
                 do { try await rebind(bind, of: client) } catch { failure = error }
             }
@@ -138,7 +169,10 @@ extension Mounter {
                 source, at: entry.point, flags: entry.flags.intersection(MountOptions.flagNames))
             log.notice(
                 "dead mount replaced",
-                metadata: ["volume": "\(source.volume)", "path": "\(entry.point)"])
+                metadata: [
+                    "volume": "\(source.volume)", "path": "\(entry.point)",
+                    "log": "\(dead.logFile)",
+                ])
         }
     }
 }

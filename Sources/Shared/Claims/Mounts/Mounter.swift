@@ -1,3 +1,4 @@
+package import EventLoops
 import FoundationEssentials
 import Glibc
 import HostSystem
@@ -21,6 +22,7 @@ package final class Mounter: Sendable {
 
     package let host: any MountHost
     let clients: MountClients
+    let clock: ServiceClock
     let log: Logger
     /// Serializes the starts, stops and bind mounts of each client key.
     let keys = KeyedGate()
@@ -33,7 +35,10 @@ package final class Mounter: Sendable {
 
     /// Creates `directory` for the clients' mount points. The path of each client's log begins with
     /// `logPrefix`. By default, the logs are in `directory`.
-    package init(host: any MountHost, directory: String, logPrefix: String? = nil, log: Logger)
+    package init(
+        host: any MountHost, directory: String, logPrefix: String? = nil,
+        clock: ServiceClock = .system, log: Logger
+    )
         throws
     {
         try FileManager.default.createDirectory(
@@ -41,17 +46,20 @@ package final class Mounter: Sendable {
             attributes: [.posixPermissions: 0o700])
         let directory = try Self.resolved(directory)
         self.host = host
+        self.clock = clock
         self.log = log
         clients = MountClients(
             host: host, directory: directory, logPrefix: logPrefix ?? directory + "/")
     }
 
     /// Runs the blocking `body` with the source's directory, which stays mounted during the call.
+    /// With `checksSets`, throws `unavailable` for a claim unless the client reaches all sets.
     package func withDirectory<Value: Sendable>(
-        of source: MountSource, _ body: @escaping @Sendable (Directory) throws -> Value
+        of source: MountSource, checksSets: Bool = false,
+        _ body: @escaping @Sendable (Directory) throws -> Value
     ) async throws -> Value {
         try await withClient(source) { client in
-            let directory = try await open(source, client)
+            let directory = try await open(source, client, checksSets: checksSets)
             return try await BlockingWork.run(on: directory.label) { try body(directory) }
         }
     }
@@ -81,18 +89,23 @@ package final class Mounter: Sendable {
     package func unpublish(_ target: String) async throws {
         guard let target = try Self.canonical(target) else { return }
         try await targets.run(target) {
+            try await flush(target)
             for client in try await change(target, { try $0.detach(target) }) {
                 try await release(client.source.clientKey)
             }
         }
     }
 
-    /// Throws `notFound` if no volume is mounted at `target`, and another error if the mount does
-    /// not work.
-    package func usage(at target: String) async throws -> MountUsage {
+    /// Throws `notFound` if `target` is not a mount of a volume, or of `handle` if given, and
+    /// another error if the mount does not work.
+    package func usage(at target: String, of handle: ClaimHandle? = nil) async throws -> MountUsage
+    {
         guard target.hasPrefix("/"), let target = try Self.canonical(target),
-            try await table()[target]?.isGluster == true
+            let entry = try await table()[target], entry.isGluster
         else { throw ClaimError(.notFound, "no volume is mounted at \(target)") }
+        if let handle, !entry.shows(handle) {
+            throw ClaimError(.notFound, "volume \(handle) is not mounted at \(target)")
+        }
         return try await BlockingWork.run(
             on: target, within: Limits.statisticsTime, isExclusive: true
         ) { [host] in try host.open(target, label: target).usage() }
@@ -115,9 +128,11 @@ package final class Mounter: Sendable {
     /// Replaces whatever GlusterFS mount is at `target`, once the new directory is open.
     func bind(_ source: MountSource, at target: String, flags: Set<String>) async throws {
         try await withClient(source) { client in
-            let directory = try await open(source, client)
+            // Without the files of an offline set, a claim can look new to its application.
+            let directory = try await open(source, client, checksSets: true)
             try await keys.run(source.clientKey) {
                 try await change(target) { clients in
+                    try clients.anchor(client, clients.host.table())
                     _ = try clients.detach(target)
                     guard mkdir(target, 0o750) == 0 else { throw FileError(target, "mkdir", errno) }
                     do {
@@ -140,7 +155,9 @@ package final class Mounter: Sendable {
         let client = try await change(target) { try $0.client(of: entry, table) }
         guard entry.isGluster, entry.source.hasSuffix(":" + source.volume),
             entry.root == "/" + source.path, entry.flags.contains("ro") == flags.contains("ro"),
-            client == nil || client?.source.volumeID == source.volumeID
+            flags.isSubset(of: entry.flags),
+            (client?.source ?? source).volumeID == source.volumeID,
+            (client?.source ?? source).arguments == source.arguments
         else {
             throw ClaimError(
                 .exists, "\(target) is already mounted with a different source or options")
@@ -149,9 +166,14 @@ package final class Mounter: Sendable {
         return (try? await usage(at: target)) != nil
     }
 
-    private func open(_ source: MountSource, _ client: MountClient) async throws -> Directory {
+    private func open(_ source: MountSource, _ client: MountClient, checksSets: Bool = false)
+        async throws -> Directory
+    {
         try await BlockingWork.run(on: "volume \(source.volume)") { [host, stampName] in
             let root = try host.open(client.point, label: "\(source.volume):")
+            if checksSets, source.needsAllSets == true {
+                try Self.checkSets(root, of: source.volume)
+            }
             // The stamp can be missing, because GlusterFS does not copy it to new sets.
             if !source.lingers, let id = source.volumeID, try root.attribute(stampName) ?? id != id
             {

@@ -107,6 +107,12 @@ package struct SystemMounts: MountHost {
         try mount(scratch, target, MS_BIND)
     }
 
+    package func duplicate(_ point: String, at target: String) throws {
+        guard Glibc.mount(point, target, nil, UInt(MS_BIND), nil) == 0 else {
+            throw FileError(target, "mount", errno)
+        }
+    }
+
     package func unmount(_ point: String) throws {
         let flags = Int32(MNT_DETACH | UMOUNT_NOFOLLOW)
         guard umount2(point, flags) == 0 || errno == EINVAL || errno == ENOENT else {

@@ -10,6 +10,7 @@ import Glibc
 ///
 /// Entries are built in this order. The records are symbolic links, because one call creates a link
 /// with its content, and fails if it exists. Several hosts can therefore work without a lock.
+/// The links are spread over the sets, so a missing one means something only with a ``PoolReach``.
 struct PoolArea: Sendable {
     struct Entry: Sendable {
         var id: EntryID
@@ -24,9 +25,9 @@ struct PoolArea: Sendable {
     let root: Directory
     private let interruptions: (any Interruptions)?
 
-    private static let live = "live".bytes
+    static let live = "live".bytes
     private static let mark = "mark".bytes
-    private static let data = "data".bytes
+    static let data = "data".bytes
     private static let size = "size".bytes
 
     init(_ area: EntryID.Area, of pool: String, root: Directory, _ steps: (any Interruptions)?) {
@@ -34,17 +35,29 @@ struct PoolArea: Sendable {
     }
 
     func entry(_ id: EntryID) throws -> Entry? {
-        guard let directory = try directory(id), let text = try directory.link(Self.mark)?.text
-        else { return nil }
+        guard let directory = try directory(id) else { return nil }
+        var found = try directory.link(Self.mark)?.text
+        if found == nil {
+            // The mark is written before the files and removed after them.
+            let hasFiles = try directory.child(Self.data) != nil
+            found = try directory.link(Self.mark)?.text
+            if found == nil, hasFiles {
+                throw ClaimError(
+                    .unavailable,
+                    "\(directory.label) has files, but its symbolic link \"mark\" is missing; "
+                        + "if a brick was lost, move the directory out of /\(area.rawValue)")
+            }
+        }
+        guard let text = found else { return nil }
         guard let mark = ClaimMark.decoded(text) else {
             throw ClaimError(
                 .refused,
                 "the volume plugin's metadata in \(directory.label) is corrupt (the symbolic "
                     + "link \"mark\" has an invalid target)")
         }
-        let bytes = try directory.link(Self.size).flatMap { UInt64($0.text) }
+        let bytes = try directory.record(Self.size).flatMap { UInt64($0) }
         let phase: Claim.Phase =
-            try directory.link(Self.live) == nil ? .deleted : bytes == nil ? .creating : .ready
+            try directory.record(Self.live) == nil ? .deleted : bytes == nil ? .creating : .ready
         return Entry(id: id, mark: mark, phase: phase, bytes: bytes ?? 0)
     }
 
@@ -130,13 +143,13 @@ struct PoolArea: Sendable {
         try top()?.child(id.directoryName.bytes)
     }
 
-    private func existing(_ id: EntryID) throws -> Directory {
+    func existing(_ id: EntryID) throws -> Directory {
         guard let directory = try directory(id) else { throw Self.changed(id.key) }
         return directory
     }
 
     private func reserved(_ key: String) throws -> EntryID? {
-        guard let target = try top()?.link(key.bytes)?.text else { return nil }
+        guard let target = try top()?.record(key.bytes) else { return nil }
         guard let id = id(ofDirectory: target), id.key == key else {
             throw ClaimError(
                 .exists,
@@ -146,12 +159,12 @@ struct PoolArea: Sendable {
         return id
     }
 
-    private func id(ofDirectory name: String) -> EntryID? {
+    func id(ofDirectory name: String) -> EntryID? {
         EntryID(
             [pool] + name.split(separator: ".", omittingEmptySubsequences: false).map(String.init))
     }
 
-    private func step<Value>(_ change: () throws -> Value) throws -> Value {
+    func step<Value>(_ change: () throws -> Value) throws -> Value {
         try interruptions?.pass()
         return try change()
     }
@@ -161,11 +174,23 @@ struct PoolArea: Sendable {
     }
 }
 
+extension Directory {
+    /// Reads a link. A lookup can miss a link at the moment when it migrates, so a miss is retried.
+    func record(_ name: Name) throws -> String? { try (link(name) ?? link(name))?.text }
+}
+
+/// Lets a test set what only a real mount reports.
+protocol PoolBricks: Sendable {
+    func reach(of pool: String) -> PoolReach
+    func isNearlyFull(_ pool: String) -> Bool
+}
+
 /// Lets a test fail an operation before each of its changes to a pool.
 protocol Interruptions: Sendable {
     func pass() throws
 }
 
 enum PoolTesting {
+    @TaskLocal static var bricks: (any PoolBricks)?
     @TaskLocal static var interruptions: (any Interruptions)?
 }

@@ -1,4 +1,3 @@
-import EventLoops
 import RESTAPI
 
 extension PoolClaims {
@@ -14,11 +13,15 @@ extension PoolClaims {
         let key = try owner.key(name)
         let mark = ClaimMark(
             owner: owner.name, name: name, origin: origin?.description,
-            created: clock.unixMs() / 1_000)
+            created: nowSeconds)
         var entry = try await with(area, of: pool) { try $0.entry(key: key) }
         if let old = entry, old.phase == .deleted, old.mark.owner == owner.name {
-            try await delete(old.id, in: area)
-            entry = nil
+            // A missing link is not a reason to delete files, unless they are an unfinished copy.
+            let hasFiles = try await with(area, of: pool) { try $0.data(old.id) != nil }
+            if !hasFiles || (old.bytes == 0 && old.mark.origin != nil) {
+                try await remove(old.id, in: area, of: pool)
+                entry = nil
+            }
         }
         if let entry, try Self.isComplete(entry, for: mark) { return entry }
         do {
@@ -40,7 +43,7 @@ extension PoolClaims {
         } catch  where ClaimError(error).isFinal {
             guard let entry else { throw error }
             // As with a whole volume, only a copy is rolled back.
-            guard origin != nil, (try? await delete(entry.id, in: area)) != nil else {
+            guard origin != nil, (try? await remove(entry.id, in: area, of: pool)) != nil else {
                 throw ClaimError(.unavailable, "cannot finish creating \(name): \(error)")
             }
             throw error
@@ -48,7 +51,7 @@ extension PoolClaims {
     }
 
     /// Throws if the entry belongs to another request.
-    private static func isComplete(_ entry: Entry, for mark: ClaimMark) throws -> Bool {
+    static func isComplete(_ entry: Entry, for mark: ClaimMark) throws -> Bool {
         var expected = mark
         expected.created = entry.mark.created
         guard entry.mark == expected else {
@@ -62,7 +65,7 @@ extension PoolClaims {
                 .busy,
                 "cannot create \(mark.name): "
                     + "an earlier volume or snapshot with this name is still being deleted; "
-                    + "try again"
+                    + "repeat the deletion, then try again"
             )
         }
         return entry.phase == .ready
@@ -98,16 +101,16 @@ extension PoolClaims {
         async throws
     {
         if try await with(area, of: pool, { try $0.data(id) != nil }) { return }
-        try await checkListable(source.pool)
-        let copy = try await mounter.withRoot(of: mountSource(source.pool)) { root in
-            try await with(area, of: pool, isLong: true) {
-                guard let data = try root.descendant(source.entry.id.dataPath(in: source.area))
-                else { throw source.origin.missing }
-                return try $0.copy(data, into: id)
+        let copy = try await whileListable(source.pool) {
+            try await mounter.withRoot(of: mountSource(source.pool)) { root in
+                try await with(area, of: pool, isLong: true) {
+                    guard let data = try root.descendant(source.entry.id.dataPath(in: source.area))
+                    else { throw source.origin.missing }
+                    return try $0.copy(data, into: id)
+                }
             }
         }
-        // Files are missing from the copy if a set went offline or a deletion began meanwhile.
-        try await checkListable(source.pool)
+        // Files are missing from the copy if this client lost a set or a deletion began meanwhile.
         _ = try await self.source(source.origin)
         try await with(area, of: pool) { try $0.adopt(copy, as: id) }
     }

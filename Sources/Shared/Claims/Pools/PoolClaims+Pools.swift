@@ -19,10 +19,10 @@ extension PoolClaims {
     /// Returns the pool, after enabling quota and marking it if this is its first claim.
     func prepared(_ name: String) async throws -> VolumeInfo {
         let known = try await usable(name, isFresh: false)
-        if Self.isMarked(known), known.hasQuota { return known }
-        return try await preparations.run(name) {
+        if Self.isMarked(known), known.hasQuota, isUser(of: known) { return known }
+        return try await preparations.run(known.id) {
             let pool = try await usable(name, isFresh: true)
-            if Self.isMarked(pool), pool.hasQuota { return pool }
+            if Self.isMarked(pool), pool.hasQuota, isUser(of: pool) { return pool }
             if !pool.hasQuota {
                 do { try await api.apply(.enableQuota(id: pool.id)) } catch {
                     // Another host may have done this first.
@@ -31,8 +31,9 @@ extension PoolClaims {
             }
             let unset = Self.quotaOptions.filter { pool.options[$0.key] == nil }
             if !unset.isEmpty { try await api.apply(.setOptions(id: pool.id, unset)) }
-            try await api.apply(
-                .setMetadata(id: pool.id, [Self.poolKey: Self.handleName(of: pool)]))
+            var marks = [Self.poolKey: Self.handleName(of: pool), Self.userKey(owner.name): "yes"]
+            if pool.metadata[Self.poolKey] == nil { marks[Self.usersKnownKey] = "yes" }
+            try await api.apply(.setMetadata(id: pool.id, marks))
             return try await usable(name, isFresh: true)
         }
     }
@@ -56,47 +57,82 @@ extension PoolClaims {
         }
     }
 
-    /// Throws unless every set is online. GlusterFS leaves the files of an offline set out of
-    /// directory listings, without an error (dht-common.c, `dht_readdirp_cbk`).
-    func checkListable(_ pool: VolumeInfo) async throws {
-        guard pool.subvols.count > 1 else { return }
-        let condition = try await api.health(of: pool.name).first { $0.name == pool.name }?
-            .condition
+    /// Runs `body`, which lists directories, and throws if its listings may have been short.
+    func whileListable<Value>(_ pool: VolumeInfo, _ body: () async throws -> Value) async throws
+        -> Value
+    {
+        try Self.requireStarted(pool)
+        let before = try await checkListable(pool)
+        let value = try await mounter.withAllSets(of: mountSource(pool), body)
+        guard try await checkListable(pool) == before else { throw Self.migrating(pool) }
+        return value
+    }
+
+    private static func migrating(_ pool: VolumeInfo) -> ClaimError {
+        ClaimError(
+            .unavailable,
+            "cannot list the files in pool volume \(pool.name) while they migrate between bricks; "
+                + "wait for the rebalance or brick removal to finish")
+    }
+
+    /// Returns the ID of the last migration. A listing silently omits the files of an offline set,
+    /// and those that move to a set that it has already read (dht-common.c, `dht_readdirp_cbk`).
+    private func checkListable(_ pool: VolumeInfo) async throws -> String? {
+        let migration = try await api.migration(ofVolume: pool.id)
+        guard migration?.isOver != false else { throw Self.migrating(pool) }
+        guard pool.subvols.count > 1 else { return migration?.id }
+        let condition = try await api.health(of: pool.name).first { $0.id == pool.id }?.condition
         guard condition == "healthy" || condition == "degraded" else {
             throw ClaimError(
                 .unavailable,
                 "cannot list the files in pool volume \(pool.name): some of its bricks may be "
                     + "offline (volume health: \(condition ?? "unknown")); see glustercli doctor")
         }
+        return migration?.id
     }
 
     /// Runs `body` on a dedicated thread. With `isLong`, the work continues if the caller is
-    /// cancelled, so that a later retry finds it done.
+    /// cancelled, so that a later retry finds it done. Throws `unavailable` unless the client has
+    /// the reach that it `needs` both before and after `body`.
     func with<Value: Sendable>(
-        _ area: EntryID.Area, of pool: VolumeInfo, isLong: Bool = false,
+        _ area: EntryID.Area, of pool: VolumeInfo, isLong: Bool = false, needs: PoolReach = .half,
         _ body: @escaping @Sendable (PoolArea) throws -> Value
     ) async throws -> Value {
-        let interruptions = PoolTesting.interruptions
+        try Self.requireStarted(pool)
+        let (interruptions, bricks) = (PoolTesting.interruptions, PoolTesting.bricks)
+        let check: @Sendable (Directory) throws -> Void = { root in
+            let reach = try bricks?.reach(of: pool.name) ?? PoolReach.measure(root, of: pool)
+            guard reach >= needs else {
+                throw ClaimError(
+                    .unavailable,
+                    "cannot read all of pool volume \(pool.name): too few bricks of a set are "
+                        + "reachable from this host; see glustercli doctor")
+            }
+        }
         func run() async throws -> Value {
             try await mounter.withRoot(of: mountSource(pool)) { root in
                 try await BlockingWork.run(
                     on: "pool \(pool.name)", within: isLong ? Limits.treeTime : Limits.fileTime,
                     isCancellable: !isLong
-                ) {
-                    try body(
-                        PoolArea(area, of: Self.handleName(of: pool), root: root, interruptions))
+                ) { () throws -> Value in
+                    let files = PoolArea(
+                        area, of: Self.handleName(of: pool), root: root, interruptions)
+                    try check(root)
+                    let result = Result<Value, any Error> { try body(files) }
+                    try check(root)
+                    return try result.get()
                 }
             }
         }
         if isLong { return try await run() }
-        return try await fileQueues.run(pool.name, atOnce: Limits.poolCallsAtOnce, run)
+        return try await fileQueues.run(pool.id, atOnce: Limits.poolCallsAtOnce, run)
     }
 
     func mountSource(_ pool: VolumeInfo) -> MountSource {
         MountSource(pool: Self.handleName(of: pool), id: pool.id, servers: servers + pool.servers)
     }
 
-    private func bytes(of pool: VolumeInfo) async throws -> MountUsage.Amounts {
+    func bytes(of pool: VolumeInfo) async throws -> MountUsage.Amounts {
         try await with(.claims, of: pool) { try $0.root.usage().bytes }
     }
 
@@ -107,12 +143,21 @@ extension PoolClaims {
         pool.ownName(under: poolKey) ?? pool.name
     }
 
-    private func usable(_ name: String, isFresh: Bool) async throws -> VolumeInfo {
-        guard let pool = try await api.volume(name, isFresh: isFresh), pool.state == .started else {
+    /// The error is not final, because the pool may hold a claim from an earlier attempt.
+    private static func requireStarted(_ pool: VolumeInfo) throws {
+        guard pool.state == .started else {
             throw ClaimError(
-                .refused,
-                "pool volume \(name) does not exist or is not started; see glustercli volume list")
+                .unavailable,
+                "pool volume \(pool.name) is not started; run glustercli volume start \(pool.name)")
         }
+    }
+
+    private func usable(_ name: String, isFresh: Bool) async throws -> VolumeInfo {
+        guard let pool = try await api.volume(name, isFresh: isFresh) else {
+            throw ClaimError(
+                .invalid, "pool volume \(name) does not exist; see glustercli volume list")
+        }
+        try Self.requireStarted(pool)
         guard pool.ownName(under: VolumeClaims.Key.volume) == nil else {
             throw ClaimError(
                 .invalid,

@@ -15,29 +15,17 @@ struct PoolClaims: Sendable {
     let preparations = KeyedGate()
     let fileQueues = KeyedGate()
     let limitQueues = KeyedGate()
+    let sweeps = KeyedGate()
 
     func claim(_ id: EntryID) async throws -> Claim? {
         guard let pool = try await api.volume(id.pool) else { return nil }
-        return try await with(.claims, of: pool) { try $0.entry(id) }.flatMap { claim($0, pool) }
-    }
-
-    func claim(named name: String) async throws -> Claim? {
-        let key = try owner.key(name)
-        for pool in try await pools(isComplete: false) {
-            let entry = try await with(.claims, of: pool) { try $0.entry(key: key) }
-            if let claim = entry.flatMap({ claim($0, pool) }), claim.name == name { return claim }
-        }
-        // This throws if a rename has hidden a pool, which may have the claim.
-        _ = try await pools()
-        return nil
+        return try await find(id, in: .claims, of: pool).flatMap { claim($0, pool) }
     }
 
     func claims() async throws -> [Claim] {
-        var claims: [Claim] = []
-        for pool in try await pools() {
-            claims += try await entries(.claims, of: pool).compactMap { claim($0, pool) }
+        try await collect { pool in
+            try await entries(.claims, of: pool).compactMap { claim($0, pool) }
         }
-        return claims
     }
 
     func create(_ request: ClaimRequest, in name: String) async throws -> Claim {
@@ -69,16 +57,28 @@ struct PoolClaims: Sendable {
 
     func delete(_ id: EntryID, in area: EntryID.Area) async throws {
         guard let pool = try await api.volume(id.pool) else { return }
-        if let entry = try await with(area, of: pool, { try $0.entry(id) }) {
+        try await remove(id, in: area, of: pool)
+        // The deletion has succeeded, and the periodic sweep reports a lasting failure.
+        if (try? await isNearlyFull(pool)) == true { try? await sweep(pool) }
+    }
+
+    /// Moves a claim's files to the trash or deletes a snapshot's, and frees the name.
+    func remove(_ id: EntryID, in area: EntryID.Area, of pool: VolumeInfo) async throws {
+        if let entry = try await find(id, in: area, of: pool) {
             guard entry.mark.owner == owner.name else {
                 throw ClaimError(
                     .refused, "cannot delete \(id.key): it was not created by \(owner.name)")
             }
             let paths = [id.directoryName, id.key].map { "/\(area.rawValue)/\($0)" }
             try await api.requireUnexported(paths, of: pool, toDelete: entry.mark.name)
+            if !mayUse(pool) {
+                // An older plugin created the entry. Only a pool's users sweep its trash.
+                try await api.apply(.setMetadata(id: pool.id, [Self.userKey(owner.name): "yes"]))
+            }
+            if area == .claims { try await moveToTrash(entry, of: pool) }
             try await with(area, of: pool, isLong: true) { try $0.removeData(of: id) }
             if area == .claims, pool.hasQuota {
-                try await limitQueues.run(pool.name, atOnce: Limits.limitsAtOnce) {
+                try await limitQueues.run(pool.id, atOnce: Limits.limitsAtOnce) {
                     try await api.applyIfPresent(
                         .removeLimit(id: pool.id, path: "/" + id.dataPath(in: area)))
                 }
@@ -105,11 +105,7 @@ struct PoolClaims: Sendable {
             guard let pool = try await api.volume(name) else { return [] }
             return try await entries(.snapshots, of: pool).compactMap(snapshot)
         }
-        var snapshots: [ClaimSnapshot] = []
-        for pool in try await pools() {
-            snapshots += try await entries(.snapshots, of: pool).compactMap(snapshot)
-        }
-        return snapshots
+        return try await collect { try await entries(.snapshots, of: $0) }.compactMap(snapshot)
     }
 
     /// Returns a complete entry of this owner, and its pool.
@@ -117,7 +113,7 @@ struct PoolClaims: Sendable {
         pool: VolumeInfo, entry: Entry
     )? {
         guard let pool = try await api.volume(id.pool),
-            let entry = try await with(area, of: pool, { try $0.entry(id) }),
+            let entry = try await find(id, in: area, of: pool),
             entry.mark.owner == owner.name, entry.phase == .ready
         else { return nil }
         return (pool, entry)
@@ -127,7 +123,7 @@ struct PoolClaims: Sendable {
         async throws
     {
         if area == .claims {
-            try await limitQueues.run(pool.name, atOnce: Limits.limitsAtOnce) {
+            try await limitQueues.run(pool.id, atOnce: Limits.limitsAtOnce) {
                 try await api.apply(
                     .setLimit(id: pool.id, path: "/" + id.dataPath(in: area), bytes: bytes))
             }
@@ -135,12 +131,25 @@ struct PoolClaims: Sendable {
         try await with(area, of: pool) { try $0.setSize(of: id, to: bytes) }
     }
 
-    private func entries(_ area: EntryID.Area, of pool: VolumeInfo) async throws -> [Entry] {
-        try await checkListable(pool)
-        return try await with(area, of: pool) { try $0.entries(prefix: owner.prefix) }
+    func entries(_ area: EntryID.Area, of pool: VolumeInfo, prefix: String? = nil) async throws
+        -> [Entry]
+    {
+        let prefix = prefix ?? owner.prefix
+        return try await whileListable(pool) {
+            try await with(area, of: pool) { try $0.entries(prefix: prefix) }
+        }
     }
 
-    private func claim(_ entry: Entry, _ pool: VolumeInfo) -> Claim? {
+    /// A handle proves that its entry was once complete, so only a majority can contradict it.
+    private func find(_ id: EntryID, in area: EntryID.Area, of pool: VolumeInfo) async throws
+        -> Entry?
+    {
+        let entry = try await with(area, of: pool) { try $0.entry(id) }
+        if entry?.phase == .ready { return entry }
+        return try await with(area, of: pool, needs: .majority) { try $0.entry(id) }
+    }
+
+    func claim(_ entry: Entry, _ pool: VolumeInfo) -> Claim? {
         guard entry.mark.owner == owner.name else { return nil }
         return Claim(
             handle: .directory(entry.id), name: entry.mark.name, phase: entry.phase,

@@ -189,6 +189,7 @@ struct VolumeClaims: Sendable {
         if volume.capacity ?? 0 < request.size.least {
             try await grow(volume.id, to: request.size.choose())
         }
+        if request.origin != nil { try await adapt(volume, to: request.parameters.volume) }
         try await start(volume)
         let source = MountSource(
             .existing(volume: volume.name, path: ""), servers: servers + volume.servers)

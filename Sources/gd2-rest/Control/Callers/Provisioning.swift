@@ -17,7 +17,7 @@ enum Provisioning {
             API.snapshotDelete.description, API.snapshotClone.description,
             API.quotaStatus.description, API.quotaList.description, API.quotaEnable.description,
             API.quotaLimit.description, API.quotaRemove.description,
-            API.volumeExportedPaths.description,
+            API.volumeExportedPaths.description, API.rebalanceStatus.description,
         ].map(\.name))
 
     /// These options name no file, program or host, and do not size a brick's memory or threads.

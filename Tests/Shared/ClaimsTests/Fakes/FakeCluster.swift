@@ -31,13 +31,16 @@ final class Faults: Interruptions {
 }
 
 /// gd2's volumes, snapshots and limits, with the server's rules for changing them.
-final class FakeCluster: VolumeAPI {
+final class FakeCluster: VolumeAPI, PoolBricks {
     struct State {
         var volumes: [String: VolumeInfo] = [:]
         var snapshots: [String: SnapInfo] = [:]
         var limits: [String: UInt64] = [:]
         var creations: [VolCreateReq] = []
         var condition = "healthy"
+        var reach: [String: PoolReach] = [:]
+        var isNearlyFull = false
+        var migration: RebalanceStatus?
         var nodes = 5
         var largest = UInt64.max
         var isReachable = true
@@ -122,6 +125,14 @@ final class FakeCluster: VolumeAPI {
         if isComplete, visible.count < all.count { throw GD2Error(.notAllowed, "renamed") }
         return visible
     }
+
+    func reach(of pool: String) -> PoolReach { current.reach[pool] ?? .majority }
+
+    func isNearlyFull(_ pool: String) -> Bool { current.isNearlyFull }
+
+    func migration(ofVolume id: String) throws -> RebalanceStatus? { try read().migration }
+
+    func limitedPaths(ofVolume id: String) throws -> [String] { Array(try read().limits.keys) }
 
     func exports(ofVolume id: String) throws -> [ExportedPath] { try read().exports }
 

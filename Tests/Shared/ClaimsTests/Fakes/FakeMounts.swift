@@ -78,6 +78,13 @@ final class FakeMounts: MountHost {
         try cluster.faults.pass()
     }
 
+    func duplicate(_ point: String, at target: String) throws {
+        try cluster.faults.pass()
+        guard var entry = MountTable(entries: current.entries)[point] else { return }
+        entry.point = target
+        state.withLock { $0.entries.append(entry) }
+    }
+
     func unmount(_ point: String) throws {
         try cluster.faults.pass()
         state.withLock { state in

@@ -21,7 +21,7 @@ struct Site {
         try await TemporaryFolder.with(onDisk: true) { directory in
             let site = try Site(directory)
             return try await PoolTesting.$interruptions.withValue(site.cluster.faults) {
-                try await body(site)
+                try await PoolTesting.$bricks.withValue(site.cluster) { try await body(site) }
             }
         }
     }

@@ -67,6 +67,7 @@ import VolumeOptions
             (.post, "volumes/k8s-a/edit", #"{"metadata": {"claim.a": "b"}}"#, 200),
             (.get, "capacity?volume=k8s-b&bricks=3", "", 200),
             (.get, "capacity?volume=db", "", 403),
+            (.get, "volumes/k8s-a/rebalance", "", 404), (.get, "volumes/db/rebalance", "", 403),
             (.get, "volumes/k8s-a/exported-paths", "", 200),
             (.get, "volumes/db/exported-paths", "", 403), (.get, "volumes?complete=true", "", 200),
             (.get, "capacity?bricks=0", "", 400), (.delete, "volumes/db", "", 403),

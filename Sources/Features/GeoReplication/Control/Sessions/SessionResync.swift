@@ -13,7 +13,7 @@ import StoreSchema
 ///     in sync --restore--> paused, needs a resync --request--> resyncing --crawled--> in sync
 ///
 /// A restore also rolls back the changelogs and sync times, so gsyncd would notice no difference.
-/// A resync never starts by itself, because the secondary may have the only copy of newer writes.
+/// A resync is never automatic, because the secondary may have the only copy of newer writes.
 /// The workers delete and copy the files (`resync` in sitecustomize.py).
 enum SessionResync {
     static let route: FeatureRoute = API.georepResync.change(

@@ -1,0 +1,95 @@
+"""Unit tests of doubtful backups, and of the retention that protects good ones."""
+import errno
+import sys
+import tempfile
+import unittest
+from unittest import mock
+
+sys.path.insert(0, "Sources/Features/Backups/Node/Worker")
+import catalog
+import evidence
+from backup import Backup
+from restic import ResticFailure
+
+
+def expired(*backups, **policy):
+    """Each backup is its kind and its tags. Their IDs and times count from 1."""
+    entries = [{"id": n, "seconds": n, kind: "id", "tags": {"origin": "own", "run": n, **tags}}
+               for n, (kind, tags) in enumerate(backups, 1)]
+    return [entry["id"] for entry in catalog.expired(entries, {"origin": "own", "keep": {"last": 1}, **policy}, 99)]
+
+
+GOOD, FAILED = ("receipt", {}), ("failed", {})
+
+
+def doubtful(files):
+    return "note", {"files": str(files)}
+
+
+class Retention(unittest.TestCase):
+    def test_doubtful_backups_expire_except_for_the_largest_and_the_newest(self):
+        self.assertEqual(expired(GOOD, doubtful(25), doubtful(5), doubtful(5), FAILED), [3])
+        self.assertEqual(expired(doubtful(5), GOOD), [1])
+
+    def test_a_drop_holds_until_it_is_confirmed(self):
+        backups = GOOD, doubtful(25), ("receipt", {"drop": "sharp"}), GOOD, doubtful(5), doubtful(5)
+        self.assertEqual(expired(*backups, confirmedDropSeconds=2), [5])
+        self.assertEqual(expired(*backups, confirmedDropSeconds=3), [1, 2, 3, 5])
+
+    def test_an_operator_displaces_only_the_backups_of_operators(self):
+        own = "receipt", {"by": "operator"}
+        self.assertEqual(expired(GOOD, doubtful(5), own, own), [3])
+        self.assertEqual(expired(own, GOOD), [1])
+
+    def test_a_note_is_no_receipt_for_any_version(self):
+        doubts = ["a, b=c", "100% ä"]
+        note = catalog.doubt_tags("own", "1", doubts)
+        self.assertFalse({"run", "origin"} & set(note) or "," in note["doubts"])
+        [backup], _ = catalog.pair([
+            {"id": host, "hostname": host, "time": "2026-03-15T13:00:00Z", "tags": list(map("=".join, tags.items()))}
+            for host, tags in (("gv0", {"run": "1", "origin": "own"}), (catalog.RECEIPT_HOST, note))])
+        self.assertEqual((backup.get("receipt"), backup["doubts"]), (None, doubts))
+
+
+class Doubts(unittest.TestCase):
+    def test_only_a_large_loss_is_a_drop(self):
+        for before, after, is_drop in (((100, 0), (50, 0), True), ((100, 0), (70, 0), False), ((9, 9), (0, 0), False),
+                                       ((2, 1 << 30), (1, 1 << 29), True)):
+            totals = [dict(zip(("files", "size"), values)) for values in (before, after)]
+            self.assertEqual(bool(evidence.sharp_drop(*totals)), is_drop, before)
+
+    def test_events_between_the_two_inspections_count(self):
+        start = {"migration": "1", "ifOffline": {"0": "lost"}}
+        self.assertEqual(evidence.state_doubts(start, start, {"1"}), [])
+        self.assertEqual(evidence.state_doubts(start, start, {"0"}), ["lost"])
+        self.assertTrue(evidence.state_doubts(start, {"migration": "2"}, set()))
+
+    def test_the_bricks_give_a_lower_bound(self):
+        self.assertEqual([len(evidence.file_doubts({"files": 5}, files, [])) for files in (4, 5, 6)], [1, 0, 0])
+
+    def test_a_replaced_file_is_missed_but_a_deleted_one_is_not(self):
+        with tempfile.TemporaryDirectory() as root, mock.patch("evidence.WATCH_SECONDS", 0.2):
+            open(root + "/replaced", "w").close()
+            errors = [(f"{root}/{name}", errno.ENOENT, "") for name in ("replaced", "deleted", "gone/too")]
+            vanished = Backup.take_vanished(mock.Mock(files=root, errors=errors, errors_count=3))
+            self.assertEqual(evidence.existing(mock.Mock(), vanished), [root + "/replaced"])
+
+    def test_a_stale_directory_was_deleted(self):
+        with mock.patch("os.listdir", side_effect=OSError(errno.ESTALE, "")):
+            self.assertEqual(evidence.listing("/files/gone"), set())
+
+    def test_a_missed_file_is_expected_in_the_next_pass(self):
+        with tempfile.TemporaryDirectory() as root:
+            known = evidence.KnownNames(root, [])
+            known.add([root + "/files/deep/name"])
+            self.assertEqual(known.absent_from(mock.Mock(), "new", None), {root + "/files/deep/name"})
+
+    def test_a_damaged_backup_does_not_fail_the_next_one(self):
+        failure = ResticFailure.__new__(ResticFailure)
+        restic = mock.Mock(**{"messages.side_effect": failure})
+        with tempfile.TemporaryDirectory() as root:
+            known = evidence.KnownNames(root, [])
+            failure.kind = "damaged"
+            self.assertEqual(known.absent_from(restic, "new", "old"), set())
+            failure.kind = ""
+            self.assertRaises(ResticFailure, known.absent_from, restic, "new", "old")
