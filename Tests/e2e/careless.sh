@@ -1,6 +1,12 @@
 # A careless operator runs COMMANDS random commands (SEED) while bricks, disks, daemons and nodes fail. The operator never waits for a heal, and
 # never passes a flag that discards data. Whatever gd2 accepts, every acknowledged write must be readable once the faults are lifted.
 # REPAIR=1 adds a spare node, enables automatic repair, and lets some faults last until it acts.
+# PART=backups tests backups and claims instead. There, KEEP_GOING=1 continues after a violation, and lists all kinds at the end.
+case ${PART:-volumes} in
+volumes) ;;
+backups) . Tests/harness/careless/start; exit ;;
+*) echo "FAILED: invalid PART \"$PART\": expected volumes or backups"; exit 2 ;;
+esac
 . Tests/e2e/nodes.sh
 . Tests/harness/careless-operator
 read -ra VOLUMES <<<"${ONLY_VOLUMES:-two three arbiter ec plain sized sized-ec single}"

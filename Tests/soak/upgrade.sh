@@ -2,6 +2,7 @@
 # each host's API changes options. No I/O fails, no brick exits, no acknowledged change is lost, and the schema rises only with
 # the last host. Then the first host is downgraded: it is refused if the schema has risen, and keeps working otherwise.
 # RELEASED=directory from Tests/released; without it, today's sources pose as an older version.
+# A script that sources this one can define the functions before_upgrade and after_upgrade.
 . Tests/hosts/library
 UNITS="gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest"
 DAEMONS="gd2-store gd2-pmap gd2-brickd gd2-rest"
@@ -71,6 +72,7 @@ for i in 1 2 3; do on h$i mount -t glusterfs h$i:/gv0 /mnt/gv0 || fail "mount on
 for i in 1 2 3; do runs h$i "$old" || fail "h$i does not run the older version"; done
 wait_for 40 version h1 '.version == .newest' || fail "the older version does not reach its own schema"
 first=$(schema h1) || fail "cannot read the schema"
+if declare -F before_upgrade >/dev/null; then before_upgrade; fi
 before=$(for i in 1 2 3; do bricks h$i; done)
 
 mkdir "$LABDIR/load"
@@ -169,6 +171,7 @@ for i in 1 2 3; do
     say "h$i: $(cat "$LABDIR/load/io$i"); $last changes acknowledged, the store has $got; refused: $(sort "$LABDIR/load/errors$i" 2>/dev/null | uniq -c | tr '\n' ';' | head -c 300)"
 done
 [ "$(for i in 1 2 3; do bricks h$i; done)" = "$before" ] || fail "bricks ended"
+if declare -F after_upgrade >/dev/null; then after_upgrade; fi
 for i in 1 2 3; do on h$i umount /mnt/gv0; done
 rm -rf "$old"
 say "done"
