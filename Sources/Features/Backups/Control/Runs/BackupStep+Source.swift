@@ -1,5 +1,5 @@
-import EventLoops
 import BrickFormat
+import EventLoops
 import Feature
 import FeatureAPI
 import FeatureModel
