@@ -67,6 +67,17 @@ def by_size():
     lacks(card("All volumes"), "logs")
 
 
+def dependents():
+    cli("snapshot schedule set nightly photos --every 1d --keep 2")
+    visit("volumes/photos")
+    shows(card("Used by"), "nightly")
+    cli("--yes snapshot schedule delete nightly photos")
+    visit("nodes/h2")
+    shows(card("Used by"), "/srv/pool1")
+    push("Show use of /srv/pool1")
+    shows(card("/srv/pool1 is used by"), "h2:/srv/pool1/brick-")
+
+
 def from_bricks():
     visit("volumes")
     push("Create volume")
@@ -436,7 +447,7 @@ def main():
     resize(1360)
     sign_in()
     for case in [links, by_size, from_bricks, options, mistakes, graphs, snapshots, quota, split_brain, disks, maintenance, users,
-                 outage, backups, geo_replication, nodes, exports]:
+                 dependents, outage, backups, geo_replication, nodes, exports]:
         if re.search(os.environ.get("CASES") or ".", case.__name__):
             print(time.strftime("%H:%M:%S"), case.__name__, flush=True)
             idle()
