@@ -13,6 +13,8 @@ case_limit() {
     must volume start full
     on 1 bash -c 'mount -t glusterfs h1:/full /run/mnt && fallocate -l 292M /run/mnt/large && umount /run/mnt && sync -f /run/a' || fail write
     wait_for 10 metric has_metric '^gd2_brick_limit_used_percent.*"full".* 9[0-9]' || fail "no metric for the limit"
+    cli_on 1 volume status full -o json | jq -e '.[0].size | .capacity > 300e6 and .capacity < 400e6 and .free < 40e6' >/dev/null ||
+        fail "the status ignores the limit: $(cli_on 1 volume status full)"
 }
 
 case_holds() {

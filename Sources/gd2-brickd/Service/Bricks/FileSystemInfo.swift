@@ -1,28 +1,30 @@
 import BrickAPI
-import Glibc
 import GlusterModel
 import HostSystem
 import Processes
+import VolumeData
 
 /// The file system that a directory is on, as `volume status detail` shows it.
 enum FileSystemInfo {
-    static func states(_ reports: [BrickReport]) -> [BrickState] {
+    static func states(_ reports: [BrickReport], of bricks: [Brick]) -> [BrickState] {
         let mounts = ProcFile.contents(of: "/proc/self/mounts") ?? []
-        return reports.map { state($0, mounts) }
+        return reports.map { report in
+            state(report, bricks.first { $0.index == report.index }?.space, mounts)
+        }
     }
 
-    private static func state(_ report: BrickReport, _ mounts: [UInt8]) -> BrickState {
+    private static func state(_ report: BrickReport, _ limit: BrickSpace?, _ mounts: [UInt8])
+        -> BrickState
+    {
         var state = BrickState(
             report: report, fileSystem: "", mountOptions: "", capacityBytes: 0, usedBytes: 0,
             freeBytes: 0)
-        var volume = statvfs()
         guard !report.path.isEmpty,
-            logged("statvfs", report.path, statvfs(report.path, &volume)) == 0
+            let usage = DiskReading(spaceAt: report.path, limit: limit).space
         else { return state }
-        let unit = UInt64(volume.f_frsize)
-        state.capacityBytes = unit * UInt64(volume.f_blocks)
-        state.freeBytes = unit * UInt64(volume.f_bavail)
-        state.usedBytes = unit * (UInt64(volume.f_blocks) - UInt64(volume.f_bfree))
+        state.capacityBytes = usage.capacityBytes
+        state.freeBytes = usage.freeBytes
+        state.usedBytes = usage.usedBytes
         if let mount = mount(of: report.path, in: mounts) {
             state.fileSystem = mount.type
             state.mountOptions = mount.options

@@ -23,7 +23,7 @@ struct DiskReading: Sendable {
     init(_ brick: Brick, layout: SubvolumeLayout, isOnline: Bool, previous: [String]) {
         // The directory of an offline brick may be an empty mount point.
         if isOnline {
-            readSpace(of: brick)
+            readSpace(at: "\(brick.path)", limit: brick.space)
             // Without its usage, the brick is reported as not checked.
             do { resetDirectory = try DirectoryScan.resetDirectory(on: brick) } catch {
                 space = nil
@@ -46,7 +46,9 @@ struct DiskReading: Sendable {
         }
     }
 
-    init(spaceOf brick: Brick) { readSpace(of: brick) }
+    init(spaceOf brick: Brick) { readSpace(at: "\(brick.path)", limit: brick.space) }
+
+    init(spaceAt path: String, limit: BrickSpace?) { readSpace(at: path, limit: limit) }
 
     /// If the directory is missing, returns the file system of its closest ancestor.
     private static func fileSystem(of brick: BrickPath) -> UInt64? {
@@ -57,10 +59,11 @@ struct DiskReading: Sendable {
         return UInt64(status.st_dev)
     }
 
-    private mutating func readSpace(of brick: Brick) {
-        let path = "\(brick.path)"
+    private mutating func readSpace(at path: String, limit: BrickSpace?) {
         var (disk, root) = (statvfs(), stat())
-        guard statvfs(path, &disk) == 0, stat(path, &root) == 0 else { return }
+        guard logged("statvfs", path, statvfs(path, &disk)) == 0, stat(path, &root) == 0 else {
+            return
+        }
         rootMode = root.st_mode & 0o7777
         let unit = UInt64(disk.f_frsize)
         var usage = BrickUsage(
@@ -69,7 +72,7 @@ struct DiskReading: Sendable {
             freeBytes: unit * UInt64(disk.f_bavail))
         (usage.inodes, usage.freeInodes) = (UInt64(disk.f_files), UInt64(disk.f_favail))
         // statvfs(3) does not show the quota of a btrfs subvolume.
-        if let limit = brick.space, limit.provisioner == "btrfs",
+        if let limit, limit.provisioner == "btrfs",
             let used = Btrfs.limitedUsage(ofSubvolumeAt: path)
         {
             usage.freeBytes = min(usage.freeBytes, limit.grossBytes - min(used, limit.grossBytes))

@@ -119,7 +119,9 @@ extension Supervisor {
     }
 
     func states(of volume: VolumeID) -> [BrickState] {
-        FileSystemInfo.states(slots.serving(volume).map(report).sorted(by: Self.isBefore))
+        FileSystemInfo.states(
+            slots.serving(volume).map(report).sorted(by: Self.isBefore),
+            of: cluster.volumes[volume]?.topology.bricks ?? [])
     }
 
     /// Daemons first, then the bricks by index.
