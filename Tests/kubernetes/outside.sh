@@ -53,4 +53,16 @@ test_wrong_certificate() {
     delete_everything
 }
 
+test_client_certificates() {
+    local file workload
+    for file in pem key ca; do echo $file >$K/csi/tls/glusterfs.$file; done
+    sed -i 's|# - ../tls|- ../tls|' $K/csi/outside/kustomization.yaml
+    install_csi outside
+    for workload in deployment/gd2-csi-controller daemonset/gd2-csi-node; do
+        eventually 30 kubectl -n gd2-csi exec $workload -c gd2-csi -- cat /usr/lib/ssl/glusterfs.{pem,key,ca} /var/lib/glusterd/secure-access
+    done
+    cp packaging/kubernetes/csi/outside/kustomization.yaml $K/csi/outside/
+    install_csi outside
+}
+
 run_cases

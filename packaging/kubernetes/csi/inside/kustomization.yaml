@@ -8,6 +8,8 @@ resources:
 components:
   # Remove this line if the cluster has no snapshot controller.
   - ../snapshots
+  # Uncomment this line if the network or the volumes use TLS.
+  # - ../tls
 images:
   # Build this image from packaging/container and push it to your registry.
   - { name: gd2-csi, newName: gd2-csi, newTag: latest }
