@@ -47,6 +47,7 @@ exercise() { # NAME MIB PARAMETERS
     unpublish "$restored" b; delete "$restored"
 
     say "$name: a stale handle reaches nothing"
+    csi_fails NOT_FOUND NodePublishVolume "$(publication "$restored" c)"
     again=$(create "$name" "$size" "$parameters") || fail "the name is not free"
     publish "$again" b; echo mine >/run/pods/b/file
     csi_fails NOT_FOUND NodePublishVolume "$(publication "$first" c)"

@@ -30,6 +30,7 @@ for brick in b2 b3; do
     kill_brick $brick
     wait_for 20 unavailable is_unavailable || fail "the claim is not unavailable"
     csi_fails UNAVAILABLE CreateVolume "$(claim a 10 "$POOL")"
+    csi_fails UNAVAILABLE CreateVolume "$(claim a 300 '')"
     csi_fails UNAVAILABLE DeleteVolume "$(volume "$handle")"
 done
 node_release gd2-brickd

@@ -21,6 +21,9 @@ package struct ClaimError: Error, Equatable, CustomStringConvertible {
     package var description: String
     /// True if the requested volume exists, but has a new name that the plugin cannot follow.
     package var isRenamed = false
+    /// True if the volfile servers do not have the volume. The kind is still `unavailable`, because
+    /// servers without quorum may be outdated: never forget or delete anything for this reason.
+    package var isUnknownToServers = false
 
     package init(_ kind: Kind, _ description: String) {
         self.kind = kind

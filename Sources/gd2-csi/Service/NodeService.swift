@@ -39,7 +39,11 @@ struct NodeService: CSINode.SimpleServiceProtocol {
             let isElsewhere = if case .existing = handle { !own.isEmpty } else { false }
             let source = MountSource(
                 handle, servers: isElsewhere ? own : servers + own, options: options)
-            try await mounter.publish(source, at: target, flags: options.flags)
+            do {
+                try await mounter.publish(source, at: target, flags: options.flags)
+            } catch  where ClaimError(error).isUnknownToServers {
+                throw ClaimError(.notFound, "\(error)")
+            }
             return CSIEmpty()
         }
     }

@@ -28,6 +28,7 @@ package enum DockerDaemon {
             "plugin", or: .unix(path: configuration.socket, mode: 0o600))
         return [
             Maintenance(driver: driver), PoolMaintenance(provisioner: driver.provisioner),
+            RecordRefresh(driver: driver),
             PluginServer(descriptor: descriptor, plugin: PluginProtocol(driver: driver), log: log),
         ]
     }
@@ -54,6 +55,19 @@ package enum DockerDaemon {
             ["start", "--no-block", "gd2-docker-resume@\(volume).service"], errors: .inherited)
         guard outcome.end == .status(0) else {
             throw ClaimError(.refused, "systemctl failed: \(outcome.end)")
+        }
+    }
+
+    private struct RecordRefresh: Service {
+        let driver: VolumeDriver
+
+        func run() async throws {
+            await cancelWhenGracefulShutdown {
+                repeat {
+                    // During an outage, the records stay as they are.
+                    try? await driver.refreshRecords()
+                } while (try? await driver.clock.sleep(Limits.refreshPeriod)) != nil
+            }
         }
     }
 

@@ -8,6 +8,7 @@ enum Limits {
     static let lookupTime = Duration.seconds(2)
     static let listTime = Duration.seconds(20)
     static let probeTime = Duration.seconds(10)
+    static let refreshPeriod = Duration.seconds(60)
     static let mountPause = Duration.seconds(1)
     /// A removal's attribute is ignored after this time, because the removal may have been killed
     /// or the volume restored from the trash.

@@ -73,7 +73,8 @@ struct PluginProtocol: Sendable {
         case "Unmount": try await driver.unmount(name, id: id)
         case "Release": try await driver.release(name, from: request.host ?? "")
         case "Get":
-            return Response(body: ["Volume": try info(name, await driver.getOrAssume(name))])
+            let volume = try await driver.getOrAssume(name)
+            return Response(body: ["Volume": try info(name, status: Self.status(of: volume))])
         case "Path": return Response(body: ["Mountpoint": try mountPoint(name)])
         case "Mount":
             return Response(body: ["Mountpoint": .string(try await driver.mount(name, id: id))]) {
@@ -84,14 +85,17 @@ struct PluginProtocol: Sendable {
         return Response()
     }
 
-    private func info(_ name: String, _ volume: KnownVolume? = nil) throws -> JSONValue {
+    private func info(_ name: String, status: JSONValue? = nil) throws -> JSONValue {
         var info: [String: JSONValue] = ["Name": .string(name), "Mountpoint": try mountPoint(name)]
-        if let volume {
-            var status: [String: JSONValue] = ["handle": .string(volume.handle)]
-            status["size"] = volume.bytes.map { .string(ByteSize.text($0)) }
-            info["Status"] = .object(status)
-        }
+        info["Status"] = status
         return .object(info)
+    }
+
+    private static func status(of volume: KnownVolume?) -> JSONValue {
+        guard let volume else { return .object(["state": .string("unconfirmed")]) }
+        var status: [String: JSONValue] = ["handle": .string(volume.handle)]
+        status["size"] = volume.bytes.map { .string(ByteSize.text($0)) }
+        return .object(status)
     }
 
     private func mountPoint(_ name: String) throws -> JSONValue {

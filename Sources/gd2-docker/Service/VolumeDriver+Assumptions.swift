@@ -49,6 +49,11 @@ extension VolumeDriver {
                 currentlyNamed: configuration.volumePrefix + "probe", isFresh: true)
             return true
         }
-        return responds == true
+        guard responds == true else { return false }
+        // The outage may also have just ended.
+        do { _ = try await within(Limits.probeTime) { try await self.get(name) } } catch {
+            return ClaimError(error).kind != .notFound
+        }
+        return true
     }
 }

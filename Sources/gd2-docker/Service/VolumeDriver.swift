@@ -70,17 +70,28 @@ struct VolumeDriver: Sendable {
     func list() async throws -> [String] {
         let claims = try await within(Limits.listTime) { try await provisioner.claims() }
             .filter { $0.phase != .creating && Self.isValid($0.name) }
-        for claim in claims {
-            try? await gate.runIfFree(claim.name) {
-                if try known.get(claim.name) == nil {
-                    try known.set(claim.name, KnownVolume(claim))
-                }
-            }
-        }
+        await record(claims)
         let local = try known.names().filter {
             try known.get($0)?.isExisting == true || isMounted($0)
         }
         return Set(claims.map(\.name) + local).sorted()
+    }
+
+    /// Records the claims that other hosts have created, and forgets those that they have deleted,
+    /// so that `Get` is right about both during an outage.
+    func refreshRecords() async throws {
+        var names: [ClaimHandle: String] = [:]
+        for name in try known.names() {
+            guard let saved = try? known.get(name), !saved.isExisting,
+                let handle = ClaimHandle(saved.handle)
+            else { continue }
+            names[handle] = name
+        }
+        let changes = try await provisioner.changes(since: Set(names.keys))
+        await record(changes.added.filter { $0.phase == .ready && Self.isValid($0.name) })
+        for (handle, name) in names where changes.unlisted.contains(handle) {
+            _ = try? await gate.runIfFree(name) { try await find(name) }
+        }
     }
 
     func remove(_ name: String) async throws {
@@ -141,6 +152,16 @@ struct VolumeDriver: Sendable {
             try await mounter.withDirectory(of: source, checksSets: true, body)
         } catch  where ClaimError(error).kind == .noSpace {
             try await mounter.withDirectory(of: source.usingReserve, checksSets: true, body)
+        }
+    }
+
+    private func record(_ claims: [Claim]) async {
+        for claim in claims {
+            try? await gate.runIfFree(claim.name) {
+                if try known.get(claim.name) == nil {
+                    try known.set(claim.name, KnownVolume(claim))
+                }
+            }
         }
     }
 

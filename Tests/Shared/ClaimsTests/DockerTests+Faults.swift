@@ -43,6 +43,44 @@ extension DockerTests {
         }
     }
 
+    @Test(arguments: [true, false]) func recordsFollowOtherHosts(inPool: Bool) async throws {
+        try await Self.with(inPool: inPool) { site, first, second in
+            let driver = try second.driver()
+            try await driver.refreshRecords()
+            site.cluster.change { $0.isReachable = false }
+            #expect(await Self.isReported("data", by: driver))
+            #expect(await !Self.isReported("local", by: driver))
+            try await second.mount()
+            try await second.unmount()
+
+            site.cluster.change { $0.isReachable = true }
+            #expect(await first.remove() == nil)
+            try await driver.refreshRecords()
+            site.cluster.change { $0.isReachable = false }
+            #expect(await !Self.isReported("data", by: driver))
+        }
+    }
+
+    @Test func aClaimWithoutALimitIsReportedWhileASetIsDown() async throws {
+        try await Self.with(inPool: true) { site, _, host in
+            let driver = try host.driver()
+            site.cluster.change { $0.limits = [:] }
+            try await driver.refreshRecords()
+            site.cluster.change { $0.reach["pool"] = .partial }
+            try await driver.refreshRecords()
+            #expect(await Self.isReported("data", by: driver))
+            #expect(await failure { try await host.mount() } == .unavailable)
+        }
+    }
+
+    @Test func aBriefOutageDoesNotSkipACreation() async throws {
+        try await Self.with(inPool: false) { site, _, host in
+            let driver = try host.driver()
+            site.cluster.change { $0.failsOnce = true }
+            #expect(await !Self.isReported("new", by: driver))
+        }
+    }
+
     @Test func aClonedHostNeitherIgnoresNorClearsTheOriginalsMark() async throws {
         try await Self.with(inPool: true) { site, first, clone in
             try await first.mount()

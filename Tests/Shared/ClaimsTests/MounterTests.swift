@@ -92,17 +92,27 @@ import Testing
         }
     }
 
-    @Test(arguments: [0, 1]) func aClaimIsPublishedOnlyWithAllSets(status: Int) async throws {
+    @Test func aVolumeIsUnknownOnlyIfMostServersAgree() {
+        let source = MountSource(.volume(name: "a", id: "1"), servers: ["h1", "h2", "h3"])
+        let cases: [[Bool]] = [[], [true], [true, false, true], [true, true]]
+        for responses in cases {
+            let failures = responses.map { StartFailure(cause: "", isUnknownVolume: $0) }
+            let error = StartFailure.error(failures, mounting: source)
+            let expected = responses == [true, true]
+            #expect(error.isUnknownToServers == expected)
+            #expect(error.kind == .unavailable)
+        }
+    }
+
+    @Test(arguments: [true, false]) func aClaimIsPublishedOnlyWithAllSets(isDown: Bool) async throws
+    {
         try await Site.with { site in
             let (source, target) = (try await Self.source(site, "a"), site.directory + "/a")
-            let dht = site.path(.existing(volume: "pool", path: ".meta/graphs/active/pool-dht"))
-            try FileManager.default.createDirectory(atPath: dht, withIntermediateDirectories: true)
-            try site.write(
-                "subvolume_status[0] = 1\nsubvolume_status[1] = \(status)\n", to: dht + "/private")
+            site.cluster.change { $0.reach["pool"] = isDown ? .partial : .half }
             let kind = await failure {
                 try await site.mounter().publish(source, at: target, flags: [])
             }
-            let expected: ClaimError.Kind? = status == 0 ? .unavailable : nil
+            let expected: ClaimError.Kind? = isDown ? .unavailable : nil
             #expect(kind == expected)
         }
     }
@@ -112,11 +122,11 @@ import Testing
             let source = try await Self.source(site, "a")
             let dht = site.path(.existing(volume: "pool", path: ".meta/graphs/active/pool-dht"))
             try FileManager.default.createDirectory(atPath: dht, withIntermediateDirectories: true)
-            try site.write("subvolume_status[0] = 1\ngen = 2\n", to: dht + "/private")
+            try site.write("gen = 2\n", to: dht + "/private")
             let root = MountSource(.existing(volume: "pool", path: ""), servers: source.servers)
             let kind = await failure {
                 try await site.mounter().withAllSets(of: root) {
-                    try site.write("subvolume_status[0] = 1\ngen = 3\n", to: dht + "/private")
+                    try site.write("gen = 3\n", to: dht + "/private")
                 }
             }
             #expect(kind == .unavailable)

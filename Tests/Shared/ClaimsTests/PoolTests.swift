@@ -1,5 +1,6 @@
 import FoundationEssentials
 import RESTAPI
+import Synchronization
 import TestTiming
 import Testing
 
@@ -98,8 +99,27 @@ extension Site {
             #expect(await failure { _ = try await provisioner.claim(named: "b") } == expected)
             #expect(await failure { _ = try await provisioner.claims() } == expected)
             #expect(try await site.file(of: "a") == "x")
+            let twin = await failure {
+                try await provisioner.requireNoClaim(named: "b", outside: "pool")
+            }
+            #expect(twin == expected)
             try await provisioner.requireNoClaim(named: "c", outside: "pool")
             try await provisioner.delete(handle)
+        }
+    }
+
+    @Test(.timeLimit(.minutes(5))) func aHungPoolDoesNotHoldUpOtherNames() async throws {
+        try await Site.with { site in
+            _ = try await site.filled()
+            site.host.killClients()
+            site.host.state.withLock { $0.hangs = true }
+            let provisioner = Provisioner(
+                api: site.cluster, mounter: try site.mounter(),
+                owner: ClaimOwner(name: "driver", prefix: "k-"), servers: [],
+                clock: ManualClock(skipping: [Limits.skimTime]).service)
+            #expect(try await provisioner.claim(named: "new") == nil)
+            site.host.state.withLock { $0.hangs = false }
+            #expect(try await provisioner.claim(named: "a") != nil)
         }
     }
 

@@ -6,30 +6,33 @@ extension Mounter {
     static let graphPath = ".meta/graphs/active/."
 
     /// Throws unless the client that has mounted `root` reaches every set. Blocks.
-    ///
-    /// The result changes whenever a set or a brick returns (dht-common.c, `dht_notify`).
-    @discardableResult
-    static func checkSets(_ root: Directory, of volume: String) throws -> [String] {
-        guard let graph = try root.child(graphPath.bytes) else { return [] }
-        var generations: [String] = []
-        defer { withExtendedLifetime(graph) {} }
-        for name in try graph.names().map(\.text) where name.hasSuffix("-dht") {
-            // The dump is empty while a lock is held (dht-shared.c, `dht_priv_dump`).
-            var lines: [String] = []
-            for _ in 0..<Limits.dumpAttempts where lines.isEmpty {
-                let dump = ProcFile.contents(of: "\(graph.path)/\(name)/private")?.text ?? ""
-                lines = dump.nonEmptyLines.map { String($0) }
-            }
-            generations += lines.filter { $0.hasPrefix("gen = ") }
-            let sets = lines.filter { $0.hasPrefix("subvolume_status[") }
-            guard !sets.isEmpty, sets.allSatisfy({ $0.hasSuffix("= 1") }) else {
-                throw ClaimError(
-                    .unavailable,
-                    "some sets of volume \(volume) may be offline, which would hide their files; "
-                        + "see glustercli volume status")
-            }
+    static func requireAllSets(_ root: Directory, of volume: String, _ bricks: (any PoolBricks)?)
+        throws
+    {
+        let simulated: Bool? = bricks.map { $0.reach(of: volume) != .partial }
+        guard try simulated ?? PoolReach.hasAllSets(root) else {
+            throw ClaimError(
+                .unavailable,
+                "some sets of volume \(volume) may be offline, which would hide their files; "
+                    + "see glustercli volume status")
         }
-        return generations
+    }
+
+    /// Blocks. The result changes whenever a set or a brick returns (dht-common.c, `dht_notify`).
+    private static func generations(_ root: Directory) throws -> [String] {
+        guard let graph = try root.child(graphPath.bytes) else { return [] }
+        defer { withExtendedLifetime(graph) {} }
+        let names = try graph.names().map(\.text).filter { $0.hasSuffix("-dht") }
+        return try names.map { (name: String) throws -> String in
+            // The dump is empty while a lock is held (dht-shared.c, `dht_priv_dump`).
+            for _ in 0..<Limits.dumpAttempts {
+                let dump = ProcFile.contents(of: "\(graph.path)/\(name)/private")?.text ?? ""
+                for line in dump.nonEmptyLines where line.hasPrefix("gen = ") {
+                    return String(line)
+                }
+            }
+            throw ClaimError(.unavailable, "cannot read the state of xlator \(name); try again")
+        }
     }
 
     /// Runs `body`, and throws if the client may have lost a set at any time during the call.
@@ -37,8 +40,10 @@ extension Mounter {
         -> Value
     {
         try await withRoot(of: source) { (root: Directory) async throws -> Value in
+            let bricks = PoolTesting.bricks
             let check: @Sendable () throws -> [String] = {
-                try Mounter.checkSets(root, of: source.volume)
+                try Mounter.requireAllSets(root, of: source.volume, bricks)
+                return try Mounter.generations(root)
             }
             let before = try await BlockingWork.run(on: root.label) { try check() }
             let value = try await body()

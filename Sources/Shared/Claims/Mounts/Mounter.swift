@@ -169,10 +169,11 @@ package final class Mounter: Sendable {
     private func open(_ source: MountSource, _ client: MountClient, checksSets: Bool = false)
         async throws -> Directory
     {
-        try await BlockingWork.run(on: "volume \(source.volume)") { [host, stampName] in
+        let bricks = PoolTesting.bricks
+        return try await BlockingWork.run(on: "volume \(source.volume)") { [host, stampName] in
             let root = try host.open(client.point, label: "\(source.volume):")
             if checksSets, source.needsAllSets == true {
-                try Self.checkSets(root, of: source.volume)
+                try Self.requireAllSets(root, of: source.volume, bricks)
             }
             // The stamp can be missing, because GlusterFS does not copy it to new sets.
             if !source.lingers, let id = source.volumeID, try root.attribute(stampName) ?? id != id

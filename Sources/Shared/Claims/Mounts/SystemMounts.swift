@@ -36,7 +36,7 @@ package struct SystemMounts: MountHost {
     package func start(_ client: MountClient) async throws {
         let source = client.source
         var untried = source.servers
-        var cause = "no volfile server is reachable (\(untried.joined(separator: ", ")))"
+        var failures: [StartFailure] = []
         for _ in 0..<Limits.serverTries {
             guard let first = try await Self.firstReachable(untried) else { break }
             untried.removeAll { $0 == first }
@@ -44,12 +44,9 @@ package struct SystemMounts: MountHost {
             if let pid = try Self.lockHolder(client.pidFile), pid > 0 { kill(pid, SIGKILL) }
             try await BlockingWork.run(on: client.point) { try unmount(client.point) }
             try Task.checkCancellation()
-            cause = failure
+            failures.append(failure)
         }
-        throw ClaimError(
-            .unavailable,
-            "cannot mount volume \(source.volume): \(cause); "
-                + "check that the volume exists and is started (glustercli volume list)")
+        throw StartFailure.error(failures, mounting: source)
     }
 
     package func isRunning(_ client: MountClient) throws -> Bool {
@@ -121,7 +118,7 @@ package struct SystemMounts: MountHost {
     }
 
     /// Returns the cause if the client could not mount the volume.
-    private func run(_ client: MountClient, first: String) async -> String? {
+    private func run(_ client: MountClient, first: String) async -> StartFailure? {
         var command = ClientCommand.arguments(client, first: first)
         if outlivesPlugin { command = ClientCommand.outliving(command, client, plugin: getpid()) }
         let program = HelperProgram(
@@ -131,9 +128,14 @@ package struct SystemMounts: MountHost {
             let outcome = try await program.run(command, errors: .combined)
             if outcome.end == .status(0) { return nil }
             let output = outcome.output.text.nonEmptyLines.last.map(String.init)
-            return output ?? Self.lastError(in: client.logFile) ?? "\(outcome.end)"
+            let logged = Self.lastError(in: client.logFile)
+            // The client exits with the server's errno (glusterfsd-mgmt.c, `mgmt_getspec_cbk`).
+            // The shell that starts the client can exit with ENOENT's value too, but logs nothing.
+            return StartFailure(
+                cause: output ?? logged ?? "\(outcome.end)",
+                isUnknownVolume: outcome.end == .status(2) && logged != nil)
         } catch {
-            return "\(error)"
+            return StartFailure(cause: "\(error)", isUnknownVolume: false)
         }
     }
 

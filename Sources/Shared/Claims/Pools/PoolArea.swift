@@ -64,8 +64,12 @@ struct PoolArea: Sendable {
     func entry(key: String) throws -> Entry? { try reserved(key).flatMap(entry) }
 
     func entries(prefix: String) throws -> [Entry] {
+        try ids(prefix: prefix).compactMap { try entry($0) }
+    }
+
+    func ids(prefix: String) throws -> [EntryID] {
         try (top()?.names() ?? []).map(\.text).filter { $0.hasPrefix(prefix) }
-            .compactMap { try id(ofDirectory: $0).flatMap(entry) }
+            .compactMap { id(ofDirectory: $0) }
     }
 
     /// Returns the entry with this key, which is created with `mark` if it does not exist.

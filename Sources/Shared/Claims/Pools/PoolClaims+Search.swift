@@ -38,30 +38,53 @@ extension PoolClaims {
             known = found
         }
         let all = try await pools(isComplete: false)
-        var failure: (any Error)?
-        for pool in all where mayUse(pool) {
-            do {
-                if let found = try await claims(named: name, in: pool).first { return found }
-            } catch {
-                if try await mayHold(name, pool) { failure = failure ?? error }
+        do {
+            let found = try await search(all, for: name) { pool in
+                guard mayUse(pool) else { return false }
+                // Without the limits, no name can be ruled out.
+                guard pool.hasQuota else { return true }
+                return (try? await hasLimit(for: name, in: pool)) ?? true
             }
+            if let claim = found ?? known { return claim }
+        } catch {
+            guard let known else { throw error }
+            return known
         }
-        let strays = await skim(all.filter { !mayUse($0) }) {
-            try await claims(named: name, in: $0)
-        }
-        if let found = strays.first ?? known { return found }
-        if let failure { throw failure }
         // This throws if a rename has hidden a pool, which may have the claim.
         _ = try await pools()
         return nil
     }
 
+    /// Searches all `pools` at once, and prefers a complete claim. A pool that is slow or
+    /// unreadable delays or fails the search only if it `mayHold` the name.
+    func search(
+        _ pools: [VolumeInfo], for name: String, mayHold: (VolumeInfo) async throws -> Bool
+    ) async throws -> Claim? {
+        let results: [(pool: String, claims: [Claim])] = await skim(pools) { pool in
+            let found = try await claims(named: name, in: pool)
+            return [(pool: pool.id, claims: found)]
+        }
+        var found: [Claim] = []
+        var failure: (any Error)?
+        let hasMatch = results.flatMap { $0.claims }.contains { $0.phase == .ready }
+        for pool in pools {
+            do {
+                if let result = results.first(where: { $0.pool == pool.id }) {
+                    found += result.claims
+                } else if !hasMatch, try await mayHold(pool) {
+                    found += try await claims(named: name, in: pool)
+                }
+            } catch { failure = failure ?? error }
+        }
+        if let complete = found.first(where: { $0.phase == .ready }) { return complete }
+        if let failure { throw failure }
+        return found.first
+    }
+
     /// A claim gets its quota limit before it is complete. gd2 stores the limits, so they can rule
     /// out a name even while the pool is offline.
-    private func mayHold(_ name: String, _ pool: VolumeInfo) async throws -> Bool {
-        guard pool.hasQuota, let paths = try? await api.limitedPaths(ofVolume: pool.id) else {
-            return true
-        }
+    func hasLimit(for name: String, in pool: VolumeInfo) async throws -> Bool {
+        let paths = try await api.limitedPaths(ofVolume: pool.id)
         let prefix = "/\(EntryID.Area.claims.rawValue)/\(try owner.key(name))."
         return paths.contains { $0.hasPrefix(prefix) }
     }

@@ -13,10 +13,7 @@ enum PoolReach: Comparable, Sendable {
 
     /// Blocks. The servers' view would not do, because only this client may be cut off.
     static func measure(_ root: Directory, of pool: VolumeInfo) throws -> PoolReach {
-        // See `dht_vgetxattr_subvol_status`. A disperse set is down once it cannot serve reads.
-        if pool.subvols.count > 1, try root.attribute("dht.subvol.status")?.first != "1" {
-            return .partial
-        }
+        if pool.subvols.count > 1, try !hasAllSets(root) { return .partial }
         // A replica set counts as up while one brick is.
         guard let set = pool.subvols.first, set.type == .replicate else { return .majority }
         guard
@@ -28,6 +25,11 @@ enum PoolReach: Comparable, Sendable {
             return .majority
         }
         return of(pathInfo: paths.text, sets: pool.subvols.count, replicas: set.bricks.count)
+    }
+
+    /// Blocks. A disperse set is down once it cannot serve reads (`dht_vgetxattr_subvol_status`).
+    static func hasAllSets(_ root: Directory) throws -> Bool {
+        try root.attribute("dht.subvol.status")?.first == "1"
     }
 
     /// `pathInfo` lists the bricks that responded (afr-inode-read.c, `afr_getxattr_pathinfo_cbk`).

@@ -9,23 +9,35 @@ extension Provisioner {
     }
 
     /// Throws `exists` if the claim is found anywhere but in `pool`, where nil stands for a whole
-    /// volume. Unavailable pools are skipped, so that they do not block the others.
+    /// volume. An unreadable pool blocks only the names for which it has a quota limit.
     package func requireNoClaim(named name: String, outside pool: String?) async throws {
-        let (pools, key) = (self.pools, try self.pools.owner.key(name))
         let others = try await otherPools(than: pool)
-        var found = await pools.skim(others) { try await pools.claims(named: name, in: $0) }
-        // The token may cover only the pool.
-        if pool != nil, let volume = try? await pools.api.volume(key),
-            let whole = volumes.claim(volume)
-        {
-            found.append(whole)
+        let directory = try await pools.search(others, for: name) { other in
+            guard other.hasQuota else { return false }
+            do {
+                return try await pools.hasLimit(for: name, in: other)
+            } catch  where ClaimError(error).isFinal {
+                // Older versions of gd2 do not list the limits of a stopped volume.
+                return false
+            }
+        }
+        var found: [Claim] = directory.map { [$0] } ?? []
+        do {
+            if pool != nil, let volume = try await pools.api.volume(pools.owner.key(name)),
+                let whole = volumes.claim(volume)
+            {
+                found.append(whole)
+            }
+        } catch  where ClaimError(error).kind == .denied {
+            // The token may cover only the pool.
         }
         if let twin = found.first(where: { $0.name == name && $0.phase == .ready }) {
             throw ClaimError(.exists, "\(name) already exists as \(twin.handle)")
         }
     }
 
-    /// Like ``requireNoClaim(named:outside:)``, for a snapshot of `source`.
+    /// Like ``requireNoClaim(named:outside:)``, for a snapshot of `source`. Snapshots have no
+    /// quota limits, so unreadable pools are skipped.
     package func requireNoSnapshot(named name: String, awayFrom source: ClaimHandle) async throws {
         let (pools, key) = (self.pools, try self.pools.owner.key(name))
         let others = try await otherPools(than: source.volume)

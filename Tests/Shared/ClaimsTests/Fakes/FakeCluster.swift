@@ -44,6 +44,7 @@ final class FakeCluster: VolumeAPI, PoolBricks {
         var nodes = 5
         var largest = UInt64.max
         var isReachable = true
+        var failsOnce = false
         var serial = 0
         /// The names that are outside the token's patterns.
         var denied: Set<String> = []
@@ -164,6 +165,10 @@ final class FakeCluster: VolumeAPI, PoolBricks {
 
     private func read() throws -> State {
         try faults.pass()
+        if current.failsOnce {
+            change { $0.failsOnce = false }
+            throw GD2Error(.unavailable, "no leader")
+        }
         guard current.isReachable else { throw GD2Error(.unavailable, "unreachable") }
         return current
     }

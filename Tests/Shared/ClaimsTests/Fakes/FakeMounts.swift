@@ -2,6 +2,7 @@ import FoundationEssentials
 import Glibc
 import RESTAPI
 import Synchronization
+import TestTiming
 
 @testable import Claims
 
@@ -13,6 +14,8 @@ final class FakeMounts: MountHost {
         var running: [String: String] = [:]
         var started: [MountSource] = []
         var isReachable = true
+        /// Whether a new client waits until its task is cancelled.
+        var hangs = false
     }
 
     let attributePrefix = "user.gd2."
@@ -29,7 +32,8 @@ final class FakeMounts: MountHost {
 
     func killClients() { state.withLock { $0.running = [:] } }
 
-    func start(_ client: MountClient) throws {
+    func start(_ client: MountClient) async throws {
+        if current.hangs { try await ManualClock().sleep(for: .seconds(1)) }
         try cluster.faults.pass()
         let name = client.source.volume
         guard current.isReachable, let volume = cluster.current.volume(everNamed: name),
