@@ -105,8 +105,14 @@ test_old_damage() {
 
 test_omitted() {
     volume; on_disk; umount "$M"
-    mv "$B/brick/a/7" "$B/hidden"; backup || fail backup; mv "$B/hidden" "$B/brick/a/7"
-    refused "is missing at least 1 file .* /a/7" drill
+    # Moving the file itself would change its ctime on the brick.
+    mv "$B/brick/a" "$B/hidden"; cp -a "$B/hidden" "$B/brick/a"; rm "$B/brick/a/7"
+    eventually 10 no_output find "$B/brick/a" -newerct '5 seconds ago'
+    omits doubtful backup
+    # A client with a slow clock creates a file like this one, which looks old only on a mount.
+    cp -a "$B/hidden/7" "$B/brick/a"; drill || fail "a new file fails the drill"
+    rm -r "$B/brick/a"; mv "$B/hidden" "$B/brick/a"
+    refused "is missing at least 1 file .*/a/7" drill
     remount; rm "$M/a/7"
     refused "is missing at least 1 file" drill
     backup || fail backup
@@ -243,6 +249,14 @@ test_small() {
     refused "the volume is full" cli backup restore "$V" "$V" --to tiny --skip-space-check
     equal "files left" .glusterfs "$(ls -A "$B/small/brick")"
     must volume stop tiny --yes
+}
+
+test_reserve() {
+    disk ext4 100M "$B/small"; volume "$H/small/brick"; on_disk; head -c 24M /dev/urandom >"$M/large"
+    backup || fail backup
+    must volume set "$V" server.root-squash on storage.reserve 55
+    refused "storage.reserve" cli backup restore "$V" "$V" --path /large --skip-space-check --limit 1M
+    equal "files left" "" "$(find "$B/small/brick" -maxdepth 1 -name '*restore*')"
 }
 
 test_layouts() {

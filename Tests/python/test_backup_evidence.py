@@ -67,6 +67,27 @@ class Doubts(unittest.TestCase):
     def test_the_bricks_give_a_lower_bound(self):
         self.assertEqual([len(evidence.file_doubts({"files": 5}, files, [])) for files in (4, 5, 6)], [1, 0, 0])
 
+    def test_other_files_do_not_offset_a_missing_one(self):
+        names = {"beforeSeconds": 10**9, "buckets": [0] * 4096}
+        names["buckets"][evidence.bucket("old", 4096)] = 1
+        for name, year, doubts in ("old", 2000, 0), ("old", 2002, 1), ("deleted since", 2000, 1):
+            node = {"type": "file", "name": name, "path": "/files/" + name, "ctime": f"{year}-01-01T00:00:00Z"}
+            backup = mock.MagicMock(counts=lambda: {"files": 1})
+            backup.job.spec = {}
+            backup.restic.messages = lambda _, on_node: on_node(node)
+            Backup.judge(backup, {"files": 1, "names": names}, [])
+            self.assertEqual(len(backup.doubts), doubts, node)
+
+    def test_names_have_the_same_buckets_as_in_swift(self):
+        self.assertEqual(evidence.bucket("ä\ufffd\ufffdx", 4096), 1806)
+
+    def test_only_an_old_restic_corrupts_links(self):
+        for version, warns in ((0, 15), True), ((0, 16), False):
+            backup = mock.MagicMock(errors_count=0, doubts=[], counts=lambda: {"files": 1, "size": 1, "added": 1})
+            backup.restic.version, backup.job.spec = version, {}
+            with tempfile.TemporaryDirectory() as backup.job.private:
+                self.assertEqual("UTF-8" in Backup.finish(backup, mock.Mock(files={}))["text"], warns)
+
     def test_a_replaced_file_is_missed_but_a_deleted_one_is_not(self):
         with tempfile.TemporaryDirectory() as root, mock.patch("evidence.WATCH_SECONDS", 0.2):
             open(root + "/replaced", "w").close()

@@ -25,13 +25,16 @@ def entry(ctime, kind=stat.S_IFREG):
 
 class Omissions(unittest.TestCase):
     def test_only_a_file_from_before_the_backup_is_missing(self):
-        root = {"old": entry(OLD), "skewed": entry(RECENT), "new": entry(LATER), "socket": entry(OLD, stat.S_IFSOCK)}
-        self.assertEqual(omissions.missing({"": root}, {}, START), ["/old"])
+        root = {".": entry(OLD), "old": entry(OLD), "new": entry(LATER), "socket": entry(OLD, stat.S_IFSOCK)}
+        self.assertEqual(omissions.missing({"": root}, {"": OLD}, START), ["/old"])
 
-    def test_a_directory_that_replaced_another_proves_nothing(self):
-        listings = {"": {"d": entry(LATER, stat.S_IFDIR)}, "/d": {"a": entry(OLD), "b": entry(OLD)}}
-        self.assertEqual(omissions.missing(listings, {"/d": OLD, "/d/a": OLD + 1}, START), [])
-        self.assertEqual(omissions.missing(listings, {"/d": OLD, "/d/a": OLD}, START), ["/d/b"])
+    def test_a_directory_that_was_rolled_back_or_replaced_proves_nothing(self):
+        for ctime, paths in (OLD, []), (LATER, []), (RECENT, ["/b"]):
+            root = {".": entry(ctime), "a": entry(OLD), "b": entry(OLD)}
+            self.assertEqual(omissions.missing({"": root}, {"": RECENT, "/a": OLD}, START), paths)
+
+    def test_the_suspects_fit_into_a_call(self):
+        self.assertEqual(len(omissions.some(["/" + "x" * 4000] * 100)), 7)
 
 
 class Parts(unittest.TestCase):

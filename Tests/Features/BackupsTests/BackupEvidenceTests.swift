@@ -47,6 +47,7 @@ import VolumeData
         let found = try await evidence { $0.accused = [kind: [1]] }
         #expect(found.doubts.isEmpty == (kind != .names))
         #expect(found.files == 30)
+        #expect(found.names?.buckets.first == 10)
     }
 
     @Test func aRunningMigrationIsADoubt() async throws {
@@ -68,17 +69,26 @@ import VolumeData
             _ = symlink(latin, root + "/a/link")
             let start = BrickTally(volume: BackupSite.volume.id, brick: 0, ageSeconds: 0)
             var tally = start
+            tally.names = NameCounts(beforeSeconds: .max)
             for _ in 0..<100 where !tally.cursor.isEmpty {
                 tally = TallyWalk.advance(tally, in: root, changedSince: .max, for: .zero)
             }
             #expect(tally.cursor.isEmpty && !tally.isBusy)
             #expect(tally.files == 5)
+            let named: Int64? = tally.names?.buckets.reduce(0, +)
+            #expect(named == 5)
             #expect(tally.rawLink == "/a/link")
             tally = TallyWalk.advance(start, in: root, changedSince: 0, for: .seconds(60))
             #expect(tally.files == 0 && tally.isBusy)
             tally = TallyWalk.advance(start, in: root + "/gone", changedSince: 0, for: .zero)
             #expect(tally.problem != nil)
         }
+    }
+
+    @Test func namesHaveTheSameBucketsAsInTheWorker() {
+        var names = NameCounts(beforeSeconds: 0)
+        names.add([0xc3, 0xa4, 0xe4, 0xa4, 0x78])
+        #expect(names.buckets[1806] == 1)
     }
 
     @Test func doubtfulBackupsAreReportedAndExpire() async throws {

@@ -29,6 +29,8 @@ final class BackupSite: QuietCore {
         /// What the one entry in each brick's heal index blames.
         var accused: [HealKind: Set<Int>] = [:]
         var delivered: BackupEvidence?
+        var oldPaths: [String] = []
+        var fullBricks: [Int] = []
         var elapsed = Duration.zero
     }
 
@@ -147,7 +149,10 @@ final class BackupSite: QuietCore {
                 guard var tally = argument as? BrickTally else { return nil }
                 tally.cursor = []
                 tally.files = 10 * Int64(node)
+                tally.names?.buckets[0] = 10 * Int64(node)
                 return [tally]
+            case BackupCalls.oldPaths.name: return [state.oldPaths]
+            case BackupCalls.fullBricks.name: return [state.fullBricks]
             case HealCalls.pending.name:
                 return [[Int(node) - 1: HealCount(entries: 1, isOnline: true)]]
             case HealCalls.notes.name:

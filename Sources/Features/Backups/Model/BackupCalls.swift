@@ -15,6 +15,10 @@ package enum BackupCalls {
     /// node has no such worker.
     package static let poll = NodeAction<String, BackupReport?>("backups.poll")
     package static let tally = NodeQuery<BrickTally, BrickTally>("backups.tally")
+    /// Returns the paths that are old enough on one of the node's bricks.
+    package static let oldPaths = NodeQuery<PathAges, [String]>("backups.old-paths")
+    /// Returns the indices of the node's bricks that have only `storage.reserve` left.
+    package static let fullBricks = NodeQuery<VolumeID, [Int]>("backups.full-bricks")
     /// Responds to ``BackupReport/needsEvidence``.
     package static let deliver = NodeAction<BackupEvidence.Delivery, Bool>("backups.deliver")
 }

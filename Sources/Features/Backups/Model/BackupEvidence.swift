@@ -19,11 +19,47 @@ package struct BackupEvidence: Hashable, Sendable, Codable {
     package var migration: String?
     /// A complete backup has at least this many files. Nil until the bricks are counted.
     package var files: Int64?
+    /// A complete live backup has at least these files.
+    package var names: NameCounts?
     /// ``BrickTally/isBusy`` and ``BrickTally/rawLink`` of any brick.
     package var isBusy: Bool?
     package var rawLink: String?
 
     package init() {}
+}
+
+/// Counts old files by a hash of their names, so that a file that clients change or delete during a
+/// backup does not offset a missing one. `shortfall` in evidence.py counts the backup the same way.
+package struct NameCounts: Hashable, Sendable, Codable {
+    /// A file counts only if a mount shows a ctime before this Unix time.
+    package var beforeSeconds: Int64
+    package var buckets = [Int64](repeating: 0, count: BackupLimits.nameBuckets)
+
+    package init(beforeSeconds: Int64) { self.beforeSeconds = beforeSeconds }
+
+    package mutating func add(_ name: [UInt8]) {
+        guard !buckets.isEmpty else { return }
+        // FNV-1a over code points. Swift and restic replace invalid UTF-8 differently.
+        var hash: UInt32 = 2_166_136_261
+        for scalar in String(decoding: name, as: UTF8.self).unicodeScalars
+        where scalar.value != 0xfffd {
+            hash = (hash ^ scalar.value) &* 16_777_619
+        }
+        buckets[Int(hash ^ (hash >> 16)) % buckets.count] &+= 1
+    }
+
+    /// Adds the files of one set. Its bricks differ slightly while clients write, but a large
+    /// difference means that a brick is stale.
+    package mutating func add(replicas: [NameCounts]) {
+        let size = buckets.count
+        let all: [[Int64]] = replicas.map(\.buckets).filter { $0.count == size }
+        let least: [Int64] = (0..<size).map { index in all.map { $0[index] }.min() ?? 0 }
+        let most: [Int64] = (0..<size).map { index in all.map { $0[index] }.max() ?? 0 }
+        var difference: Int64 = 0
+        for index in 0..<size { difference &+= most[index] &- least[index] }
+        let counts = difference > BackupLimits.changesInFlight ? most : least
+        for index in 0..<size { buckets[index] &+= counts[index] }
+    }
 }
 
 /// A count of the files on a brick that have not changed since a backup started. Each call
@@ -45,6 +81,8 @@ package struct BrickTally: Hashable, Sendable, Codable {
     /// Where to continue, from the root down. Empty once the count is finished.
     package var cursor = [Position(name: [], offset: 0)]
     package var files: Int64 = 0
+    /// Counted only if the caller sets it.
+    package var names: NameCounts?
     /// True if a directory has changed since the backup started.
     package var isBusy = false
     /// The path of a symbolic link whose target is not UTF-8.

@@ -47,6 +47,8 @@ package enum BackupLimits {
     package static let tallyDepth = 128
     /// Files that changed this long before a backup started are not counted either.
     package static let tallyMarginSeconds: Int64 = 2
+    /// ``NameCounts`` must fit into a node call of 64 KiB.
+    package static let nameBuckets = 4_096
     /// How many deletions may have reached only some bricks of a busy set.
     package static let changesInFlight: Int64 = 64
     package static let resultsKeptSeconds: Int64 = 3_600

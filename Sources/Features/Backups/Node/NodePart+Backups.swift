@@ -28,6 +28,12 @@ extension NodePart {
             NodeHandler(BackupCalls.tally) { tally, node throws(GD2Error) in
                 try await TallyWalk.handle(tally, node)
             },
+            NodeHandler(BackupCalls.oldPaths) { query, node throws(GD2Error) in
+                try await BackupProbes.oldPaths(query, node)
+            },
+            NodeHandler(BackupCalls.fullBricks) { id, node throws(GD2Error) in
+                try await BackupProbes.fullBricks(id, node)
+            },
             NodeHandler(BackupCalls.deliver) { delivery, node throws(GD2Error) in
                 let workers = BackupWorkers(node: node)
                 guard workers.names.contains(delivery.worker) else { return false }

@@ -4,6 +4,7 @@ import FeatureModel
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import NIOCore
 
 /// Continues a ``BrickTally``. It reports the read errors that a brick process takes for the end
@@ -103,6 +104,11 @@ struct TallyWalk {
         let isLinkFile = status.st_mode & 0o7777 == 0o1000
         if type == S_IFREG, !isLinkFile, Int64(status.st_ctim.tv_sec) < changedSince {
             tally.files &+= 1
+            if let limit = tally.names?.beforeSeconds, Int64(status.st_ctim.tv_sec) < limit,
+                Self.clientCtime(of: name, in: parent) < limit
+            {
+                tally.names?.add(name)
+            }
         } else if type == S_IFLNK, tally.rawLink == nil {
             var target = [CChar](repeating: 0, count: Int(PATH_MAX))
             let length = readlinkat(parent, Self.terminated(name), &target, Int(PATH_MAX))
@@ -114,6 +120,17 @@ struct TallyWalk {
         return type == S_IFDIR
     }
 
+    /// With `features.ctime`, a mount shows this time from a client's clock (GlusterFS
+    /// posix-metadata-disk.h). Returns 0 if the file has none.
+    private static func clientCtime(of name: [UInt8], in parent: Int32) -> Int64 {
+        let path = Array("/proc/self/fd/\(parent)/".utf8) + name
+        let file = Xattrs(bytes: path, followsLinks: false)
+        let times: [UInt8] = file.read("trusted.glusterfs.mdata", atMost: 128) ?? []
+        var seconds: Int64 = 0
+        for byte in times.dropFirst(9).prefix(8) { seconds = (seconds << 8) | Int64(byte) }
+        return seconds
+    }
+
     /// Clients delete and replace entries meanwhile, which is not a problem.
     private mutating func note(_ code: Int32, at path: [[UInt8]]) {
         guard tally.problem == nil, path.isEmpty || ![ENOENT, ENOTDIR, ELOOP].contains(code)
@@ -121,12 +138,12 @@ struct TallyWalk {
         tally.problem = "\(Self.text(path)): \(String(cString: strerror(code)))"
     }
 
-    private static func isVisible(_ name: [UInt8], in path: [[UInt8]]) -> Bool {
+    static func isVisible(_ name: [UInt8], in path: [[UInt8]]) -> Bool {
         if name.count <= 2, name.allSatisfy({ $0 == UInt8(ascii: ".") }) { return false }
         return !path.isEmpty || !hidden.contains { name.starts(with: $0) }
     }
 
-    private static func terminated(_ name: [UInt8]) -> [CChar] {
+    static func terminated(_ name: [UInt8]) -> [CChar] {
         name.map { CChar(truncatingIfNeeded: $0) } + [0]
     }
 

@@ -40,6 +40,13 @@ struct BackupInspection: Sendable {
         }
     }
 
+    /// Adds ``BackupEvidence/names``. Call this before the first `advance`.
+    mutating func countNames(before seconds: Int64) {
+        let names = NameCounts(beforeSeconds: seconds)
+        evidence.names = names
+        for index in Array(counts.keys) { counts[index]?.names = names }
+    }
+
     /// Counts files on the bricks for a few seconds. Returns the final evidence, or nil to
     /// continue.
     mutating func advance(
@@ -90,6 +97,7 @@ struct BackupInspection: Sendable {
             let slack: Int64 = done.contains(where: \.isBusy) ? BackupLimits.changesInFlight : 0
             let (least, most) = (files.min() ?? 0, files.max() ?? 0)
             total &+= max(least, most - slack)
+            result.names?.add(replicas: done.compactMap(\.names))
         }
         result.files = total
         result.isBusy = counts.values.contains(where: \.isBusy)

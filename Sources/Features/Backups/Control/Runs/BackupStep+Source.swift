@@ -93,18 +93,19 @@ extension BackupStep {
 
     /// Works on the evidence for the worker on `node`, and delivers it once it is finished.
     func inspect(for node: PeerID) async throws(GD2Error) {
+        let since = (run.admittedSeconds ?? 0) - BackupLimits.tallyMarginSeconds
         var inspection: BackupInspection
         let saved = runner.inspections.withLock { $0.removeValue(forKey: run.key) }
         if let saved, saved.worker == run.worker {
             inspection = saved.state
         } else if let serving = try await servingVolume() {
             inspection = await BackupInspection(serving, core)
+            if case .live = run.source { inspection.countNames(before: since) }
         } else {
             var evidence = BackupEvidence()
             evidence.doubts = ["the snapshot was deactivated before its bricks were examined"]
             return try await deliver(evidence, to: node)
         }
-        let since = (run.admittedSeconds ?? 0) - BackupLimits.tallyMarginSeconds
         let age: @Sendable () -> Int64 = { [runner] in runner.now - since }
         let deadline = runner.clock.now() + BackupLimits.tallyDiskWait
         repeat {

@@ -23,6 +23,9 @@ struct BackupStep {
             let stop = failure(cause)
             return try await update { run, _ in run.stop = stop }
         }
+        if let stop = try await stopAtReserve() {
+            return try await update { run, _ in run.stop = stop }
+        }
         if let node = run.node { return try await poll(node) }
         guard run.admittedSeconds != nil else { return try await admit() }
         return try await assign()
@@ -140,7 +143,7 @@ struct BackupStep {
             if report.needsEvidence == true { try await inspect(for: node) }
             return .running(left: 100 - report.percent, "\(report.text) (on \(name))")
         case .dead: return try await update(loseWorker)
-        case .done, .failed: return try await collect(report, on: name)
+        case .done, .failed: return try await collect(confirmingSuspects(of: report), on: name)
         }
     }
 

@@ -154,7 +154,10 @@ class Backup:
     def judge(self, found: Json, missed: list[str]) -> bool:
         """Records the doubts. Returns true if another pass could remove them."""
         state = evidence.state_doubts(self.job.spec.get("evidence", {}), found, self.offline)
-        files = evidence.file_doubts(found, self.counts()["files"], missed)
+        absent = 0
+        if "names" in found and not missed:
+            absent = evidence.shortfall(self.restic, self.summary["snapshot_id"], found["names"])
+        files = evidence.file_doubts(found, self.counts()["files"], missed, absent)
         self.doubts, self._raw_link = state + files, found.get("rawLink")
         return bool(files) and found.get("isBusy", True) and not state and not self.errors_count
 
@@ -214,10 +217,10 @@ class Backup:
                 tags["drop"], saved["hasDropped"] = "sharp", True
                 text += (f"; an earlier backup had {before}, so none will expire until you run glustercli backup "
                          f"prune {spec['target']['name']} --confirm-drop {spec['host']}")
-        # Newer versions save `linktarget_raw` (internal/restic/node.go).
-        if self._raw_link and self.restic.version < (0, 17):
+        # Version 0.16.0 added `linktarget_raw` (doc/design.rst). Names are quoted, so every version keeps them.
+        if self._raw_link and self.restic.version < (0, 16):
             text += ("; this version of restic may corrupt symbolic links whose targets are not UTF-8, such as "
-                     f"{self._raw_link}, so install restic 0.17 or newer")
+                     f"{self._raw_link}, so install restic 0.16 or newer")
         with open(self.job.private + "/sample.json", "w", encoding="ascii") as file:
             json.dump(sample.files, file)
         # The receipt is a second older, so that restic's `latest` is the backup.

@@ -83,11 +83,9 @@ def compare_with_volume(job: Job, restic: Restic, backup: Json, found: Json) -> 
     saved = retried(job, lambda: omissions.saved_ctimes(restic, backup["id"], listings))
     paths = omissions.missing(listings, saved, backup["seconds"])
     if paths:
-        found["incompleteRun"] = backup["tags"]["run"]
-        raise Failure(f"backup {backup['id'][:8]} is missing at least {counted(len(paths), 'file')} that the volume "
-                      f"already had, such as {paths[0]}",
-                      "create a new backup, then test it with glustercli backup drill; "
-                      "a restored snapshot or a client with a slow clock can also cause this report")
+        # BackupStep+Bricks.swift checks their age on the bricks.
+        good = {"run": backup["tags"]["run"], "origin": backup["tags"]["origin"], "seconds": backup["seconds"]}
+        found["suspects"] = {"id": backup["id"][:8], "backup": good, "paths": omissions.some(paths)}
     return f"; found {counted(len(saved), 'path')} of the volume in the backup"
 
 

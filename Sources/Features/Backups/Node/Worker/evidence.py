@@ -13,6 +13,8 @@ from restic import Restic, ResticFailure
 DROP_FILES, DROP_BYTES = 10, 64 << 20
 LISTED_NAMES, LISTED_DIRECTORIES, LISTING_SECONDS = 20_000, 200, 0.5
 MISSED_MAX, WATCH_SECONDS = 10_000, 1
+# How much the ctimes of a file's replicas may differ. At most BackupLimits.tallyMarginSeconds.
+REPLICA_SKEW_SECONDS = 2
 # A directory that another client has just deleted returns ESTALE.
 GONE = (errno.ENOENT, errno.ENOTDIR, errno.ESTALE)
 
@@ -49,10 +51,36 @@ def state_doubts(start: Json, end: Json, offline: set[str]) -> list[str]:
     return list(dict.fromkeys(doubts))
 
 
-def file_doubts(end: Json, files: int, missed: list[str]) -> list[str]:
+def bucket(name: str, count: int) -> int:
+    """Matches `NameCounts.add` in BackupEvidence.swift."""
+    value = 2_166_136_261
+    for letter in name.replace("\ufffd", ""):
+        value = (value ^ ord(letter)) * 16_777_619 & 0xffff_ffff
+    return (value ^ value >> 16) % count
+
+
+def shortfall(restic: Restic, snapshot: str, names: Json) -> int:
+    """Returns a lower bound of the files in `names`, a NameCounts, that are not in the backup."""
+    left: list[int] = list(names["buckets"])
+    # restic has saved the times in UTC, so they compare as text, which is much faster than parsing.
+    limit = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(names["beforeSeconds"] + REPLICA_SKEW_SECONDS))
+
+    def on_node(node: Json) -> None:
+        restic.note_activity()
+        if node.get("type") == "file" and node["ctime"] < limit and node["path"].startswith("/files/"):
+            left[bucket(node["name"], len(left))] -= 1
+
+    if any(left):
+        restic.messages(["ls", "--no-lock", snapshot], on_node)
+    return sum(count for count in left if count > 0)
+
+
+def file_doubts(end: Json, files: int, missed: list[str], absent: int = 0) -> list[str]:
     doubts = []
     if files < end.get("files", 0):
         doubts.append(f"the bricks have at least {counted(end['files'], 'file')}, but the backup has {files:,}")
+    elif absent:
+        doubts.append(f"the backup is missing at least {counted(absent, 'unchanged file')} that the bricks have")
     if missed:
         doubts.append(f"{counted(len(missed), 'file')} could not be found or read by restic, such as {missed[0]}")
     return doubts

@@ -1,18 +1,20 @@
 """Finds files that are missing from a backup, by listing the volume again during a drill."""
 import itertools
+import json
 import os
 import random
 import re
 import stat
 
 from backup import STAGING_PREFIX
-from catalog import SKEW_SECONDS
 from job import Job, Json, now
 from placement import TRASH
 from restic import Restic, nanoseconds
 
 DIRECTORIES, ENTRIES, LISTING_SECONDS = 200, 50_000, 60
-# Maps the path of each directory, which is empty for the root, to its entries. Parents come first.
+# The suspects must fit into a node call of 64 KiB, even if each slash is escaped.
+SUSPECTS_BYTES = 30_000
+# Maps the path of each directory, which is empty for the root, to its entries. "." is the directory itself.
 Listings = dict[str, dict[str, os.stat_result]]
 
 
@@ -25,16 +27,18 @@ def list_volume(job: Job, root: str) -> Listings:
         directory = pending.pop(random.randrange(len(pending)))
         found = listings[directory] = {}
         try:
+            found["."] = os.lstat(root + directory)
             with os.scandir(root + directory) as entries:
                 for entry in itertools.islice(entries, left):
                     if is_comparable(f"{directory}/{entry.name}"):
                         found[entry.name] = entry.stat(follow_symlinks=False)
         except OSError:
             # Clients delete files meanwhile. Only the entries that were seen count as evidence.
-            if not directory and not found:
+            if not directory and len(found) < 2:
                 raise
         left -= len(found)
-        pending += [f"{directory}/{name}" for name, status in found.items() if stat.S_ISDIR(status.st_mode)]
+        pending += [f"{directory}/{name}" for name, status in found.items()
+                    if name != "." and stat.S_ISDIR(status.st_mode)]
     return listings
 
 
@@ -51,7 +55,7 @@ def saved_ctimes(restic: Restic, snapshot: str, listings: Listings) -> dict[str,
         restic.note_activity()
         path = node.get("path", "")[len("/files"):]
         directory, _, name = path.rpartition("/")
-        if name in listings.get(directory, {}):
+        if node.get("path") == "/files" or name in listings.get(directory, {}):
             ctimes[path] = nanoseconds(node["ctime"])
 
     restic.messages(["ls", "--no-lock", snapshot] + ["/files" + directory for directory in listings], on_node)
@@ -59,28 +63,21 @@ def saved_ctimes(restic: Restic, snapshot: str, listings: Listings) -> dict[str,
 
 
 def missing(listings: Listings, saved: dict[str, int], seconds: int) -> list[str]:
-    """Returns the paths that existed when the backup started at `seconds`, but are not in `saved`.
+    """Returns the paths that look older than the backup, which started at `seconds`, but are not in `saved`.
 
-    Creating, linking or renaming an entry sets its ctime. Renaming a directory does not set those of its entries, so
-    a directory counts only if it provably had the same path during the backup. Times come from the clients' clocks.
+    A directory counts only if it has the same ctime as in the backup. Otherwise, renaming it or restoring a snapshot
+    may have brought in old files.
     """
-    long_before = (seconds - SKEW_SECONDS) * 10**9
-    paths, unmoved, unchanged = [], {""}, set()
-    for directory, entries in listings.items():
-        for name, status in entries.items():
-            if saved.get(f"{directory}/{name}") == status.st_ctime_ns:
-                unchanged.add(f"{directory}/{name}")
-                # A hard link can also be in another directory.
-                if stat.S_ISDIR(status.st_mode) or status.st_nlink == 1:
-                    unmoved |= {directory, f"{directory}/{name}"}
-        if directory not in unmoved:
-            continue
-        limit = (seconds + 1) * 10**9 if directory in unchanged else long_before
-        for name, status in entries.items():
-            # restic skips sockets.
-            if status.st_ctime_ns < limit and not stat.S_ISSOCK(status.st_mode):
-                if f"{directory}/{name}" in saved:
-                    unmoved.add(f"{directory}/{name}")
-                else:
-                    paths.append(f"{directory}/{name}")
-    return sorted(paths)
+    # restic skips sockets.
+    return [f"{directory}/{name}" for directory, entries in listings.items()
+            if "." in entries and saved.get(directory) == entries["."].st_ctime_ns
+            for name, status in entries.items()
+            if name != "." and f"{directory}/{name}" not in saved
+            and status.st_ctime_ns < (seconds + 1) * 10**9 and not stat.S_ISSOCK(status.st_mode)]
+
+
+def some(paths: list[str]) -> list[str]:
+    """Returns random paths, up to SUSPECTS_BYTES of JSON."""
+    shuffled = random.sample(paths, len(paths))
+    totals = itertools.accumulate(len(json.dumps(path)) + 1 for path in shuffled)
+    return [path for path, total in zip(shuffled, totals) if total <= SUSPECTS_BYTES]

@@ -32,7 +32,8 @@ class Mount:
         self._job, self.path, self._spec = job, path, job.spec["mount"]
         self._options = WRITE_OPTIONS if is_writable else READ_OPTIONS if is_cached else UNCACHED_OPTIONS
         # This also lists GlusterFS's own attributes (posix-helpers.c, `posix_handle_mdata_xattr`), which slows a backup.
-        # It bypasses quota, which a restore checks by itself, and storage.reserve (posix.h, `DISK_SPACE_CHECK_AND_GOTO`).
+        # It bypasses quota and storage.reserve (posix.h, `DISK_SPACE_CHECK_AND_GOTO`), so quota.py and
+        # BackupStep+Bricks.swift enforce them.
         if self._spec.get("isSquashed") or (is_writable and has_quota(job)):
             self._options = self._options + ["--no-root-squash"]
         if not is_writable and self._spec["layout"] != "disperse":
