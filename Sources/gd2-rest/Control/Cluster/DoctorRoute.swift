@@ -47,8 +47,13 @@ struct DoctorRoute: Sendable {
         async let ofPlugins = isThorough ? plugins.all(within: local.patient.waits.read) : nil
         // These checks use the normal read timeout, so a busy node may yield no result.
         async let hosts = isThorough ? HostChecks(bricks: bricks, state: state).all() : [:]
+        let wasBusy = local.isHostBusy()
         var facts = try await patient.facts()
-        let found = await ofVolumes
+        if wasBusy || local.isHostBusy() {
+            facts.markSlowDaemons(isStoreConnected: local.mirror.view.freshness == .current)
+        }
+        var found = await ofVolumes
+        found.gaps.record(slowDaemons: facts.slowDaemons, on: facts.localNode)
         facts.volumes = await volumes(found.volumes, state)
         facts.add(await hosts)
         var info = DoctorInfo(Diagnosis(of: facts), node: facts.localNode)
@@ -222,6 +227,7 @@ extension HealthFacts.Store {
         self.init(
             answers: summary.store != nil || summary.probed != nil, isWritable: info.isWritable,
             message: info.store)
+        isComplete = summary.store != nil && summary.probed != nil
         quorum = info.quorum.map {
             var quorum = HealthFacts.Quorum(
                 voters: $0.voters.count, up: $0.votersUp, needed: $0.votersNeeded)

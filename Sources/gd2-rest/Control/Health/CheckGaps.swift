@@ -39,6 +39,15 @@ struct CheckGaps: Sendable {
         }
     }
 
+    mutating func record(slowDaemons: Set<String>, on node: String) {
+        for daemon in slowDaemons {
+            errors[daemon] = GD2Error(.timedOut, "the request timed out, and \(node) is overloaded")
+            let hidden: [HealthCode] =
+                daemon == "gd2-store" ? HealthCode.allCases : [.programUnresponsive]
+            codes.formUnion(hidden.map(\.rawValue))
+        }
+    }
+
     /// True if this problem may exist although the run did not find it.
     func mayHide(_ code: String, ofVolume volume: String?) -> Bool {
         codes.contains(code) || codesByVolume[volume ?? ""]?.contains(code) == true

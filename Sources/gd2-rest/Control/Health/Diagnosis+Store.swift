@@ -7,6 +7,7 @@ extension Diagnosis {
         for (node, values) in facts.invalidValues.sorted(by: { $0.key < $1.key }) {
             check(invalid(values, of: node))
         }
+        guard !facts.slowDaemons.contains("gd2-store") else { return }
         check(store.answers ? nil : unreachable(facts.localNode))
         // The remaining checks need a response from gd2-store.
         guard store.answers else { return }

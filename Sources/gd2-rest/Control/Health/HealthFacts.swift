@@ -18,6 +18,8 @@ struct HealthFacts: Hashable, Sendable {
     var unreadable: [String]
     /// The values in peer records that are ignored, by node name.
     var invalidValues: [String: [String]] = [:]
+    /// The local daemons whose timeouts may be due to the node's load.
+    private(set) var slowDaemons: Set<String> = []
 
     init(now: Int64, localNode: String, store: Store, nodes: [Node]) {
         self.now = now
@@ -32,9 +34,25 @@ struct HealthFacts: Hashable, Sendable {
         unreadable = []
     }
 
+    /// Call this on an overloaded node, where a timeout proves nothing. A daemon there counts as
+    /// failed only if its connection is closed, as it is when the process exits.
+    mutating func markSlowDaemons(isStoreConnected: Bool) {
+        if isStoreConnected, !store.isComplete {
+            slowDaemons.insert("gd2-store")
+            store.answers = false
+        }
+        let disconnected = nodes.first { $0.name == localNode }?.report?.silentPrograms ?? []
+        let timedOut = programs.filter { !$0.answers }.map(\.name)
+        let slow = Set(timedOut).subtracting(disconnected)
+        programs.removeAll { slow.contains($0.name) }
+        slowDaemons.formUnion(slow)
+    }
+
     struct Store: Hashable, Sendable {
         /// True if the local gd2-store responded.
         var answers: Bool
+        /// False if gd2-store's status or its probe results are missing.
+        var isComplete = true
         var isWritable: Bool
         /// The store's status, as reported by gd2-store.
         var message: String

@@ -73,6 +73,29 @@ import Testing
         }
     }
 
+    @Test func aConnectedDaemonThatTimesOutOnABusyHostIsNotChecked() async throws {
+        let slow = LocalDaemon(name: "gd2-brickd") { _ in throw Outage() }
+        try await RESTFixture.with(programs: [slow]) { rest in
+            await rest.cluster.set(
+                states: [PeerState(peer: Self.own, isReachable: true, role: .voter)])
+            await rest.cluster.set(nodes: [PolledNode(peer: Self.own, report: Self.report())])
+            let found = try await Self.doctor(rest).findings
+            #expect(found.map(\.code) == ["NOT_CHECKED"])
+            #expect(found.first?.why.contains("gd2-brickd") == true)
+        }
+    }
+
+    @Test(arguments: [true, false])
+    func aStoreOnABusyHostIsSilentOnlyIfDisconnected(isConnected: Bool) {
+        var store = HealthFacts.Store(answers: false, isWritable: false, message: "")
+        store.isComplete = false
+        var facts = HealthFacts(now: .max / 2, localNode: "n1", store: store, nodes: [])
+        facts.markSlowDaemons(isStoreConnected: isConnected)
+        #expect(
+            Diagnosis(of: facts).findings.map(\.code) == (isConnected ? [] : [.storeUnresponsive]))
+        #expect(facts.slowDaemons == (isConnected ? ["gd2-store"] : []))
+    }
+
     @Sendable private static func timeOut(_ core: any VolumeCore) async throws(GD2Error)
         -> [FeatureFinding]
     {
@@ -111,7 +134,9 @@ import Testing
         try await RESTFixture.with(programs: programs) { rest in
             await rest.cluster.set(
                 states: [PeerState(peer: Self.own, isReachable: true, role: .voter)])
-            await rest.cluster.set(nodes: [PolledNode(peer: Self.own, report: Self.report())])
+            var report = Self.report()
+            report.silentPrograms = ["gd2-pmap"]
+            await rest.cluster.set(nodes: [PolledNode(peer: Self.own, report: report)])
             let identity = try await rest.store.identity()
             let key = identity.keys.volumeHead(VolumeID(high: 4, low: 4))
             let written = try await rest.store.txn(
