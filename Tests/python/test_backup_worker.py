@@ -109,6 +109,12 @@ class Output(unittest.TestCase):
                 lines.add(chunk)
             self.assertEqual(found, data.split(), seed)
 
+    def test_a_crash_on_a_full_disk_names_the_disk(self):
+        for line, free, kind in (("panic: nil", 0, "full"), ("panic: nil", 1 << 30, ""), ("Fatal: odd", 0, "")):
+            with mock.patch("shutil.disk_usage", return_value=mock.Mock(free=free)):
+                errors = [line] + restic.cause_of_panic([line], "/repository")
+            self.assertEqual(restic.ResticFailure(errors, "t", "failed").kind, kind)
+
     def test_an_unknown_error_keeps_its_text(self):
         failure = restic.ResticFailure(["noise", '{"message_type":"exit_error","message":"Fatal: odd"}'], "t", "failed")
         self.assertEqual(failure.cause, "failed (odd)")

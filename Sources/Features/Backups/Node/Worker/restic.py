@@ -20,6 +20,8 @@ STALL_SECONDS, RETRY_SECONDS = 1200, 90
 # How long an S3 server may accept no connections once restic has stalled, and how often that is tested.
 OUTAGE_SECONDS, PROBE_SECONDS = 30, 5
 LINE_BYTES = 64 << 20
+# restic writes two packs of about 16 MiB at a time, and removes those that it cannot finish.
+UPLOAD_BYTES = 48 << 20
 
 # Before 0.17, restic exits with 1 for all of these (cmd/restic/main.go). The first match wins.
 CAUSES = [
@@ -62,6 +64,14 @@ class ResticFailure(Failure):
                 return
         fatal = [line for line in lines if line.startswith("Fatal: ")] or lines[:1]
         super().__init__(f"{fallback} ({brief(fatal[0])})" if fatal else fallback)
+
+
+def cause_of_panic(errors: list[str], directory: str) -> list[str]:
+    """After a failed write, restic 0.14 sometimes crashes before it has printed the error."""
+    if not any(line.startswith("panic: ") for line in errors):
+        return []
+    free = shutil.disk_usage(directory).free
+    return [f"no space left: restic crashed with {free >> 20} MiB free"] if free < UPLOAD_BYTES else []
 
 
 def plain(line: str) -> str:
@@ -299,6 +309,8 @@ class Restic:
         self.job.check()
         with open(self._ssh_log, encoding="utf-8", errors="replace") as log:
             errors += log.readlines()[-50:]
+        if self.location["kind"] == "directory":
+            errors += cause_of_panic(errors, self._environment["RESTIC_REPOSITORY"])
         failure = ResticFailure(errors + [problem] if "not responding" in problem else errors, self.target["name"],
                                 problem or f"restic {arguments[0]} exited with status {process.returncode}")
         if failure.kind == "unreachable":
