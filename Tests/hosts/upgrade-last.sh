@@ -50,7 +50,8 @@ before_upgrade() {
     mount_volume saved
     files make /mnt/saved && files describe /mnt/saved >"$DATA/expected" && on h1 umount /mnt/saved || fail "cannot write the files"
     echo RESTIC_PASSWORD=upgrade-test >"$DATA/credentials"
-    gd2 backup target add disk /data/backups --credentials /data/credentials --allow-root-dir
+    LIMIT_ON=60 on h1 glustercli backup target add disk /data/backups --credentials /data/credentials --allow-root-dir ||
+        fail "cannot add the backup target"
     gd2 backup create saved
 
     on h1 sh -ec 'mkdir /run/pods /data/device; truncate -s 3G /data/disk; mkfs.btrfs -q /data/disk >/dev/null
