@@ -73,7 +73,9 @@ refused "already exists" cli backup restore disk gv0 --to gv1 --bricks localhost
 
 say "a change that keeps the size and the modification time"
 touch -r $M/large /run/time; printf X | dd of=$M/large conv=notrunc status=none; touch -r /run/time $M/large
+echo mine >$M/.gd2-restore-notes
 must backup create gv0
+equal "a file named like a staging directory" mine "$(restic -r "$R" dump latest --host gv0 /files/.gd2-restore-notes)"
 cmp <(restic -r "$R" dump latest --host gv0 /files/large) $M/large || fail "the backup has the old contents"
 
 say "a restored store does not repeat a finished restore"

@@ -26,6 +26,15 @@ def doubtful(files):
     return "note", {"files": str(files)}
 
 
+def finished(spec, earlier=(), version=(0, 16)):
+    """Returns the result of a backup of one file."""
+    backup = mock.MagicMock(errors_count=0, doubts=[], counts=lambda: {"files": 1, "size": 1, "added": 1})
+    backup.restic.version, backup.job.spec, backup._earlier = version, spec, earlier
+    backup.baseline = lambda: Backup.baseline(backup)
+    with tempfile.TemporaryDirectory() as backup.job.private:
+        return Backup.finish(backup, mock.Mock(files={}))
+
+
 class Retention(unittest.TestCase):
     def test_doubtful_backups_expire_except_for_the_largest_and_the_newest(self):
         self.assertEqual(expired(GOOD, doubtful(25), doubtful(5), doubtful(5), FAILED), [3])
@@ -83,10 +92,26 @@ class Doubts(unittest.TestCase):
 
     def test_only_an_old_restic_corrupts_links(self):
         for version, warns in ((0, 15), True), ((0, 16), False):
-            backup = mock.MagicMock(errors_count=0, doubts=[], counts=lambda: {"files": 1, "size": 1, "added": 1})
-            backup.restic.version, backup.job.spec = version, {}
-            with tempfile.TemporaryDirectory() as backup.job.private:
-                self.assertEqual("UTF-8" in Backup.finish(backup, mock.Mock(files={}))["text"], warns)
+            self.assertEqual("UTF-8" in finished({}, version=version)["text"], warns)
+
+    def test_a_backup_into_a_damaged_repository_warns(self):
+        self.assertIn("damage", finished({"target": {"damage": {}}})["text"])
+
+    def test_a_drop_is_found_without_the_records_of_the_store(self):
+        spec = {"baseline": {"files": 0, "size": 0}, "target": {"name": "t"}, "host": "gv0"}
+        large, small = ({"receipt": "id", "tags": {"files": files}} for files in ("30", "2"))
+        self.assertIn("hasDropped", finished(spec, [small, large, {"tags": {}}])["saved"])
+        self.assertNotIn("hasDropped", finished(spec, [large, small])["saved"])
+
+    def test_a_name_that_may_have_moved_causes_one_more_pass(self):
+        for absent, has_removals, passes in (set(), False, 0), ({"/gone"}, False, 1), (set(), True, 1):
+            backup = mock.Mock(_superseded=[], doubts=[], errors_count=0, summary={"snapshot_id": "id"},
+                               take_vanished=set, judge=lambda *_: False)
+            backup.save = lambda *_: backup._superseded.append("id")
+            with mock.patch("backup.Mount"), mock.patch("backup.evidence"):
+                known = mock.Mock(has_removals=has_removals, absent_from=lambda *_: absent)
+                Backup.complete_live(backup, [], mock.Mock(), known)
+            self.assertEqual(len(backup._superseded), passes)
 
     def test_a_replaced_file_is_missed_but_a_deleted_one_is_not(self):
         with tempfile.TemporaryDirectory() as root, mock.patch("evidence.WATCH_SECONDS", 0.2):

@@ -126,6 +126,17 @@ import Testing
         #expect(unplaced.notes.count == 1)
     }
 
+    @Test func aPoolIsRestoredAsAPoolOnlyUnderItsName() throws {
+        var volume = BackupSite.volume
+        let name = "\(volume.name)"
+        volume.head.metadata["claim.pool"] = name
+        let shape = try #require(BackupShape(tags: BackupShape(of: volume).tags))
+        var request = BackupRestoreReq()
+        request.size = 1 << 30
+        #expect(try shape.request(name, request).metadata == ["claim.pool": name])
+        #expect(try shape.request("copy", request).metadata == nil)
+    }
+
     @Test func theTagsRecordAThinArbiter() throws {
         var volume = BackupSite.volume
         #expect(BackupShape(tags: BackupShape(of: volume).tags)?.hasThinArbiter == false)

@@ -10,10 +10,17 @@ struct BackupShape: Hashable {
     /// Nil unless gd2 created the bricks.
     var capacity: UInt64?
     var hasThinArbiter: Bool
+    /// The name in the handles of the volume's directory claims, if it is a pool.
+    var poolName: String?
+
+    /// The metadata by which the volume plugins find their pools.
+    private static let poolKey = "claim.pool"
 
     init(of volume: Volume) {
         (layout, capacity) = (volume.topology.layout, volume.topology.capacity)
         hasThinArbiter = volume.topology.thinArbiter != nil
+        let mark: String? = volume.head.metadata[Self.poolKey]
+        poolName = volume.allNames.map(\.description).first { $0 == mark }
     }
 
     init?(tags: [String: String]) {
@@ -29,6 +36,7 @@ struct BackupShape: Hashable {
         }
         capacity = tags["capacity"].flatMap { UInt64($0) }
         hasThinArbiter = tags["thin-arbiter"] != nil
+        poolName = tags["pool"]
     }
 
     var tags: [String: String] {
@@ -40,7 +48,7 @@ struct BackupShape: Hashable {
             }
         let tags: [String: String?] = [
             "layout": text, "capacity": capacity?.description,
-            "thin-arbiter": hasThinArbiter ? "yes" : nil,
+            "thin-arbiter": hasThinArbiter ? "yes" : nil, "pool": poolName,
         ]
         return tags.compactMapValues(\.self)
     }
@@ -59,6 +67,8 @@ struct BackupShape: Hashable {
     func request(_ name: String, _ restore: BackupRestoreReq) throws(GD2Error) -> VolCreateReq {
         var request = VolCreateReq(name: name, subvols: [])
         (request.force, request.flags) = (restore.force, restore.flags)
+        // A copy under another name must not offer a second claim for each name.
+        if poolName == name { request.metadata = [Self.poolKey: name] }
         var bricks = restore.bricks ?? []
         let size = layout.bricksCount
         if hasThinArbiter, bricks.count > size, bricks.count % size == 1 {

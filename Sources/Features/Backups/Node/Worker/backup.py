@@ -174,7 +174,12 @@ class Backup:
                     missed |= known.absent_from(self.restic, self.summary["snapshot_id"], self._previous)
                 still = evidence.existing(self.job, missed)
                 mount.check()
-                if not self.judge(found, still) or len(self._superseded) >= (QUICK_PASSES if now() < end else PASSES):
+                repeats = self.judge(found, still)
+                # A name that is gone may have moved to a directory that restic had already read. Clients may never
+                # stop deleting files, so this justifies only one more pass.
+                if (missed or known.has_removals) and not (self._superseded or self.doubts or self.errors_count):
+                    repeats = True
+                if not repeats or len(self._superseded) >= (QUICK_PASSES if now() < end else PASSES):
                     break
                 known.add(still)
                 self.save(excluded, mount)
@@ -185,10 +190,24 @@ class Backup:
                 self.restic.run(["forget"] + self._superseded, lock_wait=0)
 
     @functools.cached_property
+    def _earlier(self) -> list[Json]:
+        return [backup for backup in catalog.read(self.restic)[0] if backup["tags"]["origin"] == self.origin]
+
+    @property
     def _previous(self) -> Optional[str]:
-        own = [backup["id"] for backup in catalog.read(self.restic)[0]
-               if backup["tags"]["origin"] == self.origin and "receipt" in backup]
-        return own[-1] if own else None
+        return next((backup["id"] for backup in reversed(self._earlier) if "receipt" in backup), None)
+
+    def baseline(self) -> Json:
+        """The totals that a drop is measured from. Removing a schedule or a target deletes them from the store."""
+        spec = self.job.spec
+        if "baseline" in spec and "expectedFiles" not in spec:
+            try:
+                return catalog.totals(self._earlier)
+            except ResticFailure as failure:
+                # An unreadable snapshot fails every prune, and must not prevent new backups.
+                if failure.kind not in ("", "damaged"):
+                    raise
+        return spec.get("baseline", {})
 
     def finish(self, sample: Sample) -> Json:
         short, spec = self.summary["snapshot_id"][:8], self.job.spec
@@ -212,11 +231,15 @@ class Backup:
         else:
             tags = {"origin": self.origin, "run": self.run}
             result["good"] = {**tags, "seconds": self.seconds, "files": counts["files"]}
-            before = evidence.sharp_drop(spec.get("baseline", {}), counts)
+            before = evidence.sharp_drop(self.baseline(), counts)
             if before:
                 tags["drop"], saved["hasDropped"] = "sharp", True
                 text += (f"; an earlier backup had {before}, so none will expire until you run glustercli backup "
                          f"prune {spec['target']['name']} --confirm-drop {spec['host']}")
+        # Even with --force, restic does not upload data that its index lists. A doubt would keep drills on the
+        # previous backup, which a repair may delete.
+        if "damage" in spec.get("target", {}):
+            text += "; a drill found damage in the repository, so this backup may not be restorable either"
         # Version 0.16.0 added `linktarget_raw` (doc/design.rst). Names are quoted, so every version keeps them.
         if self._raw_link and self.restic.version < (0, 16):
             text += ("; this version of restic may corrupt symbolic links whose targets are not UTF-8, such as "
@@ -244,7 +267,8 @@ def back_up(job: Job) -> Json:
         raise Failure(f"the backup target {location['path']} is on the volume being backed up",
                       "choose a target on other disks",
                       f"glustercli backup unschedule {spec['name']} --target {job.spec['target']['name']}")
-    excluded = ["/" + STAGING_PREFIX]
+    # The name of every run begins with "gd2-".
+    excluded = [f"/{STAGING_PREFIX}gd2-"]
     with Mount(job, backup.files, is_writable=False) as mount:
         space = os.statvfs(mount.path)
         with open("volume.json", "w", encoding="utf-8") as file:

@@ -66,6 +66,13 @@ def pair(snapshots: list[Json]) -> tuple[list[Json], list[Json]]:
     return backups, [receipt for run, receipt in receipts.items() if run not in runs]
 
 
+def totals(backups: list[Json]) -> Json:
+    """The most files and bytes in the last complete backup and the doubtful ones after it."""
+    last = max((index for index, backup in enumerate(backups) if "receipt" in backup), default=0)
+    return {key: max((int(backup["tags"].get(key, 0)) for backup in backups[last:]), default=0)
+            for key in ("files", "size")}
+
+
 def list_backups(job: Job) -> Json:
     host, origin = job.spec.get("host"), job.spec.get("origin")
     backups = read(Restic(job))[0]

@@ -132,6 +132,8 @@ class KnownNames:
         """The volume is mounted on `directory`/files. Paths are stored as in restic."""
         self._directory = directory
         self._paths: set[str] = set()
+        # True once `absent_from` has found a name that only the previous backup has.
+        self.has_removals = False
         pending, end = ["/files"], now() + LISTING_SECONDS
         for parent in itertools.islice(pending, LISTED_DIRECTORIES):
             try:
@@ -169,6 +171,7 @@ class KnownNames:
             path = change.get("path", "")
             if change.get("modifier") != "-" or path.startswith(deleted) or len(absent) >= LISTED_NAMES + MISSED_MAX:
                 return
+            self.has_removals = True
             # A directory ends with a slash, and precedes its contents (cmd/restic/cmd_diff.go).
             if path.endswith("/"):
                 deleted = path

@@ -6,6 +6,7 @@ import contextlib
 import errno
 import itertools
 import os
+import re
 import stat
 from typing import Callable, Iterator, Optional
 
@@ -42,6 +43,18 @@ def check_parents(directory: int, parts: list[str], path: str = "") -> None:
                       f"restore the whole directory with --path {path}")
     with opened(directory, parts[0]) as child:
         check_parents(child, parts[1:], path)
+
+
+def is_claim_link(parent: int, name: str, path: str) -> bool:
+    """True for the link that reserves the name of a claim or snapshot in a pool (PoolArea.swift)."""
+    if path not in ("/claims", "/snapshots"):
+        return False
+    try:
+        return bool(re.fullmatch(re.escape(name) + r"\.[0-9a-f]{16}", os.readlink(name, dir_fd=parent)))
+    except OSError as error:
+        if error.errno not in (errno.EINVAL, errno.ENOENT):
+            raise
+        return False
 
 
 class Metadata:
@@ -110,6 +123,9 @@ class Placement:
     def _move(self, source: int, destination: int, name: str, path: str) -> None:
         self._check()
         kind = is_directory(source, name)
+        # The name may belong to a newer claim, and the plugins would take a renamed link for a broken claim.
+        if is_claim_link(source, name, path) and is_claim_link(destination, name, path):
+            return
         # A file never replaces a directory, nor a directory a file.
         if not self._overwrites or is_directory(destination, name) != kind:
             given = self._add(source, name, destination, name)
