@@ -69,6 +69,35 @@ extension Site {
         }
     }
 
+    @Test func aReplicaThatMayBeStaleIsNotCopied() async throws {
+        try await Site.with { site in
+            let (handle, provisioner) = (try await site.filled(), try site.provisioner())
+            site.cluster.change { $0.reach["pool"] = .half }
+            #expect(
+                await failure { _ = try await provisioner.createSnapshot("s", of: handle) }
+                    == .unavailable)
+            site.cluster.change { $0.reach = [:] }
+            _ = try await provisioner.createSnapshot("s", of: handle)
+        }
+    }
+
+    @Test func aClaimFromABackupIsDeletedAgain() async throws {
+        try await Site.with { site in
+            let (handle, provisioner) = (try await site.filled(), try site.provisioner())
+            let (data, files) = (site.path(handle), FileManager.default)
+            let mark = "\(data.dropLast("data".count))mark"
+            let text = try files.destinationOfSymbolicLink(atPath: mark)
+            try await provisioner.delete(handle)
+            try files.createDirectory(atPath: data, withIntermediateDirectories: true)
+            try files.createSymbolicLink(atPath: mark, withDestinationPath: text)
+            try site.write("restored", to: data + "/file")
+            try await provisioner.delete(handle)
+            #expect(try await site.trashCount() == 2)
+            try await site.trash("restore", "\(handle)")
+            #expect(try await site.file(of: "a") == "restored")
+        }
+    }
+
     @Test func aMigrationHoldsOnlyListingsAndCopies() async throws {
         try await Site.with { site in
             let node = RebalanceNode(peerID: "", name: "h1", status: RebalanceStatus.running)

@@ -38,6 +38,11 @@ extension PoolArea {
         let (directory, text) = (try existing(id), Array(try JSONEncoder().encode(record)))
         do {
             let top = try step { try root.makeChild(Self.trashName, mode: 0o700) }
+            if try trashSlot(id)?.child(Self.data) != nil, try data(id) != nil {
+                // A backup has brought the claim back. Its earlier files get another handle.
+                let aside = "\(id.key).\(String.nonce())".bytes
+                try step { try top.rename(id.directoryName.bytes, to: aside, in: top) }
+            }
             let slot = try step { try top.makeChild(id.directoryName.bytes, mode: 0o700) }
             // The record of an abandoned deletion would expire too early.
             try step { try slot.removeFile(Self.record) }

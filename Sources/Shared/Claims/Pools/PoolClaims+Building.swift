@@ -92,6 +92,8 @@ extension PoolClaims {
                         + "parameter to create a separate volume")
             }
         guard let (pool, entry) = try await ready(id, in: area) else { throw origin.missing }
+        // Half of the replicas may be stale, and no heal would add the missing files to a copy.
+        try await with(area, of: pool, needs: .majority) { _ in }
         return Source(origin: origin, area: area, pool: pool, entry: entry)
     }
 
