@@ -99,7 +99,11 @@ test_old_damage() {
     cp "$pack" "$B/pack"; printf damage | dd of="$pack" bs=1 seek=200000 conv=notrunc status=none
     refused "the repository is damaged" drill
     exits 3 "a drill found damage" cli backup restore "$V" "$V" --dry-run
+    must backup unschedule "$V" --target "$V"
+    prints doubtful backup
     cp "$B/pack" "$pack"
+    refused "last good backup" drill
+    omits doubtful backup
     prints "part 1 of 1" drill
 }
 

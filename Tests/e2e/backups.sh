@@ -117,12 +117,15 @@ disk xfs 400M $B
 create localhost:$B/{0,1}; must volume start live; mounted live
 FILES=100 write d; chmod 600 $M/d/1; chmod 777 $M/d
 for i in 1 2 3; do head -c 20M /dev/urandom >$M/d/0$i; done
+mkdir -m 777 $M/{a,z}; echo old >$M/z/$'un\tlisted'
 must volume set live server.root-squash on
 last() { cli backup list disk live -o json | jq -c "last | $1"; }
 JOB=$(cli backup create live --async --limit 8M) || fail "the backup does not start"
 eventually 60 job '.progress.text | test("reading")'
 for i in $(seq 2 40); do echo new >$M/d/tmp && mv -f $M/d/tmp "$M/d/$i" || fail "cannot replace file $i"; done
+mv $M/z/un* $M/a/moved || fail "cannot move the file"
 must job wait "$JOB"
+prints '/files/[az]/[mu]' restic -r "$R" ls latest --host live
 equal "completeness" true "$(last .complete)"
 equal "saved files" 103 "$(restic -r "$R" ls latest --host live | grep -c '^/files/d/[0-9]')"
 must volume set live server.root-squash off

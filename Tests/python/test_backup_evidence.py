@@ -7,8 +7,10 @@ from unittest import mock
 
 sys.path.insert(0, "Sources/Features/Backups/Node/Worker")
 import catalog
+import drill
 import evidence
 from backup import Backup
+from job import Failure
 from restic import ResticFailure
 
 
@@ -30,6 +32,7 @@ def finished(spec, earlier=(), version=(0, 16)):
     """Returns the result of a backup of one file."""
     backup = mock.MagicMock(errors_count=0, doubts=[], counts=lambda: {"files": 1, "size": 1, "added": 1})
     backup.restic.version, backup.job.spec, backup._earlier = version, spec, earlier
+    backup.job.printable = str
     backup.baseline = lambda: Backup.baseline(backup)
     with tempfile.TemporaryDirectory() as backup.job.private:
         return Backup.finish(backup, mock.Mock(files={}))
@@ -94,8 +97,18 @@ class Doubts(unittest.TestCase):
         for version, warns in ((0, 15), True), ((0, 16), False):
             self.assertEqual("UTF-8" in finished({}, version=version)["text"], warns)
 
-    def test_a_backup_into_a_damaged_repository_warns(self):
-        self.assertIn("damage", finished({"target": {"damage": {}}})["text"])
+    def test_a_backup_into_a_damaged_repository_is_not_good(self):
+        self.assertIn("good", finished({"target": {}}))
+        self.assertNotIn("good", finished({"target": {"damage": {}}}))
+
+    def test_a_repair_that_deleted_the_last_good_backup_clears_the_damage(self):
+        restic = mock.Mock(target={"damage": {"part": drill.WHOLE}})
+        with tempfile.TemporaryDirectory() as scratch, mock.patch("drill.Restic", return_value=restic), \
+                mock.patch("drill.restore_sample", side_effect=Failure("gone")):
+            job = mock.Mock(scratch=scratch)
+            job.spec = {"isThorough": True}
+            report = drill.drill(job)
+        self.assertEqual((report["state"], report["drill"]), ("failed", {"passed": drill.WHOLE}))
 
     def test_a_drop_is_found_without_the_records_of_the_store(self):
         spec = {"baseline": {"files": 0, "size": 0}, "target": {"name": "t"}, "host": "gv0"}
@@ -103,15 +116,13 @@ class Doubts(unittest.TestCase):
         self.assertIn("hasDropped", finished(spec, [small, large, {"tags": {}}])["saved"])
         self.assertNotIn("hasDropped", finished(spec, [large, small])["saved"])
 
-    def test_a_name_that_may_have_moved_causes_one_more_pass(self):
-        for absent, has_removals, passes in (set(), False, 0), ({"/gone"}, False, 1), (set(), True, 1):
-            backup = mock.Mock(_superseded=[], doubts=[], errors_count=0, summary={"snapshot_id": "id"},
-                               take_vanished=set, judge=lambda *_: False)
-            backup.save = lambda *_: backup._superseded.append("id")
-            with mock.patch("backup.Mount"), mock.patch("backup.evidence"):
-                known = mock.Mock(has_removals=has_removals, absent_from=lambda *_: absent)
-                Backup.complete_live(backup, [], mock.Mock(), known)
-            self.assertEqual(len(backup._superseded), passes)
+    def test_a_moved_file_is_expected_at_its_new_path(self):
+        for path, is_truncated, repeats in ("/a/x", False, False), ("/b/x", False, True), ("/a/x", True, True):
+            names = {"beforeSeconds": 0, "buckets": [0], "moved": [429_991_162], "isMovedTruncated": is_truncated}
+            backup = mock.MagicMock(counts=lambda: {"files": 1}, errors_count=0)
+            backup.job.spec = {}
+            backup.restic.messages = lambda _, on_node: on_node({"path": "/files" + path})
+            self.assertEqual((Backup.judge(backup, {"names": names}, []), bool(backup.doubts)), (repeats, repeats))
 
     def test_a_replaced_file_is_missed_but_a_deleted_one_is_not(self):
         with tempfile.TemporaryDirectory() as root, mock.patch("evidence.WATCH_SECONDS", 0.2):

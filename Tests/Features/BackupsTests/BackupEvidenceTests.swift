@@ -85,6 +85,29 @@ import VolumeData
         }
     }
 
+    @Test func onlyOldFilesThatChangedInTheLastPassMayHaveMoved() throws {
+        try TemporaryFolder.with { folder in
+            let root = "\(folder)"
+            mkdir(root + "/a", 0o700)
+            close(creat(root + "/a/x", 0o600))
+            let now = Int64(time(nil))
+            func moved(start: Int64, pass: Int64) -> Set<UInt32> {
+                var tally = BrickTally(volume: BackupSite.volume.id, brick: 0, ageSeconds: 0)
+                tally.names = NameCounts(beforeSeconds: 0)
+                tally.names?.passDelaySeconds = pass - start
+                tally = TallyWalk.advance(tally, in: root, changedSince: start, for: .seconds(60))
+                return tally.names?.moved ?? []
+            }
+            // A birth time cannot be set, so this pass precedes its backup. The worker's test has
+            // the same hash.
+            let found = moved(start: now + 600, pass: now - 600)
+            let unchanged = moved(start: now + 600, pass: now + 600)
+            let created = moved(start: now - 600, pass: now - 600)
+            #expect(found.contains(429_991_162))
+            #expect(unchanged.isEmpty && created.isEmpty)
+        }
+    }
+
     @Test func namesHaveTheSameBucketsAsInTheWorker() {
         var names = NameCounts(beforeSeconds: 0)
         names.add([0xc3, 0xa4, 0xe4, 0xa4, 0x78])

@@ -151,7 +151,8 @@ enum BackupRoutes {
         }
         try records.requireCapacity(for: run)
         do throws(GD2Error) {
-            guard operation == .backup || plan.good != nil else {
+            // Only a drill clears damage, and no backup is good before that.
+            guard operation == .backup || plan.good != nil || target.damage != nil else {
                 throw GD2Error(
                     .conflict, "there is no successful backup to test; run glustercli backup create"
                 )

@@ -34,18 +34,24 @@ package struct NameCounts: Hashable, Sendable, Codable {
     /// A file counts only if a mount shows a ctime before this Unix time.
     package var beforeSeconds: Int64
     package var buckets = [Int64](repeating: 0, count: BackupLimits.nameBuckets)
+    /// A lower bound of the time from the start of the backup to the start of its last pass.
+    package var passDelaySeconds: Int64 = 0
+    /// Hashes of the paths that old files and directories may have moved to since then.
+    package private(set) var moved: Set<UInt32> = []
+    package private(set) var isMovedTruncated = false
 
     package init(beforeSeconds: Int64) { self.beforeSeconds = beforeSeconds }
 
     package mutating func add(_ name: [UInt8]) {
         guard !buckets.isEmpty else { return }
-        // FNV-1a over code points. Swift and restic replace invalid UTF-8 differently.
-        var hash: UInt32 = 2_166_136_261
-        for scalar in String(decoding: name, as: UTF8.self).unicodeScalars
-        where scalar.value != 0xfffd {
-            hash = (hash ^ scalar.value) &* 16_777_619
-        }
+        let hash = Self.digest(name)
         buckets[Int(hash ^ (hash >> 16)) % buckets.count] &+= 1
+    }
+
+    package mutating func add(movedTo path: [[UInt8]]) {
+        var bytes: [UInt8] = []
+        for name in path { bytes += [UInt8(ascii: "/")] + name }
+        insertMoved(Self.digest(bytes))
     }
 
     /// Adds the files of one set. Its bricks differ slightly while clients write, but a large
@@ -59,6 +65,28 @@ package struct NameCounts: Hashable, Sendable, Codable {
         for index in 0..<size { difference &+= most[index] &- least[index] }
         let counts = difference > BackupLimits.changesInFlight ? most : least
         for index in 0..<size { buckets[index] &+= counts[index] }
+        for replica in replicas {
+            if replica.isMovedTruncated { isMovedTruncated = true }
+            for hash in replica.moved { insertMoved(hash) }
+        }
+    }
+
+    private mutating func insertMoved(_ hash: UInt32) {
+        if moved.count < BackupLimits.movedPaths {
+            moved.insert(hash)
+        } else if !moved.contains(hash) {
+            isMovedTruncated = true
+        }
+    }
+
+    /// FNV-1a over code points. Swift and restic replace invalid UTF-8 differently.
+    private static func digest(_ text: [UInt8]) -> UInt32 {
+        var hash: UInt32 = 2_166_136_261
+        for scalar in String(decoding: text, as: UTF8.self).unicodeScalars
+        where scalar.value != 0xfffd {
+            hash = (hash ^ scalar.value) &* 16_777_619
+        }
+        return hash
     }
 }
 

@@ -49,6 +49,7 @@ package enum BackupLimits {
     package static let tallyMarginSeconds: Int64 = 2
     /// ``NameCounts`` must fit into a node call of 64 KiB.
     package static let nameBuckets = 4_096
+    package static let movedPaths = 2_000
     /// How many deletions may have reached only some bricks of a busy set.
     package static let changesInFlight: Int64 = 64
     package static let resultsKeptSeconds: Int64 = 3_600

@@ -18,6 +18,10 @@ struct TallyWalk {
     private var tally: BrickTally
     private let changedSince: Int64
     private let deadline: ContinuousClock.Instant
+    /// True below a directory that is newer than the backup and may have moved in its last pass.
+    private var isInNewDirectory = false
+
+    private var passSince: Int64 { changedSince &+ (tally.names?.passDelaySeconds ?? 0) }
 
     static func handle(_ tally: BrickTally, _ node: any NodeTools) async throws(GD2Error)
         -> BrickTally
@@ -59,6 +63,13 @@ struct TallyWalk {
         }
         defer { closedir(stream) }
         if Int64(status.st_ctim.tv_sec) >= changedSince { tally.isBusy = true }
+        let wasInNewDirectory = isInNewDirectory
+        defer { isInNewDirectory = wasInNewDirectory }
+        if Int64(status.st_ctim.tv_sec) >= passSince,
+            !isOld(Array(".".utf8), status, in: descriptor)
+        {
+            isInNewDirectory = true
+        }
         if let own = cursor.first { seekdir(stream, own.offset) }
         var below: [BrickTally.Position] = []
         if let child = cursor.dropFirst().first {
@@ -102,6 +113,12 @@ struct TallyWalk {
         let type = status.st_mode & S_IFMT
         // DHT's link files have only the sticky bit (GlusterFS, `DHT_LINKFILE_MODE`).
         let isLinkFile = status.st_mode & 0o7777 == 0o1000
+        // restic skips sockets.
+        if tally.names != nil, !isLinkFile, type != S_IFSOCK, mayHaveMoved(status, to: parent),
+            isOld(name, status, in: parent)
+        {
+            tally.names?.add(movedTo: path + [name])
+        }
         if type == S_IFREG, !isLinkFile, Int64(status.st_ctim.tv_sec) < changedSince {
             tally.files &+= 1
             if let limit = tally.names?.beforeSeconds, Int64(status.st_ctim.tv_sec) < limit,
@@ -118,6 +135,22 @@ struct TallyWalk {
             }
         }
         return type == S_IFDIR
+    }
+
+    /// rename(2) sets the ctime of the file and of its new directory.
+    private func mayHaveMoved(_ status: stat, to parent: Int32) -> Bool {
+        let changed = Int64(status.st_ctim.tv_sec)
+        if isInNewDirectory { return changed >= changedSince }
+        guard changed >= passSince else { return false }
+        var directory = stat()
+        return fstat(parent, &directory) != 0 || Int64(directory.st_ctim.tv_sec) >= passSince
+    }
+
+    /// Whether the file existed when the backup started.
+    private func isOld(_ name: [UInt8], _ status: stat, in parent: Int32) -> Bool {
+        let birth: Int64? = BirthTime.seconds(of: Self.terminated(name), in: parent)
+        let seconds: Int64 = birth ?? Int64(status.st_mtim.tv_sec)
+        return seconds &- BackupLimits.tallyMarginSeconds <= changedSince
     }
 
     /// With `features.ctime`, a mount shows this time from a client's clock (GlusterFS

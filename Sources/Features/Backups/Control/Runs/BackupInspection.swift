@@ -8,6 +8,8 @@ import VolumeData
 struct BackupInspection: Sendable {
     private let volume: Volume
     private(set) var evidence = BackupEvidence()
+    /// When the final evidence was sent. The worker's next pass starts later.
+    var deliveredSeconds: Int64?
     /// The counts of the online bricks, and their consecutive failed calls, by brick index.
     private var counts: [Int: BrickTally] = [:]
     private var failures: [Int: Int] = [:]
@@ -41,8 +43,9 @@ struct BackupInspection: Sendable {
     }
 
     /// Adds ``BackupEvidence/names``. Call this before the first `advance`.
-    mutating func countNames(before seconds: Int64) {
-        let names = NameCounts(beforeSeconds: seconds)
+    mutating func countNames(before seconds: Int64, passDelaySeconds: Int64) {
+        var names = NameCounts(beforeSeconds: seconds)
+        names.passDelaySeconds = passDelaySeconds
         evidence.names = names
         for index in Array(counts.keys) { counts[index]?.names = names }
     }

@@ -20,7 +20,7 @@ final class BackupRunner: Sendable {
     /// When each wait of each run began. These are not stored, because clocks differ between
     /// nodes. A new owner waits again from the start.
     private let waits = Mutex<[String: [Wait: Duration]]>([:])
-    /// The unfinished inspection of each run, and its worker. A new owner starts them again.
+    /// The latest inspection of each run, and its worker. A new owner starts them again.
     let inspections = Mutex<[String: (worker: String, state: BackupInspection)]>([:])
 
     init(clock: ServiceClock = .system) { self.clock = clock }

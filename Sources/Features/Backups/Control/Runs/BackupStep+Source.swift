@@ -79,10 +79,11 @@ extension BackupStep {
             (spec.backup, spec.restore) = (run.backup, run.restore)
             spec.definition = volume.map { VolumeDefinition($0, bricks: [], quota: []) }
         case .drill:
-            guard let good = records[run.volume, run.target].good else {
+            let good = records[run.volume, run.target].good
+            guard good != nil || records.targets[run.target]?.damage != nil else {
                 throw GD2Error(.notFound, "the backup schedule was removed")
             }
-            (spec.operation, spec.backup) = (.drill, good.run)
+            (spec.operation, spec.backup) = (.drill, good?.run)
             if volume?.head.state != .started { spec.mount = nil }
         case .prune:
             spec.operation = .prune
@@ -96,11 +97,16 @@ extension BackupStep {
         let since = (run.admittedSeconds ?? 0) - BackupLimits.tallyMarginSeconds
         var inspection: BackupInspection
         let saved = runner.inspections.withLock { $0.removeValue(forKey: run.key) }
-        if let saved, saved.worker == run.worker {
-            inspection = saved.state
+        let previous: BackupInspection? = saved?.worker == run.worker ? saved?.state : nil
+        if let previous, previous.deliveredSeconds == nil {
+            inspection = previous
         } else if let serving = try await servingVolume() {
             inspection = await BackupInspection(serving, core)
-            if case .live = run.source { inspection.countNames(before: since) }
+            if case .live = run.source {
+                let pass: Int64 =
+                    (previous?.deliveredSeconds ?? 0) - BackupLimits.tallyMarginSeconds
+                inspection.countNames(before: since, passDelaySeconds: max(0, pass - since))
+            }
         } else {
             var evidence = BackupEvidence()
             evidence.doubts = ["the snapshot was deactivated before its bricks were examined"]
@@ -110,11 +116,13 @@ extension BackupStep {
         let deadline = runner.clock.now() + BackupLimits.tallyDiskWait
         repeat {
             if let evidence = await inspection.advance(ageSeconds: age, core) {
-                return try await deliver(evidence, to: node)
+                inspection.deliveredSeconds = runner.now
+                try await deliver(evidence, to: node)
+                break
             }
         } while runner.clock.now() < deadline && !inspection.isRetrying
-        let unfinished = (worker: run.worker, state: inspection)
-        runner.inspections.withLock { $0[run.key] = unfinished }
+        let latest = (worker: run.worker, state: inspection)
+        runner.inspections.withLock { $0[run.key] = latest }
     }
 
     private func deliver(_ evidence: BackupEvidence, to node: PeerID) async throws(GD2Error) {

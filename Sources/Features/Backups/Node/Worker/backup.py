@@ -154,10 +154,10 @@ class Backup:
     def judge(self, found: Json, missed: list[str]) -> bool:
         """Records the doubts. Returns true if another pass could remove them."""
         state = evidence.state_doubts(self.job.spec.get("evidence", {}), found, self.offline)
-        absent = 0
+        absent = moved = 0
         if "names" in found and not missed:
-            absent = evidence.shortfall(self.restic, self.summary["snapshot_id"], found["names"])
-        files = evidence.file_doubts(found, self.counts()["files"], missed, absent)
+            absent, moved = evidence.shortfall(self.restic, self.summary["snapshot_id"], found["names"])
+        files = evidence.file_doubts(found, self.counts()["files"], missed, absent, moved)
         self.doubts, self._raw_link = state + files, found.get("rawLink")
         return bool(files) and found.get("isBusy", True) and not state and not self.errors_count
 
@@ -174,12 +174,7 @@ class Backup:
                     missed |= known.absent_from(self.restic, self.summary["snapshot_id"], self._previous)
                 still = evidence.existing(self.job, missed)
                 mount.check()
-                repeats = self.judge(found, still)
-                # A name that is gone may have moved to a directory that restic had already read. Clients may never
-                # stop deleting files, so this justifies only one more pass.
-                if (missed or known.has_removals) and not (self._superseded or self.doubts or self.errors_count):
-                    repeats = True
-                if not repeats or len(self._superseded) >= (QUICK_PASSES if now() < end else PASSES):
+                if not self.judge(found, still) or len(self._superseded) >= (QUICK_PASSES if now() < end else PASSES):
                     break
                 known.add(still)
                 self.save(excluded, mount)
@@ -223,11 +218,16 @@ class Backup:
         result: Json = {"saved": saved}
         text = (f"backup {short} has {counted(counts['files'], 'file')} ({size_text(counts['size'])}); "
                 f"{size_text(counts['added'])} was added to the repository")
+        # Even with --force, restic does not upload data that its index lists.
+        is_damaged = "damage" in spec.get("target", {})
+        if is_damaged:
+            self.doubts.insert(0, "a drill found damage in the repository, whose data this backup may reuse")
         if self.doubts:
             doubts = [self.job.printable(doubt)[:DOUBT_LETTERS] for doubt in self.doubts[:DOUBTS_KEPT]]
             tags = catalog.doubt_tags(self.origin, self.run, doubts)
             text += "; the backup is doubtful and may be missing files: " + "; ".join(doubts)
-            result["next"] = f"fix the cause and back up again; to restore the doubtful backup, pass --id {short}"
+            fix = "repair the repository, run glustercli backup drill," if is_damaged else "fix the cause"
+            result["next"] = f"{fix} and back up again; to restore the doubtful backup, pass --id {short}"
         else:
             tags = {"origin": self.origin, "run": self.run}
             result["good"] = {**tags, "seconds": self.seconds, "files": counts["files"]}
@@ -236,10 +236,6 @@ class Backup:
                 tags["drop"], saved["hasDropped"] = "sharp", True
                 text += (f"; an earlier backup had {before}, so none will expire until you run glustercli backup "
                          f"prune {spec['target']['name']} --confirm-drop {spec['host']}")
-        # Even with --force, restic does not upload data that its index lists. A doubt would keep drills on the
-        # previous backup, which a repair may delete.
-        if "damage" in spec.get("target", {}):
-            text += "; a drill found damage in the repository, so this backup may not be restorable either"
         # Version 0.16.0 added `linktarget_raw` (doc/design.rst). Names are quoted, so every version keeps them.
         if self._raw_link and self.restic.version < (0, 16):
             text += ("; this version of restic may corrupt symbolic links whose targets are not UTF-8, such as "

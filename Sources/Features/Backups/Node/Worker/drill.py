@@ -27,16 +27,25 @@ def drill(job: Job) -> Json:
     found: Json = {}
     # Damage that a restore finds can be in any part.
     suspect, checked = WHOLE, ""
+
+    def check(percent: int) -> None:
+        nonlocal suspect, checked
+        if checked or not job.spec.get("isThorough"):
+            return
+        job.progress("checking the repository", percent)
+        part = suspect = next_part(restic)
+        # The first byte of a pack's ID selects its part (cmd/restic/cmd_check.go).
+        subset = f"--read-data-subset={part['number']}/{part['count']}"
+        retried(job, lambda: restic.run(["check", "--no-lock", subset]))
+        found["passed"], suspect = part, WHOLE
+        checked = f", and checked the repository (part {part['number']} of {part['count']})"
+
     try:
+        # A repair may have deleted the last good backup, and no new one is good until the check passes.
+        if "damage" in restic.target:
+            check(0)
         backup, count = retried(job, lambda: restore_sample(job, restic))
-        if job.spec.get("isThorough"):
-            job.progress("checking the repository", 30)
-            part = suspect = next_part(restic)
-            # The first byte of a pack's ID selects its part (cmd/restic/cmd_check.go).
-            subset = f"--read-data-subset={part['number']}/{part['count']}"
-            retried(job, lambda: restic.run(["check", "--no-lock", subset]))
-            found["passed"], suspect = part, WHOLE
-            checked = f", and checked the repository (part {part['number']} of {part['count']})"
+        check(30)
         listed = compare_with_volume(job, restic, backup, found) if "mount" in job.spec else ""
     except Failure as failure:
         if isinstance(failure, ResticFailure) and failure.kind == "damaged":
@@ -93,7 +102,7 @@ def restore_sample(job: Job, restic: Restic) -> tuple[Json, int]:
     """Returns the backup, and the number of files that match the fingerprints in its receipt."""
     job.progress("restoring a sample")
     found = [backup for backup in catalog.read(restic)[0]
-             if backup["tags"]["run"] == job.spec["backup"] and "receipt" in backup]
+             if backup["tags"]["run"] == job.spec.get("backup") and "receipt" in backup]
     if not found:
         raise Failure("the last good backup is no longer in the repository",
                       "create a new backup, then test it with glustercli backup drill")

@@ -1,5 +1,6 @@
 """Decides whether a backup is complete. A mount omits files without any error, so restic's success proves little."""
 import errno
+import functools
 import itertools
 import json
 import os
@@ -51,16 +52,21 @@ def state_doubts(start: Json, end: Json, offline: set[str]) -> list[str]:
     return list(dict.fromkeys(doubts))
 
 
-def bucket(name: str, count: int) -> int:
-    """Matches `NameCounts.add` in BackupEvidence.swift."""
-    value = 2_166_136_261
-    for letter in name.replace("\ufffd", ""):
+def digest(text: str, value: int = 2_166_136_261) -> int:
+    """Matches `NameCounts.digest` in BackupEvidence.swift. `value` is the digest of the preceding text."""
+    for letter in text.replace("\ufffd", ""):
         value = (value ^ ord(letter)) * 16_777_619 & 0xffff_ffff
+    return value
+
+
+def bucket(name: str, count: int) -> int:
+    value = digest(name)
     return (value ^ value >> 16) % count
 
 
-def shortfall(restic: Restic, snapshot: str, names: Json) -> int:
-    """Returns a lower bound of the files in `names`, a NameCounts, that are not in the backup."""
+def shortfall(restic: Restic, snapshot: str, names: Json) -> tuple[int, int]:
+    """Returns how many of the unchanged and of the moved files in `names`, a NameCounts, are not in the backup."""
+    moved, directory_digest = set(names.get("moved", [])), functools.lru_cache(digest)
     left: list[int] = list(names["buckets"])
     # restic has saved the times in UTC, so they compare as text, which is much faster than parsing.
     limit = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(names["beforeSeconds"] + REPLICA_SKEW_SECONDS))
@@ -69,18 +75,25 @@ def shortfall(restic: Restic, snapshot: str, names: Json) -> int:
         restic.note_activity()
         if node.get("type") == "file" and node["ctime"] < limit and node["path"].startswith("/files/"):
             left[bucket(node["name"], len(left))] -= 1
+        if moved and node.get("path", "").startswith("/files/"):
+            directory, _, name = node["path"][len("/files"):].rpartition("/")
+            moved.discard(digest(name, directory_digest(directory + "/")))
 
-    if any(left):
+    if moved or any(left):
         restic.messages(["ls", "--no-lock", snapshot], on_node)
-    return sum(count for count in left if count > 0)
+    return sum(count for count in left if count > 0), len(moved)
 
 
-def file_doubts(end: Json, files: int, missed: list[str], absent: int = 0) -> list[str]:
+def file_doubts(end: Json, files: int, missed: list[str], absent: int = 0, moved: int = 0) -> list[str]:
     doubts = []
     if files < end.get("files", 0):
         doubts.append(f"the bricks have at least {counted(end['files'], 'file')}, but the backup has {files:,}")
     elif absent:
         doubts.append(f"the backup is missing at least {counted(absent, 'unchanged file')} that the bricks have")
+    if moved:
+        doubts.append(f"{counted(moved, 'file')} moved during the backup, and may not be in it")
+    elif end.get("names", {}).get("isMovedTruncated"):
+        doubts.append("too many files changed during the backup to check whether they moved")
     if missed:
         doubts.append(f"{counted(len(missed), 'file')} could not be found or read by restic, such as {missed[0]}")
     return doubts
@@ -132,8 +145,6 @@ class KnownNames:
         """The volume is mounted on `directory`/files. Paths are stored as in restic."""
         self._directory = directory
         self._paths: set[str] = set()
-        # True once `absent_from` has found a name that only the previous backup has.
-        self.has_removals = False
         pending, end = ["/files"], now() + LISTING_SECONDS
         for parent in itertools.islice(pending, LISTED_DIRECTORIES):
             try:
@@ -171,7 +182,6 @@ class KnownNames:
             path = change.get("path", "")
             if change.get("modifier") != "-" or path.startswith(deleted) or len(absent) >= LISTED_NAMES + MISSED_MAX:
                 return
-            self.has_removals = True
             # A directory ends with a slash, and precedes its contents (cmd/restic/cmd_diff.go).
             if path.endswith("/"):
                 deleted = path
