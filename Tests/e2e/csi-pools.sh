@@ -47,3 +47,20 @@ unpublish "$handle" a; delete "$handle"
 trash empty k8s-pool || fail "cannot empty the trash"
 left=$(find /run/bricks/b?/{claims,trash} -mindepth 1; grep /run/csi/trash /proc/mounts)
 [ -z "$left" ] || fail "left: $left"
+
+say "a pool is created again while a pod still mounts the old one"
+old=$(create old 10 "$POOL") || fail create
+publish "$old" old
+cli volume stop k8s-pool --yes && cli volume delete k8s-pool --yes || fail "cannot delete the pool"
+cli volume create k8s-pool replica 2 localhost:/run/bricks/n{1,2} --create-brick-dir force --yes && cli volume start k8s-pool || fail "no pool"
+wait_for 30 pool create full 10 "$POOL" && full=$(create full 10 "$POOL") && empty=$(create empty 10 "$POOL") || fail create
+publish "$full" full; touch /run/pods/full/file
+unpublish "$old" old; unpublish "$full" full
+
+say "one of two replicas serves only a claim with files"
+node_hold gd2-brickd
+kill_brick n2
+publish "$full" full
+csi_fails UNAVAILABLE NodePublishVolume "$(publication "$empty" empty)"
+unpublish "$full" full
+node_release gd2-brickd

@@ -24,6 +24,8 @@ package struct ClaimError: Error, Equatable, CustomStringConvertible {
     /// True if the volfile servers do not have the volume. The kind is still `unavailable`, because
     /// servers without quorum may be outdated: never forget or delete anything for this reason.
     package var isUnknownToServers = false
+    /// True if a running client cannot open the root of its volume.
+    var isDisconnected = false
 
     package init(_ kind: Kind, _ description: String) {
         self.kind = kind

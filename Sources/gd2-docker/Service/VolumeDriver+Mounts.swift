@@ -71,7 +71,7 @@ extension VolumeDriver {
         let use = try uses.get(name)
         if use?.isAwaited == true {
             do {
-                try await checkAvailable(require(name))
+                try await checkAvailable(name, require(name))
                 try await resume(name)
                 log.notice("starting waiting containers", metadata: ["volume": "\(name)"])
             } catch  where ClaimError(error).isFinal {}
@@ -100,7 +100,7 @@ extension VolumeDriver {
             if isFirst { try await mounter.unpublish(target) }
             try await mounter.publish(source(volume), at: target, flags: [])
             if isFirst, !volume.isExisting { try await mark(name, volume) }
-            if !isFirst { try await checkAvailable(volume) }
+            if !isFirst { try await checkAvailable(name, volume) }
         } catch {
             if isFirst { try? await mounter.unpublish(target) }
             throw error
@@ -109,8 +109,8 @@ extension VolumeDriver {
         return target
     }
 
-    private func checkAvailable(_ volume: KnownVolume) async throws {
-        try await mounter.withDirectory(of: source(volume), checksSets: true) { _ in }
+    private func checkAvailable(_ name: String, _ volume: KnownVolume) async throws {
+        try await mounter.checkPublishable(source(volume), at: mountPoint(name))
     }
 
     private func mark(_ name: String, _ volume: KnownVolume) async throws {

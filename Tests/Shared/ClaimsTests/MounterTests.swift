@@ -117,6 +117,41 @@ import Testing
         }
     }
 
+    @Test(arguments: [0, 1], [true, false])
+    func anEmptyClaimNeedsAMajority(secondBrick: Int, hasFile: Bool) async throws {
+        try await Site.with { site in
+            let (source, target) = (try await Self.source(site, "a"), site.directory + "/a")
+            let root = site.path(.existing(volume: "pool", path: ""))
+            let set = root + ".meta/graphs/active/pool-replicate-0"
+            try FileManager.default.createDirectory(atPath: set, withIntermediateDirectories: true)
+            try site.write("child_up[0] = 1\nchild_up[1] = \(secondBrick)\n", to: set + "/private")
+            if hasFile { try site.write("x", to: "\(root)\(source.path)/file") }
+            let kind = await failure {
+                try await site.mounter().publish(source, at: target, flags: [])
+            }
+            let expected: ClaimError.Kind? = hasFile || secondBrick == 1 ? nil : .unavailable
+            #expect(kind == expected)
+        }
+    }
+
+    @Test func aRecreatedPoolGetsOneNewClient() async throws {
+        try await Site.with { site in
+            let (source, mounter) = (try await Self.source(site, "a"), try site.mounter())
+            let targets: [String] = ["a", "b", "c"].map { "\(site.directory)/\($0)" }
+            try await Self.settle(site)
+            try await mounter.publish(source, at: targets[0], flags: [])
+            let old = try #require(try mounter.clients.all(key: source.clientKey).first)
+            let deleted = site.directory + "/deleted"
+            site.host.state.withLock { $0.running[old.point] = deleted }
+            for target in targets { try await mounter.publish(source, at: target, flags: []) }
+            #expect(site.host.current.running.count == 2)
+            let kind = await failure { try await mounter.checkPublishable(source, at: targets[0]) }
+            #expect(kind == .unavailable)
+            for target in targets { try await mounter.unpublish(target) }
+            #expect(site.host.current.entries == [])
+        }
+    }
+
     @Test func aSetThatReturnsInvalidatesAListing() async throws {
         try await Site.with { site in
             let source = try await Self.source(site, "a")

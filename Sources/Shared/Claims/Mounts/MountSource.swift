@@ -15,6 +15,8 @@ package struct MountSource: Hashable, Sendable, Codable {
     var lingers = false
     /// True for a claim, which is published only while all sets are online. Nil in older records.
     var needsAllSets: Bool?
+    /// Selects another client while containers still use a disconnected one. Nil for the first.
+    var generation: Int?
 
     package init(_ handle: ClaimHandle, servers: [String], options: MountOptions = MountOptions()) {
         (volume, path) = (handle.volume, handle.path)
@@ -55,7 +57,8 @@ package struct MountSource: Hashable, Sendable, Codable {
 
     /// Sources with the same key share a client.
     var clientKey: String {
-        let parts = [volume, volumeID ?? ""] + servers.sorted() + arguments
+        var parts = [volume, volumeID ?? ""] + servers.sorted() + arguments
+        if let generation { parts.append("\(generation)") }
         return "\(volume.prefix(100))-\(parts.joined(separator: " ").shortDigest)"
     }
 

@@ -66,6 +66,29 @@ extension Mounter {
         return try result.get()
     }
 
+    /// Like ``withClient(_:_:)``, but skips disconnected clients that containers keep mounted.
+    ///
+    /// Their volume may have been deleted, and a client never connects to a new volume with the
+    /// same name (client-handshake.c, `client_setvolume_cbk`). Only some handles have an ID.
+    func withConnectedClient<Value>(
+        _ source: MountSource, _ body: (MountClient) async throws -> Value
+    ) async throws -> Value {
+        var source = source
+        while true {
+            do { return try await withClient(source, body) } catch {
+                guard ClaimError(error).isDisconnected, source.volumeID == nil else { throw error }
+                let key = source.clientKey
+                let isBound = try await change(key) { clients -> Bool in
+                    let table = try clients.host.table()
+                    return try clients.all(key: key).contains { !table.binds(of: $0).isEmpty }
+                }
+                // A new client has no bind mounts, so its failure ends the loop.
+                guard isBound else { throw error }
+                source.generation = (source.generation ?? 0) + 1
+            }
+        }
+    }
+
     /// Unmounts the clients with this key that nothing uses.
     func release(_ key: String) async throws {
         try await keys.run(key) {

@@ -1,4 +1,5 @@
 import Formats
+import HostSystem
 import Processes
 
 extension Mounter {
@@ -16,6 +17,44 @@ extension Mounter {
                 "some sets of volume \(volume) may be offline, which would hide their files; "
                     + "see glustercli volume status")
         }
+    }
+
+    /// Throws if the claim looks empty or missing on replicas that may be stale. Blocks.
+    static func requireFilesOrMajority(_ root: Directory, of source: MountSource) throws {
+        if try hasMajority(root) { return }
+        if let directory = try root.descendant(source.path) {
+            defer { withExtendedLifetime(directory) {} }
+            if let reader = DirectoryReader(directory.path),
+                reader.contains(where: { $0.name != ".trashcan".bytes })
+            {
+                return
+            }
+        }
+        throw ClaimError(
+            .unavailable,
+            "the claim looks empty, but its files may be on offline replicas of volume "
+                + "\(source.volume); see glustercli volume status")
+    }
+
+    /// Whether the client reaches most bricks of every replica set, counting a thin arbiter
+    /// (afr-common.c, `afr_priv_dump`). Blocks.
+    private static func hasMajority(_ root: Directory) throws -> Bool {
+        guard let graph = try root.child(graphPath.bytes) else { return true }
+        defer { withExtendedLifetime(graph) {} }
+        for name in try graph.names().map(\.text) {
+            let words: [Substring] = name.split(whereSeparator: { $0 == "-" })
+            guard words.dropLast().last == "replicate", name.last?.isNumber == true else {
+                continue
+            }
+            let dump = ProcFile.contents(of: "\(graph.path)/\(name)/private")?.text ?? ""
+            var lead = 0
+            for line in dump.nonEmptyLines
+            where line.hasPrefix("child_up[") || line.hasPrefix("ta_child_up ") {
+                lead += line.hasSuffix("= 1") ? 1 : -1
+            }
+            if lead <= 0 { return false }
+        }
+        return true
     }
 
     /// Blocks. The result changes whenever a set or a brick returns (dht-common.c, `dht_notify`).

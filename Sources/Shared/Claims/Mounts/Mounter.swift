@@ -58,9 +58,22 @@ package final class Mounter: Sendable {
         of source: MountSource, checksSets: Bool = false,
         _ body: @escaping @Sendable (Directory) throws -> Value
     ) async throws -> Value {
-        try await withClient(source) { client in
+        try await withConnectedClient(source) { client in
             let directory = try await open(source, client, checksSets: checksSets)
             return try await BlockingWork.run(on: directory.label) { try body(directory) }
+        }
+    }
+
+    /// Throws if `source` is unavailable, or if its existing mount at `target` is disconnected.
+    package func checkPublishable(_ source: MountSource, at target: String) async throws {
+        if let point = try Self.canonical(target) {
+            try await BlockingWork.run(on: point) { [host] () throws -> Void in
+                guard try host.table()[point] != nil else { return }
+                _ = try host.open(point, label: "\(source.volume):")
+            }
+        }
+        _ = try await withConnectedClient(source) {
+            try await open(source, $0, checksSets: true, checksFiles: true).label
         }
     }
 
@@ -127,10 +140,10 @@ package final class Mounter: Sendable {
 
     /// Replaces whatever GlusterFS mount is at `target`, once the new directory is open.
     func bind(_ source: MountSource, at target: String, flags: Set<String>) async throws {
-        try await withClient(source) { client in
+        try await withConnectedClient(source) { client in
             // Without the files of an offline set, a claim can look new to its application.
-            let directory = try await open(source, client, checksSets: true)
-            try await keys.run(source.clientKey) {
+            let directory = try await open(source, client, checksSets: true, checksFiles: true)
+            try await keys.run(client.source.clientKey) {
                 try await change(target) { clients in
                     try clients.anchor(client, clients.host.table())
                     _ = try clients.detach(target)
@@ -166,12 +179,20 @@ package final class Mounter: Sendable {
         return (try? await usage(at: target)) != nil
     }
 
-    private func open(_ source: MountSource, _ client: MountClient, checksSets: Bool = false)
+    private func open(
+        _ source: MountSource, _ client: MountClient, checksSets: Bool = false,
+        checksFiles: Bool = false
+    )
         async throws -> Directory
     {
         let bricks = PoolTesting.bricks
         return try await BlockingWork.run(on: "volume \(source.volume)") { [host, stampName] in
-            let root = try host.open(client.point, label: "\(source.volume):")
+            let root: Directory
+            do { root = try host.open(client.point, label: "\(source.volume):") } catch {
+                var failure = ClaimError(error)
+                failure.isDisconnected = true
+                throw failure
+            }
             if checksSets, source.needsAllSets == true {
                 try Self.requireAllSets(root, of: source.volume, bricks)
             }
@@ -182,6 +203,9 @@ package final class Mounter: Sendable {
                     .notFound,
                     "volume \(source.volume) no longer exists; "
                         + "a different volume now has its name")
+            }
+            if checksFiles, source.needsAllSets == true {
+                try Self.requireFilesOrMajority(root, of: source)
             }
             guard let directory = try root.descendant(source.path) else {
                 throw ClaimError(
