@@ -115,6 +115,10 @@ class Output(unittest.TestCase):
                 errors = [line] + restic.cause_of_panic([line], "/repository")
             self.assertEqual(restic.ResticFailure(errors, "t", "failed").kind, kind)
 
+    def test_a_crash_after_ssh_has_disconnected_names_the_connection(self):
+        errors = ["subprocess ssh: Connection to 127.0.0.1 closed by remote host.", "panic: nil"]
+        self.assertEqual(restic.ResticFailure(errors, "t", "failed").kind, "unreachable")
+
     def test_an_unknown_error_keeps_its_text(self):
         failure = restic.ResticFailure(["noise", '{"message_type":"exit_error","message":"Fatal: odd"}'], "t", "failed")
         self.assertEqual(failure.cause, "failed (odd)")

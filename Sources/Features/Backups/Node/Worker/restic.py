@@ -39,7 +39,7 @@ CAUSES = [
      "check the URL, or pass the server's CA certificate with --ca-cert"),
     ("full", r"no space left|quota exceeded|storage ?full|minimum free|insufficient storage", "the target is full",
      "add space, or lower the backup schedule's --keep-* values and run glustercli backup prune {name}"),
-    ("unreachable", r"connection (refused|reset|lost|closed|timed out)|no route to host|network is unreachable|"
+    ("unreachable", r"connection (refused|reset|lost|closed|timed out)|no route to host|network is unreachable|closed by remote host|"
      r"no such host|could not resolve|dial tcp|i/o timeout|ssh command exited|start the sftp session|broken pipe|not responding",
      "the target is unreachable", "check the server and the network"),
     ("missing", r"Is there a repository at|repository does not exist|bucket does not exist",
