@@ -14,8 +14,8 @@ enum BirthTime {
         guard let symbol = dlsym(nil, "statx") else { return nil }
         let call = unsafeBitCast(symbol, to: Statx.self)
         // On every architecture, `struct statx` has 256 bytes, and `stx_btime` is at byte 80.
-        var words = [Int64](repeating: 0, count: 32)
-        guard call(parent, name, AT_SYMLINK_NOFOLLOW, mask, &words) == 0 else { return nil }
-        return words[10] > 0 ? words[10] : nil
+        var fields = [Int64](repeating: 0, count: 32)
+        guard call(parent, name, AT_SYMLINK_NOFOLLOW, mask, &fields) == 0 else { return nil }
+        return fields[10] > 0 ? fields[10] : nil
     }
 }

@@ -42,8 +42,8 @@ extension Mounter {
         guard let graph = try root.child(graphPath.bytes) else { return true }
         defer { withExtendedLifetime(graph) {} }
         for name in try graph.names().map(\.text) {
-            let words: [Substring] = name.split(whereSeparator: { $0 == "-" })
-            guard words.dropLast().last == "replicate", name.last?.isNumber == true else {
+            let parts: [Substring] = name.split(whereSeparator: { $0 == "-" })
+            guard parts.dropLast().last == "replicate", name.last?.isNumber == true else {
                 continue
             }
             let dump = ProcFile.contents(of: "\(graph.path)/\(name)/private")?.text ?? ""

@@ -33,7 +33,8 @@ final class FakeMounts: MountHost {
     func killClients() { state.withLock { $0.running = [:] } }
 
     func start(_ client: MountClient) async throws {
-        if current.hangs { try await ManualClock().sleep(for: .seconds(1)) }
+        let stoppedClock = ManualClock()
+        if current.hangs { try await stoppedClock.sleep(for: .seconds(1)) }
         try cluster.faults.pass()
         let name = client.source.volume
         guard current.isReachable, let volume = cluster.current.volume(everNamed: name),
