@@ -227,7 +227,7 @@ extension HealthFacts.Store {
         self.init(
             answers: summary.store != nil || summary.probed != nil, isWritable: info.isWritable,
             message: info.store)
-        isComplete = summary.store != nil && summary.probed != nil
+        hasStatus = summary.store != nil
         quorum = info.quorum.map {
             var quorum = HealthFacts.Quorum(
                 voters: $0.voters.count, up: $0.votersUp, needed: $0.votersNeeded)

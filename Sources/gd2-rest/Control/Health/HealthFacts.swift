@@ -37,7 +37,7 @@ struct HealthFacts: Hashable, Sendable {
     /// Call this on an overloaded node, where a timeout proves nothing. A daemon there counts as
     /// failed only if its connection is closed, as it is when the process exits.
     mutating func markSlowDaemons(isStoreConnected: Bool) {
-        if isStoreConnected, !store.isComplete {
+        if isStoreConnected, !store.hasStatus {
             slowDaemons.insert("gd2-store")
             store.answers = false
         }
@@ -51,8 +51,8 @@ struct HealthFacts: Hashable, Sendable {
     struct Store: Hashable, Sendable {
         /// True if the local gd2-store responded.
         var answers: Bool
-        /// False if gd2-store's status or its probe results are missing.
-        var isComplete = true
+        /// False if gd2-store did not return its status.
+        var hasStatus = true
         var isWritable: Bool
         /// The store's status, as reported by gd2-store.
         var message: String

@@ -88,7 +88,7 @@ import Testing
     @Test(arguments: [true, false])
     func aStoreOnABusyHostIsSilentOnlyIfDisconnected(isConnected: Bool) {
         var store = HealthFacts.Store(answers: false, isWritable: false, message: "")
-        store.isComplete = false
+        store.hasStatus = false
         var facts = HealthFacts(now: .max / 2, localNode: "n1", store: store, nodes: [])
         facts.markSlowDaemons(isStoreConnected: isConnected)
         #expect(
