@@ -93,7 +93,7 @@ PY
 }
 changes() { # I: changes an option repeatedly, and saves the last acknowledged value in load/hI
     local n=0
-    while [ ! -e "$LABDIR/load/stop" ]; do
+    while [ ! -e "$LABDIR/load/stop" ] && kill -0 $$ 2>/dev/null; do
         n=$((n + 1))
         if on "h$1" glustercli volume set gv0 "user.h$1" $n >/dev/null 2>"$LABDIR/load/error$1"; then
             echo $n >"$LABDIR/load/h$1"
