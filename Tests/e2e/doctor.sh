@@ -86,13 +86,7 @@ all_well 1 "gd2-brickd is back"
 
 say "gd2-pmap hangs, and gd2-brickd of the node that is asked is away"
 on 2 sh -c 'kill -STOP $(cat /run/gd2-node/gd2-pmap.pid)'
-# On an overloaded machine, a hang cannot be told from a delay.
-hung() {
-    local said
-    said=$(cli_on 2 doctor -o json)
-    jq -e 'any(.findings[]; (.why | contains("gd2-pmap")) and (.code == "PROGRAM_SILENT" or (.why | contains("overloaded"))))' <<<"$said"
-}
-wait_for 60 "the hung gd2-pmap" hung || fail "h2 does not report gd2-pmap"
+expect 2 "PROGRAM_SILENT h2"
 on 2 sh -c 'kill -CONT $(cat /run/gd2-node/gd2-pmap.pid)'
 mended 2 "PROGRAM_SILENT h2"
 on 2 node_hold gd2-brickd
