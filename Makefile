@@ -21,6 +21,8 @@ DEMO_PACKAGES = $(BUILD_PACKAGES) curl etcd-client etcd-server glusterfs-client 
 PACKAGES = $(DEMO_PACKAGES) acl attr btrfs-progs chrpath dbus kmod lvm2 openssh-server pyflakes3 python3 rsync shellcheck systemd \
 	thin-provisioning-tools user-mode-linux xfsprogs xxd
 PACKAGES += iptables keepalived libnfs-dev libnfs-utils nfs-ganesha nfs-ganesha-gluster samba samba-vfs-modules smbclient
+# An SMTP server for the tests of e-mail.
+PACKAGES += python3-aiosmtpd
 # For backups.
 PACKAGES += restic
 # For the tests of gd2-docker and gd2-csi.

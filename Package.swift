@@ -57,7 +57,9 @@ let features: KeyValuePairs<String, [String]> = [
     "GeoReplication": [],
     "Gfproxy": ["API", "Control", "Node", "Commands"], "GlusterdImport": [],
     "GlusterTools": ["Commands"], "Hooks": ["API", "Control", "Commands"],
-    "Locks": [], "Profile": [], "Quota": [], "Reattach": ["Node"], "Repair": ["Node"],
+    "Locks": [], "NodeReplacement": ["Commands"],
+    "Profile": [], "Quota": [], "Reattach": ["Node"], "Repair": ["Node"],
+    "Salvage": ["Node"],
     "Rollout": [], "SharedStorage": ["API", "Commands"], "Snapshots": [], "Statedump": [],
 ]
 let featureParts = ["API", "Model", "Control", "Node", "Commands"]

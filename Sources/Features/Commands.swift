@@ -18,7 +18,7 @@ package enum FeatureCommands {
             VolumeAbandon.self, VolumeAdvise.self, VolumeAttach.self, VolumeBarrier.self,
             VolumeBitrot.self,
             VolumeClearLocks.self, VolumeGrow.self, VolumeProfile.self, VolumeQuota.self,
-            VolumeStatedump.self, VolumeStatusCommand.self, VolumeTop.self,
+            VolumeRecover.self, VolumeStatedump.self, VolumeStatusCommand.self, VolumeTop.self,
         ]
     }
 }

@@ -5,6 +5,6 @@ extension ControlPart {
     public static let features: [ControlPart] = [
         .bitrot, .profile, .statedump, .brickDetails, .glusterdImport, .quota, .snapshots,
         .geoReplication, .locks, .devices, .blockVolumes, .rollout, .reattach, .glusterTools,
-        .sharedStorage, .repair, .exports, .backups,
+        .sharedStorage, .repair, .exports, .backups, .nodeReplacement, .salvage,
     ]
 }

@@ -8,7 +8,8 @@ public enum Features {
         BuiltIn.features + [
             .bitrot, .profile, .statedump, .brickDetails, .glusterdImport, .quota, .snapshots,
             .geoReplication, .locks, .hooks, .devices, .blockVolumes, .rollout, .reattach,
-            .glusterTools, .sharedStorage, .gfproxy, .repair, .exports, .backups,
+            .glusterTools, .sharedStorage, .gfproxy, .repair, .exports, .backups, .nodeReplacement,
+            .salvage,
         ]
 
     /// This build, with the gates of all features.

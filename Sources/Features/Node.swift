@@ -5,6 +5,6 @@ extension NodePart {
     public static let features: [NodePart] = [
         .bitrot, .profile, .statedump, .brickDetails, .glusterdImport, .quota, .snapshots,
         .geoReplication, .locks, .hooks, .devices, .blockVolumes, .rollout, .glusterTools,
-        .sharedStorage, .exports, .backups,
+        .sharedStorage, .exports, .backups, .nodeReplacement,
     ]
 }

@@ -18,6 +18,20 @@ extension QuietCore {
     public func effects(of change: PlannedChange) async throws(GD2Error) -> DryRunInfo {
         DryRunInfo(changes: [])
     }
+    public func isReachable(_ peer: Peer) async throws(GD2Error) -> Bool { true }
+    public func join(_ request: PeerAddReq, replacing old: Peer?) async throws(GD2Error) -> PeerID {
+        old?.id ?? PeerID(high: 0, low: 0)
+    }
+    public func planJoin(_ request: PeerAddReq, replacing old: Peer?) async throws(GD2Error)
+        -> DryRunInfo
+    { DryRunInfo(changes: []) }
+    public func planReplacement(of peer: Peer, force: Bool) async throws(GD2Error) -> DryRunInfo {
+        DryRunInfo(changes: [])
+    }
+    public func removePeer(_ peer: PeerID, force: Bool) async throws(GD2Error) {}
+    public func effects(of kind: NodeChangeKind, on peer: Peer, force: Bool) async throws(GD2Error)
+        -> DryRunInfo
+    { DryRunInfo(changes: []) }
     public func reportLosses(in plan: DryRunInfo, of volume: Volume?) async {}
     public func dependents(of device: DeviceUse) async throws(GD2Error) -> [DependentInfo] { [] }
     public func reportedOnline(of volume: Volume) -> Set<BrickID> {
@@ -82,7 +96,8 @@ extension QuietCore {
     }
     public func peers() async throws(GD2Error) -> [PeerID: Peer] { [:] }
     public func peer(_ name: String) async throws(GD2Error) -> Peer {
-        guard let peer = try await peers().values.first(where: { $0.name == name }) else {
+        let all = try await peers().values
+        guard let peer = all.first(where: { $0.name == name || "\($0.id)" == name }) else {
             throw GD2Error(.notFound, "there is no peer \(name)")
         }
         return peer
@@ -97,6 +112,15 @@ extension QuietCore {
     public func replaceBrick(_ request: ReplaceBrickReq, of volume: Volume, for call: RouteCall)
         async throws(GD2Error)
     {}
+    public func planBrickReplacement(_ request: ReplaceBrickReq, of volume: Volume)
+        async throws(GD2Error) -> DryRunInfo
+    { DryRunInfo(changes: []) }
+    public func resetBrick(_ request: ResetBrickReq, of volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
+    {}
+    public func planBrickReset(_ request: ResetBrickReq, of volume: Volume) async throws(GD2Error)
+        -> DryRunInfo
+    { DryRunInfo(changes: []) }
     public func addSuccessor(_ request: ReplaceBrickReq, to volume: Volume, for call: RouteCall)
         async throws(GD2Error)
     {}

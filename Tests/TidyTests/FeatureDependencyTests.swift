@@ -12,8 +12,10 @@ import Testing
         "GlusterTools": ["GeoReplication"],
         "GlusterdImport": ["GeoReplication", "Snapshots"],
         "Hooks": ["GlusterdImport"],
+        "NodeReplacement": ["Devices", "Exports"],
         "Reattach": ["Quota"],
         "Repair": ["Devices"],
+        "Salvage": ["Devices", "Quota"],
         "SharedStorage": ["Snapshots"],
         "Snapshots": ["GeoReplication"],
     ]

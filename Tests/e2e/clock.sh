@@ -73,6 +73,14 @@ finds_clock() { cli doctor >/run/said 2>&1; grep -qi "clock" /run/said; }
 wait_for 20 doctor finds_clock || { cat /run/said; fail "doctor does not name the clock"; }
 clock_right
 well "right after a boot in 1970" 90
+
+say "a start with the clock a year ahead"
+clock_back $((-365 * 86400))
+node_kill gd2-store
+wait_for 30 renewal openssl x509 -noout -checkend $((400 * 86400)) -in /var/lib/gd2/store/pki/client.pem || fail "no renewal"
+clock_right
+node_kill gd2-store
+well "right after a start a year ahead"
 umount /run/mnt
 node_stop
 # The bricks were signaled but are not children of this shell, so poll until they exit.

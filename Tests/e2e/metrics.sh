@@ -16,12 +16,13 @@ equal "status for another address" 401 "$(curl -so /dev/null -w '%{http_code}' -
 # These need a device, a fault or a gateway, so another script checks each.
 declare -A elsewhere=(
     [gd2_brick_limit_used_percent]=e2e/devices-space [gd2_thin_pool_used_percent]=soak/devices-tools
+    [gd2_disk_failure_predicted]=hosts/repairs/probe
     [gd2_problem]=hosts/health [gd2_volume_condition]=hosts/health
     [gd2_gateway_active]=hosts/gateways [gd2_gateway_standby]=hosts/gateways
     [gd2_gateway_failed_exports]=hosts/gateways [gd2_gateway_takeovers]=hosts/gateways
 )
 for name in "${!elsewhere[@]}"; do
-    grep -qw "$name" "Tests/${elsewhere[$name]}.sh" || fail "${elsewhere[$name]} does not check $name"
+    grep -qsw "$name" "Tests/${elsewhere[$name]}"{.sh,} || fail "${elsewhere[$name]} does not check $name"
 done
 explained() {
     diff <({ scrape | grep -o '^gd2_[a-z_]*'; printf '%s\n' "${!elsewhere[@]}"; } | sort -u) \

@@ -49,16 +49,14 @@ on 4 bash -c "rm -rf /var/lib/gd2/* $B/*"
 boots 4
 paired() { code=$(cli_on 4 peer pair -o json | jq -re .code); }
 wait_for 30 pair paired || { cli_on 4 peer pair; fail "no code"; }
-say "a brick that cannot be replaced stops the command before any change"
-must volume stop gv1 --yes
-for flag in --dry-run --yes; do must_not "gv1: the new brick cannot heal unless the volume is started" peer replace h4 h4 --code "$code" $flag; done
-[ "$(peers)" = "h1 h2 h4" ] || fail "the peers are $(peers)"
-must volume start gv1
+id=$(cli_on 1 peer show h4 -o json | jq -r .id)
+exits 3 "rebuilt otherwise" cli_on 1 peer replace h4 h4 --code "$code" --dry-run
 say "a disk that is not mounted is found after the join, and the command can continue"
-must_not "completed so far: .*added the new node h4" peer replace h4 h4 --code "$code" --yes
+must_not "allow-root-dir" peer replace h4 h4 --code "$code" --yes
 cli_on 1 peer replace h4 h4 --code "$code" --yes --allow-root-dir || { cli_on 1 peer status; fail "replace"; }
 wait_for 30 "the client" on 1 connected_to_all /run/mnt/gv1 || fail "the client of gv1 does not reconnect"
 write four
 moved() { is_healed gv0 && is_healed gv1 && whole 4 "one two three four"; }
 wait_for 90 heal moved || { cli_on 1 volume heal gv0 info; cli_on 1 volume heal gv1 info; fail "the new h4 is not filled"; }
 [ "$(peers)" = "h1 h2 h4" ] || fail "the peers are $(peers)"
+equal "the ID of h4" "$id" "$(cli_on 1 peer show h4 -o json | jq -r .id)"

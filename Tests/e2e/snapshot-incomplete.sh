@@ -75,6 +75,7 @@ case_single() {
     begin replica 3 h1:$B/single-{0,1,2}
     lose_copy 0
     lose_copy 1
+    exits 1 "is still readable" cli_on 1 status
     activate_and_clone
     must volume replace-brick of-single h1:$B/of-single-1 h1:$B/third force --yes
     healed of-single

@@ -4,11 +4,12 @@
 . Tests/hosts/library
 . Tests/hosts/everything
 . Tests/hosts/everything-cases
+for file in Tests/hosts/repairs/*; do . "$file"; done
 [ $# = 0 ] || { copy_clients; "$@"; exit; }
 
 # This case also stops and starts the volume.
-! short || : "${CASES:=snapshot}"
-cases=$(sed -n 's/^case_\(\w*\)().*/\1/p' Tests/hosts/everything-cases | grep -E "${CASES:-.}") || fail "no case matches ${CASES:-}"
+! short || : "${CASES:=^snapshot$}"
+cases=$(sed -n 's/^case_\(\w*\)().*/\1/p' Tests/hosts/everything-cases Tests/hosts/repairs/* | grep -E "${CASES:-.}") || fail "no case matches ${CASES:-}"
 setup_cluster
 short || check_cluster
 for case in $cases; do

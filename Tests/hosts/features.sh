@@ -176,6 +176,10 @@ say "deletion"
 check umount 'umount /mnt/{rep,dist,loop}'
 for volume in loop sized cloned dist; do gd2 volume stop $volume; gd2 volume delete $volume; done
 
+feature Salvage
+gd2 volume recover
+await "no brick has a label" 'find /mnt/btrfs /data -path "*/.glusterfs/gd2-volume.json" | grep .'
+
 feature Reattach
 gd2 trash restore loop
 gd2 volume delete loop

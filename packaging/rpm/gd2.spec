@@ -13,8 +13,8 @@ Summary: Management plane for GlusterFS
 License: Apache-2.0
 Requires: glusterfs-server >= 10, glusterfs-fuse, etcd >= 3.4, openssl >= 3, procps-ng, systemd
 Requires(post): systemd
-Recommends: python3, restic >= 0.14
-Suggests: acl, glusterfs-geo-replication, lvm2, openssh-clients, openssh-server, rsync, xfsprogs
+Recommends: curl, libcurl-full, python3, restic >= 0.14
+Suggests: acl, glusterfs-geo-replication, lvm2, openssh-clients, openssh-server, rsync, smartmontools, xfsprogs
 Suggests: dbus-daemon, keepalived, nfs-ganesha-gluster, samba
 
 %description

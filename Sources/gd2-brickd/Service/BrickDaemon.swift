@@ -125,7 +125,9 @@ private struct Supervising: Service {
             gates: FeatureGates(store: store, build: build), log: log)
         let removals = TrashQueue(directory: configuration.stateDirectory + "/removals", log: log)
         let checks = BrickChecks(cluster: cluster)
-        let node = LocalNode(peer: identity.peer, supervisor: supervisor, store: store)
+        let node = LocalNode(
+            peer: identity.peer, supervisor: supervisor, store: store,
+            gates: FeatureGates(store: store, build: build))
         let authority = GlusterAuthority(store: store)
         let certificate = NodeCertificate(
             authority: authority, directory: configuration.stateDirectory + "/tls", log: log)
@@ -133,8 +135,9 @@ private struct Supervising: Service {
             supervisor: supervisor, node: node,
             file: configuration.stateDirectory + "/firewall.json",
             hook: configuration.firewallHook, log: log)
+        let labels = LabelWriter { await supervisor.cluster }
         let tasks = BackgroundTasks(
-            node: node, certificate: certificate, firewall: firewall,
+            node: node, certificate: certificate, firewall: firewall, labels: labels,
             restSocket: configuration.restTasksSocket, log: log)
         let storage = DeviceStorage.shared
         let trash = BrickTrash(former: former, storage: storage)
@@ -169,7 +172,7 @@ private struct Supervising: Service {
         var handlers = NodePart.all.flatMap(\.handlers) + tasks.handlers + former.handlers(trash)
         let host = HostHandlers(
             cluster: ClusterClient(store), directory: context.configurationDirectory)
-        handlers += host.all
+        handlers += host.all + LabelSearch(cluster: cluster, former: former).handlers
         handlers += BrickHandlers(supervisor: supervisor).all + [VitalsHandler(supervisor).handler]
         handlers += [
             ClientCertificates.handler(authority), NeededPorts.handler(supervisor),
@@ -187,6 +190,7 @@ private struct Supervising: Service {
                         group.addTask { await supervisor.run() }
                         group.addTask { try? await reporter.run() }
                         group.addTask { await tasks.run() }
+                        group.addTask { await labels.run() }
                         group.addTask { await observers.run() }
                         group.addTask { try? await firewall.run() }
                         group.addTask { try? await servers.run() }
@@ -218,6 +222,7 @@ private struct Supervising: Service {
                             await supervisor.update(
                                 state, changed: decoder.changed, outdated: lost,
                                 namesakes: former.namesakes)
+                            labels.see(state, changed: decoder.changed)
                             if state.networks.hasTLS, trusted != state.certificates {
                                 trusted = state.certificates
                                 group.addTask { await certificate.keep(state) }

@@ -40,6 +40,8 @@ enum Limits {
     /// The sender's timeouts for connecting to a webhook and for the whole request.
     static let webhookConnectMs: Int64 = 3_000
     static let webhookMs: Int64 = 6_000
+    /// Shorter than ``webhookMs`` plus `WebhookPost.extraTime`.
+    static let mailSeconds = 20
     /// The sender reads this much of a response, so that it can reuse the connection.
     static let webhookAnswerBytes = 16 << 10
     /// The part of a request's path that its span records.

@@ -61,6 +61,9 @@ static const gd2_web_file files[] = {
     {"nodes/devices.js", TEXT {
 #embed "Page/nodes/devices.js"
     , 0}},
+    {"nodes/disks.js", TEXT {
+#embed "Page/nodes/disks.js"
+    , 0}},
     {"nodes/gateways.js", TEXT {
 #embed "Page/nodes/gateways.js"
     , 0}},

@@ -48,6 +48,10 @@ enum Limits {
     /// If a member's data is missing for this long while the other members serve the store, the
     /// member is replaced. The delay gives an operator time to mount a disk.
     static let dataGone = Duration.seconds(30)
+    /// A member is also replaced after this many starts without a response.
+    static let failedStartsMax = 15
+    /// etcd preallocates two log segments of 64 MB (wal/wal.go, `SegmentSizeBytes`).
+    static let newMemberBytes: UInt64 = 256 << 20
     /// How many times to poll for etcd's exit after SIGTERM. SIGKILL follows halfway through.
     static let etcdEndPolls = 2_000
     static let etcdEndPollMs = 5

@@ -6,6 +6,9 @@ extension StoreConfiguration {
     /// Empty if `address` is not set.
     var ownAddress: String { HostAddress(typed: address)?.description ?? "" }
 
+    /// False while the node has only the loopback fallback, as before DHCP has finished.
+    var hasNetwork: Bool { !ownAddress.isEmpty || !NodeAddresses.ofInterfaces().isEmpty }
+
     var ownName: String {
         let name = name.withoutSurroundingSpace
         return name.isEmpty ? NodeAddresses.hostName() : name

@@ -18,6 +18,7 @@ struct StoreServices {
     private let configuration: StoreConfiguration
     private let local: EtcdCertificates
     private let connections: NodeConnections
+    private let newAddresses: NewAddresses
     private let node: NodeParts
     private let exit: ClusterExit
     private let pairing = Pairing()
@@ -58,8 +59,11 @@ struct StoreServices {
         let peers = PeerDirectory(
             own: identity.peer, cluster: identity.cluster,
             voters: KnownVoters.load(directory, cluster: identity.cluster))
+        let newAddresses = NewAddresses(stateDirectory: directory, peers: peers)
+        self.newAddresses = newAddresses
         connections = NodeConnections(
-            certificates: own, pace: { peers.pace }, back: { peers.backAddress(of: $0) })
+            certificates: own, pace: { peers.pace },
+            back: { newAddresses.address(of: $0) ?? peers.backAddress(of: $0) })
         let restart = Restarter(log: log)
         let schema = SchemaGuard(build: build, isWitness: configuration.witness, log: log)
         let claim = IdentityController(
@@ -162,7 +166,7 @@ struct StoreServices {
                 restart: node.restart, log: context.log),
             ClusterController(
                 etcd: upstream, state: state, peers: peers, configuration: configuration,
-                schema: schema, claim: node.claim,
+                schema: schema, claim: node.claim, newAddresses: newAddresses,
                 quorum: { [quorum, external] in external?.problem ?? quorum.text },
                 log: context.log),
         ]
@@ -209,6 +213,15 @@ struct StoreServices {
     private var acceptance: JoinAcceptance {
         JoinAcceptance(node: node, store: store, invitations: invitations)
     }
+    private var recovery: Recovery {
+        Recovery(
+            node: node, quorum: quorum, directory: snapshots,
+            etcd: EtcdLifecycle(stateDirectory: configuration.stateDirectory),
+            adoption: ClusterAdoption(
+                configuration: configuration,
+                checkEmpty: { [joins] in try await joins.checkEmpty() }),
+            storeAnswers: { [upstream] in upstream.answers })
+    }
     private var relay: BrickRelay {
         BrickRelay(local: bricks, peers: peers, connections: connections)
     }
@@ -237,7 +250,13 @@ struct StoreServices {
                         if await role.isStartingOver { return true }
                         return quorum.isElecting
                     }),
-                clusterGateway,
+                clusterGateway, Renumbering.service(node),
+                RenumberCall.formerAddress.service(for: ["admin", "gd2-rest"]) { [node] _ in
+                    await node.formerAddress()
+                },
+                SnapshotVolume.method.service(for: ["admin", "gd2-rest"]) { [recovery] name in
+                    try await recovery.volumes(in: name)
+                },
                 HostLookup.method.service(for: ["admin", "gd2-rest"]) {
                     await HostLookup.system($0)
                 },
@@ -256,10 +275,7 @@ struct StoreServices {
             reports: NodeReports(
                 peers: peers, nodes: connections, liveness: liveness, own: report),
             external: external, snapshots: snapshots,
-            recovery: Recovery(
-                node: node, quorum: quorum, directory: snapshots,
-                etcd: EtcdLifecycle(stateDirectory: configuration.stateDirectory),
-                storeAnswers: { [upstream] in upstream.answers }),
+            recovery: recovery,
             authorities: AuthorityChanges(node: node, store: store, controller: authorities),
             bricks: relay, senderSocket: configuration.senderSocket)
     }
@@ -271,6 +287,11 @@ struct StoreServices {
         let access = Access.peers(state.keys, writes: feed.hurry)
         let route: any StoreRoute = external == nil ? etcd : DirectRoute(upstream: upstream)
         let bounds = ConnectionBounds(log: context.log)
+        var recovery = clusterGateway.recovery
+        recovery.quorum.hasMoved = true
+        let renumbered = RenumberedNode(node: node, addresses: newAddresses, recovery: recovery) {
+            [upstream] in await upstream.answersNow
+        }
         return NodeServer(
             listening: try context.listener(
                 "node", or: .tcp(host: configuration.nodeHost, port: configuration.nodePort)),
@@ -282,6 +303,7 @@ struct StoreServices {
                 KVGateway(etcd: route, access: access),
                 WatchGateway(etcd: route, access: access, feed: feed),
                 LeaseGateway(etcd: route, access: access, checkIns: checkIns),
+                renumbered.service,
                 NodeGateway(
                     node: node, etcd: etcd, liveness: liveness,
                     answersDirectly: { [upstream] in upstream.answersDirectly },

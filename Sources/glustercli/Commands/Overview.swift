@@ -45,6 +45,7 @@ struct Overview: Encodable {
     var problems: [FindingInfo]
     /// Nil if they are unknown.
     var backups: [BackupStatus]?
+    var capacity: DeviceCapacity?
 
     init(peers: [PeerInfo], volumes: [VolumeHealthInfo], jobs: [JobInfo], problems: [FindingInfo]) {
         nodes = peers.map { Node(name: $0.name, online: $0.online || $0.isSelf == true) }
@@ -76,13 +77,14 @@ struct Overview: Encodable {
         let running = jobs.map { job in
             "job \(job.id): \(job.operation) \(job.object), \(job.progress.text)\n"
         }.joined()
+        let details: String = volumeText + capacityText + backupText + running
         guard !problems.isEmpty else {
-            return "cluster is healthy: \(summary)\n" + volumeText + backupText + running
+            return "cluster is healthy: \(summary)\n" + details
         }
         let unreachable = nodes.filter { !$0.online }.map(\.name)
         return summary + "\n"
             + (unreachable.isEmpty ? "" : "unreachable: \(unreachable.joined(separator: ", "))\n")
-            + volumeText + backupText + running + "\n" + problemText
+            + details + "\n" + problemText
     }
 
     /// Lists the started volumes: the worst first, then the fullest.
@@ -99,6 +101,16 @@ struct Overview: Encodable {
             let date = info.fullDate.map { ", will be full by \($0) at the current rate" } ?? ""
             return "volume \(info.name): \(info.conditionText)\(size)\(date)\n"
         }.joined() + (more > 0 ? "and \(more) more; run glustercli volume list to see all\n" : "")
+    }
+
+    private var capacityText: String {
+        guard let capacity, capacity.devices > 0 else { return "" }
+        var usage = capacity.used.map { "\(bytes($0)) used" } ?? "usage unknown"
+        if capacity.used != nil, capacity.unmeasured > 0 {
+            usage += " (usage unknown on \(capacity.unmeasured.counted("device")))"
+        }
+        return "\(capacity.devices.counted("device")): \(bytes(capacity.total)) total, "
+            + "\(bytes(capacity.allocated)) allocated, \(usage)\n"
     }
 
     /// Lists the oldest backups first.

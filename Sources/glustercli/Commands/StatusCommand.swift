@@ -22,8 +22,9 @@ struct StatusCommand: AsyncParsableCommand {
             let client = try common.client
             async let peers = client.peers()
             async let doctor = client.get(API.doctor())
-            // This fails with an older gd2-rest, and without the store, which the doctor reports.
+            // These fail with an older gd2-rest, and without the store, which the doctor reports.
             async let backups = try? client.get(API.backupStatusList())
+            async let capacity = try? client.get(API.deviceCapacity())
             // Filter by state, because finished jobs are kept for a week.
             var jobs: [JobInfo] = []
             for state in JobInfo.State.allCases where !state.hasEnded {
@@ -42,6 +43,7 @@ struct StatusCommand: AsyncParsableCommand {
                 peers: try await peers, volumes: volumes ?? [], jobs: jobs, problems: found.findings
             )
             overview.backups = await backups
+            overview.capacity = await capacity
             try render(overview, as: common.output, names: overview.problems.map(\.code)) {
                 overview.text
             }

@@ -1,6 +1,8 @@
 import FeatureAPI
+import FeatureModel
 import GlusterModel
 import RESTAPI
+import Synchronization
 import Testing
 
 @testable import FeatureControl
@@ -55,5 +57,21 @@ import Testing
         #expect(
             output.contains(
                 "the capacity limit for volumes matching web-* allows only 1 volume"))
+    }
+
+    @Test func capacityOmitsFailedDevicesAndCountsUnknownUsage() async throws {
+        let site = try await DeviceSite(nodes: 3, each: 95 * gib)
+        _ = try await site.create("v", gib) { _ in }
+        try await site.add(3, "/d1", 95 * gib) { $0.kind = .lvm }
+        try await site.add(1, "/d2", 7 * gib) { $0.state = .failed }
+        site.state.withLock {
+            $0.usages[Device.key(DeviceSite.id(1), "/d1")] = DeviceUsage(free: 98 * gib, percent: 2)
+            $0.usages[Device.key(DeviceSite.id(2), "/d1")] = DeviceUsage(problem: "no response")
+        }
+        let sum = try #require(try await site.send("DeviceCapacity") as? DeviceCapacity)
+        #expect(sum.devices == 3 && sum.unmeasured == 1)
+        #expect(sum.total == 285 * gib)
+        #expect(sum.allocated / gib == 3)
+        #expect(sum.used == 2 * gib)
     }
 }

@@ -24,14 +24,15 @@ import Testing
     @Test func aFailedDeviceIsRemovedOnlyIfItsBricksCanBeRebuilt() async throws {
         let failed = DeviceUsage(problem: "the disk is not responding")
         let first = try #require(try await findings(withFirst: failed).first)
-        #expect(first.code == "DEVICE_FAILED" && first.next.contains("cannot be rebuilt"))
-        #expect(first.command == "glustercli device show n1 /d1")
+        #expect(first.code == "DEVICE_FAILED" && first.next.contains("a new disk"))
+        #expect(first.command == "glustercli device replace n1 /d1")
         #expect(first.bricks == Set(volume.bricks(of: DeviceSite.id(1)).map(\.id)))
         try await site.add(1, "/d2", 10 * gib)
         let commands = try await findings(withFirst: failed).map(\.command)
         #expect(commands == ["glustercli device remove n1 /d1 --failed"])
         site.state.withLock { $0.offline = [DeviceSite.id(2)] }
-        #expect(try await findings(withFirst: failed).map(\.command) == [first.command])
+        let last = try await findings(withFirst: failed).map(\.command)
+        #expect(last == ["glustercli device show n1 /d1"])
     }
 
     @Test func theAdviceForAFullDeviceDependsOnTheCause() async throws {

@@ -33,6 +33,11 @@ final class DeviceSite: QuietCore {
         var hasDependents = false
         /// The objects of the reported losses.
         var lost: [String] = []
+        /// The bricks that are missing from their disks.
+        var missing: Set<BrickID> = []
+        /// The result of setting up a device.
+        var newDisk: Device?
+        var mountPoint = "/d1"
     }
 
     let state = Mutex(State())
@@ -167,6 +172,26 @@ final class DeviceSite: QuietCore {
         try await change(volume, request, by: SpaceRequest.replace)
     }
 
+    func planBrickReplacement(_ request: ReplaceBrickReq, of volume: Volume)
+        async throws(GD2Error) -> DryRunInfo
+    {
+        if let refusal = state.withLock({ $0.refusal }) { throw refusal }
+        return DryRunInfo(changes: [])
+    }
+
+    private func diskResponse(to name: String, _ argument: any Sendable) -> (any Sendable)? {
+        let known = state.withLock { $0 }
+        if name == ReplacementCalls.mountPoint.name { return known.mountPoint }
+        if name == ReplacementCalls.examine.name, let bricks = argument as? [VolumeBrick] {
+            return bricks.map {
+                known.missing.contains($0.brick.id) ? BrickPresence.blank : .present
+            }
+        }
+        guard let setup = argument as? DeviceSetup, let disk = known.newDisk else { return nil }
+        if !setup.isPlan { state.withLock { $0.usages[disk.key] = nil } }
+        return DeviceSetup.Outcome(device: disk)
+    }
+
     func addSuccessor(_ request: ReplaceBrickReq, to volume: Volume, for call: RouteCall)
         async throws(GD2Error)
     {
@@ -203,6 +228,9 @@ final class DeviceSite: QuietCore {
     func send<Kind, Argument, Answer>(
         _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
+        if let response = diskResponse(to: call.name, argument), let answer = response as? Answer {
+            return peers.reduce(into: [:]) { $0[$1] = .success(answer) }
+        }
         let former = state.withLock { $0.former }
         if !former.isEmpty, let answer = former as? Answer {
             return peers.reduce(into: [:]) { $0[$1] = .success(answer) }

@@ -44,7 +44,7 @@ import Testing
         let dependents = try await ExportDependents().of(ExportSite.id(2), site)
         let gateway = try #require(dependents.first)
         let words = NodeChangeKind.allCases.map { word(gateway.effect($0)) }
-        #expect(words == ["follows", "blocks", "blocks"])
+        #expect(words == ["follows", "follows", "blocks"])
         #expect(try await ExportDependents().of(ExportSite.id(4), site).isEmpty)
     }
 
@@ -101,6 +101,15 @@ import Testing
         #expect(export.id == 1 && export.nfs && !export.smb && !export.guest)
         let events = site.state.withLock { $0.events.map(\.name) }
         #expect(events == ["export.changed", "export.widened", "export.changed"])
+    }
+
+    @Test func aGatewayFollowsItsNode() async throws {
+        let site = try await ExportSite.withGateway()
+        try await site.addGateway("lab", "10.0.0.51/24", ["h2"])
+        let call = RouteCall(caller: "test", parameters: [:])
+        try await GatewayMembers.replace(ExportSite.id(2), with: ExportSite.id(3), call, site)
+        #expect(try site.records.gateway("office").members.map(\.peer.low) == [1, 3])
+        #expect(try site.records.gateway("lab").members.map(\.peer.low) == [3])
     }
 
     @Test(arguments: [4, 5])

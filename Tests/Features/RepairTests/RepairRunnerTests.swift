@@ -122,6 +122,42 @@ import Testing
         #expect(try await site.status().state == .idle)
     }
 
+    @Test func anImpossibleDisperseRebuildFreesItsSlot() async throws {
+        let site = try await RepairSite(nodes: 7)
+        try await site.create("e", size: 2 * gib) {
+            ($0.replica, $0.disperse, $0.disperseRedundancy) = (nil, 3, 1)
+        }
+        try await site.create("r", on: [2, 5, 6])
+        try await site.enable(atOnce: 1)
+        let runners = [1: site.runner()]
+        for node in [3, 2] {
+            try await site.breakDevice(of: node)
+            try await site.pass(90, runners)
+        }
+        #expect(site.events == ["repair.started e", "repair.started r"])
+        let healed = try await site.volume("r").topology.bricks.map(\.path)
+        site.state.withLock { $0.unfilled.subtract(healed) }
+        try await site.pass(15, runners)
+        #expect(try await site.status().reason?.contains("too few up-to-date bricks") == true)
+    }
+
+    @Test(arguments: [
+        (true, "peer replace n3 n3 --code CODE"), (false, "device replace n3 /d1"),
+    ])
+    func withoutASpareDoctorLeadsToTheReplacement(isNode: Bool, command: String) async throws {
+        let site = try await RepairSite(nodes: 3)
+        try await site.create("v")
+        try await site.enable()
+        let runners = [1: site.runner()]
+        if isNode { site.setDown(3) } else { try await site.breakDevice(of: 3) }
+        try await site.pass(30, runners)
+        let pending = try await RepairHealth.examine(site)
+        #expect(pending.map(\.code) == ["REPAIR_PENDING"])
+        #expect(pending.first?.node == (isNode ? "n3" : nil))
+        try await site.pass(60, runners)
+        #expect(try await RepairHealth.examine(site).map(\.command) == ["glustercli \(command)"])
+    }
+
     @Test func aNewBrickThatFailsIsRebuiltAgain() async throws {
         let (site, runners) = try await cluster(["v"], atOnce: 1)
         try await site.breakDevice(of: 3)
@@ -175,8 +211,11 @@ import Testing
     @Test(arguments: [
         ("maintenance", "node n4 is in maintenance", "peer maintenance exit n4"),
         ("rollout", "a GlusterFS upgrade (rollout) is in progress", "rollout stop"),
-        ("space", "not enough space", "device list"),
-        ("responding", "n3 seems to have failed but still responds at 10.1.0.3", "peer show n3"),
+        ("space", "not enough space", "peer replace n3 n3 --code CODE"),
+        (
+            "responding", "n3 seems to have failed but still responds at 10.1.0.3",
+            "start gd2.target"
+        ),
         ("refusal", "it has missed changes", "repair plan"),
     ])
     func aStopIsReportedOnceAndEndsWithItsCause(cause: String, reason: String, command: String)
@@ -208,7 +247,7 @@ import Testing
         #expect(site.requests.count <= (cause == "refusal" ? 7 : 0))
         let findings = try await RepairHealth.examine(site)
         #expect(findings.map(\.code) == ["REPAIR_STOPPED"])
-        #expect(findings.first?.command == "glustercli " + command)
+        #expect(findings.first?.command.hasSuffix(" " + command) == true)
         try await set(false)
         try await site.pass(315, runners)
         #expect(try await site.nodes(of: "v") == ["n1", "n2", "n4"])

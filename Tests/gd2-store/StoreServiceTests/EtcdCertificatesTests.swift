@@ -53,6 +53,14 @@ import Testing
         }
     }
 
+    @Test func certificatesFromAClockThatIsAheadAreValidToday() throws {
+        try Self.with { certificates in
+            #expect(try certificates.prepare(now: Self.now + 20 * Self.year))
+            let begin = try #require(certificates.begin)
+            #expect(begin < Self.now + Self.year)
+        }
+    }
+
     @Test func settingTheClockForwardReissuesLeavesFromTheSameCA() throws {
         try Self.with { certificates in
             #expect(try certificates.prepare(now: Date(timeIntervalSince1970: 0)))

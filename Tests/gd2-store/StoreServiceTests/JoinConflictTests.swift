@@ -35,7 +35,7 @@ import Testing
 
     @Test(arguments: [("h1", "10.0.0.9"), ("h9", "10.0.0.1")])
     func rejectsADuplicateNameOrAddress(name: String, address: String) throws {
-        #expect(try #require(refusal(2, name, address)).contains("glustercli peer remove h1"))
+        #expect(try #require(refusal(2, name, address)).contains("glustercli peer replace h1"))
     }
 
     @Test func aNodeWithVolumesCannotJoin() async throws {

@@ -1,3 +1,4 @@
+import FeatureAPI
 import RESTAPI
 import Testing
 
@@ -28,6 +29,16 @@ import Testing
     private static let job = JobInfo(
         id: "j1", operation: "replace-brick", object: "volume/gv0", state: .running,
         progress: .init(done: 3, steps: 5, text: "3 of 5 steps"))
+
+    @Test func devicesWithUnknownUsageAreCounted() {
+        var overview = Overview(peers: [], volumes: [], jobs: [], problems: [])
+        var capacity = DeviceCapacity()
+        (capacity.devices, capacity.unmeasured) = (3, 1)
+        (capacity.total, capacity.allocated, capacity.used) = (9 << 30, 6 << 30, 1 << 30)
+        overview.capacity = capacity
+        let line = "9.0 GiB total, 6.0 GiB allocated, 1.0 GiB used (usage unknown on 1 device)\n"
+        #expect(overview.text.hasSuffix(line))
+    }
 
     @Test func aHealthyClusterShowsItsCapacity() {
         var volume = Self.volume("gv0", "healthy")

@@ -21,6 +21,13 @@ def status(token, request, host=1):
                f"https://{NET}.{host}:24007/v1/{path}")
 
 
+def add_device_by_path(node):
+    push("Add device")
+    stage()
+    if any(disk["free"] for disk in api(f"disks?peer={node}")[0]["disks"]):
+        fill({"Disk": "Another"})
+
+
 def links():
     link = sign_in()
     session = script("return localStorage.token")
@@ -181,7 +188,7 @@ def mistakes():
     refused({"Bricks": "h{7..9}:/srv/x"}, "h7")
     press(Keys.ESCAPE)
     visit("nodes/h1")
-    push("Add device")
+    add_device_by_path("h1")
     refused({"Path": "srv/pool2"}, "srv/pool2")
     press(Keys.ESCAPE)
     push("Remove")
@@ -276,12 +283,39 @@ def disks():
     push("Remove /srv/pool1")
     change("Remove device", name="/srv/pool1")
     lacks(card("Devices"), "/srv/pool1")
-    push("Add device")
+    add_device_by_path("h2")
     change("Add device", {"Path": "/srv/pool1", "Tags": "ssd, spare"})
     push("Edit /srv/pool1")
     change("Save", {"Disabled: gets no new bricks": True, "Tags": ""})
     shows(card("Devices"), "Disabled")
     healed("photos")
+
+
+def hardware():
+    visit("")
+    shows(card("Capacity"), "allocated")
+    visit("nodes/h2")
+    for disk in api("disks?peer=h2")[0]["disks"][:3]:
+        shows(card("Disks"), disk["path"])
+    # The hosts have no disk with a serial number, so the page gets a prepared scan. The disk does not exist.
+    script("""
+        const disks = [{path: "/dev/gd2-free", size: 2 ** 40, model: "Acme 1", serial: "S123", free: true},
+                       {path: "/dev/gd2-busy", size: 2 ** 30, free: false, reason: "mounted at /", smart: "failing"}];
+        const real = fetch;
+        window.fetch = async (url, ...rest) =>
+            String(url).includes("disks?") ? new Response(JSON.stringify([{disks}])) : real(url, ...rest);
+        location.hash = location.hash.replace("h2", "h1");""")
+    for expected in "Acme 1", "S123", "mounted at /", "Failing":
+        shows(card("Disks"), expected)
+    look("disks")
+    push("Add device")
+    shows("dialog[open]", "serial S123")
+    lacks("dialog[open]", "gd2-busy")
+    refused({}, "required")
+    press(Keys.ESCAPE)
+    push("Add /dev/gd2-free")
+    refused({}, "/dev/gd2-free")
+    driver.refresh()
 
 
 def maintenance():
@@ -446,7 +480,8 @@ def exports():
 def main():
     resize(1360)
     sign_in()
-    for case in [links, by_size, from_bricks, options, mistakes, graphs, snapshots, quota, split_brain, disks, maintenance, users,
+    for case in [links, by_size, from_bricks, options, mistakes, graphs, snapshots, quota, split_brain, disks, hardware,
+                 maintenance, users,
                  dependents, outage, backups, geo_replication, nodes, exports]:
         if re.search(os.environ.get("CASES") or ".", case.__name__):
             print(time.strftime("%H:%M:%S"), case.__name__, flush=True)

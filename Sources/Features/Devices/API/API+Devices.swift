@@ -15,6 +15,9 @@ extension API {
         "DiskList", .get, "/v1/disks/{peer}",
         "List the disks (not partitions) in a `/dev` subdirectory of a node.",
         query: [.text("folder", "A directory below `/dev`, such as `/dev/disk/by-id`. Required.")])
+    public static let diskScan = APIRoute<Void, Void, [NodeDisks]>(
+        "DiskScan", .get, "/v1/disks", "List each node's disks, and whether they are free.",
+        query: [.text("peer", "List only the disks of the node with this name or ID.")])
     public static let deviceAdd = APIRoute<String, DeviceAddReq, DeviceInfo>(
         "DeviceAdd", .post, "/v1/devices/{peer}", "Add a device to a node.", status: [201])
     public static let deviceEdit = APIRoute<(String, String), DeviceEditReq, Void>(

@@ -78,6 +78,8 @@ public struct DeviceInfo: Hashable, Sendable, Codable {
     public var fullPercent: Int?
     /// Why the device is not working or could not be checked. Absent if it is healthy.
     public var problem: String?
+    /// Model and serial number of each disk below the device. Absent if unknown.
+    public var disk: String?
     /// The bricks on the device.
     public var bricks: [Brick] = []
 
@@ -92,7 +94,7 @@ public struct DeviceInfo: Hashable, Sendable, Codable {
     }
 
     enum CodingKeys: String, CodingKey {
-        case device, provisioner, state, tags, overcommit, problem, bricks
+        case device, provisioner, state, tags, overcommit, problem, disk, bricks
         case totalSize = "total-size"
         case usedSize = "used-size"
         case freeSize = "free-size"

@@ -10,6 +10,10 @@ public struct DeviceMoveReq: Hashable, Sendable, Codable {
     public var balance: Bool?
     /// With `peer`: unreachable nodes to fence, as when replacing a brick.
     public var fence: [String]?
+    /// With `peer`: mark the devices as failed, unless the request is refused.
+    public var failed: Bool?
+    /// Dry runs only, with `to`: plan the moves as if this device had been added.
+    public var adding: DeviceAddReq?
 
     public init() {}
 }

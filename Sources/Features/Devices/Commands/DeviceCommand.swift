@@ -14,7 +14,8 @@ struct DeviceCommand: AsyncParsableCommand {
               glustercli volume create gv1 --size 100G replica 3
             """,
         subcommands: [
-            DeviceAdd.self, DeviceList.self, DeviceShow.self, DeviceEdit.self, DeviceEvacuate.self,
+            DeviceScan.self, DeviceAdd.self, DeviceList.self, DeviceShow.self, DeviceEdit.self,
+            DeviceEvacuate.self,
             DeviceRemove.self, DeviceReplace.self, DeviceBalance.self, DeviceMoves.self,
             DeviceDependentsCommand.self, CapacityLimitCommand.self,
         ])

@@ -17,8 +17,9 @@ enum DeviceText {
                 device.tags.isEmpty ? "-" : device.tags.joined(separator: ","),
             ]
         }
-        let problems = devices.compactMap { device in
-            device.problem.map { "\(device.name): \($0.onOneLine)\n" }
+        let problems = devices.compactMap { device -> String? in
+            let disk = device.disk.map { " (\($0.onOneLine))" } ?? ""
+            return device.problem.map { "\(device.name): \($0.onOneLine)\(disk)\n" }
         }
         let headers = ["NODE", "DEVICE", "KIND", "STATE", "SIZE", "FREE", "FULL", "BRICKS", "TAGS"]
         return Table(headers: headers, rows: rows).text + problems.joined()
@@ -26,7 +27,8 @@ enum DeviceText {
 
     static func details(_ device: DeviceInfo) -> String {
         let rows = device.bricks.map { [$0.volume, bytes($0.size), $0.path] }
-        return table([device]) + "Overcommit: \(device.overcommit)\n"
+        let disk = device.disk.map { "Disk: \($0.onOneLine)\n" } ?? ""
+        return table([device]) + "Overcommit: \(device.overcommit)\n\(disk)"
             + (rows.isEmpty ? "" : Table(headers: ["VOLUME", "SIZE", "BRICK"], rows: rows).text)
     }
 

@@ -13,17 +13,18 @@ struct Moving {
     let common: CommonOptions
     var request = DeviceMoveReq()
 
-    init(_ common: CommonOptions, node: String? = nil, device: String? = nil) {
+    init(
+        _ common: CommonOptions, node: String? = nil, device: String? = nil, isFailed: Bool = false
+    ) {
         self.common = common
+        request.failed = isFailed ? true : nil
         (request.peer, request.device, request.balance) = (node, device, node == nil)
     }
 
     func plan() async throws { try await common.plan(API.deviceMoveStart(body: request)) }
 
-    /// Prints the plan of `first`, followed by that of the removal.
-    func plan<Answer>(_ first: APIRequest<Answer>, thenRemoving named: DeviceArguments) async throws
-    {
-        let start = try await common.client.dryRun(first)
+    /// Prints `start`, followed by the plan of the removal.
+    func show(_ start: DryRunInfo, thenRemoving named: DeviceArguments) async throws {
         let end = try await preview(removal(of: named))
         try common.show(plan: Self.merged([start, end]))
     }
@@ -128,6 +129,8 @@ struct Moving {
             .conflict, "the evacuation was stopped before all bricks had moved off \(device.name)")
     }
 
+    /// An older gd2-rest ignores the request's `failed` field. Call this after ``start(step:)``,
+    /// so that a refused command changes nothing.
     func markFailed(_ node: String, _ device: String, step: String) async throws {
         var edit = DeviceEditReq()
         edit.state = "failed"
@@ -135,10 +138,12 @@ struct Moving {
     }
 
     /// Evacuates the device and removes it.
-    func remove(_ named: DeviceArguments, isFailed: Bool) async throws {
+    func remove(_ named: DeviceArguments) async throws {
         if try await !common.hasSucceeded() {
-            if isFailed { try await markFailed(named.node, named.device, step: "mark failed") }
             try await start(step: "move")
+            if request.failed == true {
+                try await markFailed(named.node, named.device, step: "mark failed")
+            }
             try await wait()
         }
         try await common.change(API.deviceDelete(named.node, named.device))
@@ -178,18 +183,18 @@ struct DeviceEvacuate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            var moving = Moving(common, node: node, device: device)
+            var moving = Moving(common, node: node, device: device, isFailed: disk.failed)
             moving.request.fence = fences.field
             if change.dryRun { return try await moving.plan() }
             let name = device.map { "\(node):\($0)" } ?? "the devices of \(node)"
             try await moving.confirm("Move all bricks off \(name)?")
+            try await moving.start()
             if disk.failed {
                 for found in try await common.client.get(DeviceCommand.list(node, device)) {
                     try await moving.markFailed(
                         node, found.device, step: "mark \(found.device) failed")
                 }
             }
-            try await moving.start()
             try await moving.wait()
             try common.printOutcome(
                 "all bricks moved off \(name); run glustercli doctor to check for pending heals")
@@ -213,67 +218,21 @@ struct DeviceRemove: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let moving = Moving(common, node: named.node, device: named.device)
+            let moving = Moving(
+                common, node: named.node, device: named.device, isFailed: disk.failed)
             if change.dryRun {
                 let found = try await common.client.get(API.deviceInfo(named.node, named.device))
                 if found.allSatisfy(\.bricks.isEmpty) {
                     return try await common.plan(API.deviceDelete(named.node, named.device))
                 }
-                return try await moving.plan(
-                    API.deviceMoveStart(body: moving.request), thenRemoving: named)
+                let start = try await common.client.dryRun(
+                    API.deviceMoveStart(body: moving.request))
+                return try await moving.show(start, thenRemoving: named)
             }
             try await moving.confirm(
                 "Move all bricks off \(named.node):\(named.device) and remove the device?",
                 removing: named)
-            try await moving.remove(named, isFailed: disk.failed)
-        }
-    }
-}
-
-struct DeviceReplace: AsyncParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "replace", abstract: "Replace a device with a new device on the same node.",
-        discussion: """
-            Example: glustercli device replace h1 /dev/sdb /dev/sdf --failed
-            The new device is added with the old device's tags and receives its bricks. The old \
-            device is then removed. If the command is interrupted, run it again to resume.
-            """)
-    @OptionGroup var common: CommonOptions
-    @OptionGroup var change: ChangeOptions
-    @OptionGroup var named: DeviceArguments
-    @Argument(help: "The path of the new disk or directory.") var new: String
-    @OptionGroup var disk: FailedOption
-    @Option(
-        help: ArgumentHelp(
-            "Erase the new disk first. To confirm, specify its path again after --wipe.",
-            valueName: "disk"))
-    var wipe: String?
-
-    func run() async throws {
-        try await running {
-            var moving = Moving(common, node: named.node, device: named.device)
-            moving.request.to = new
-            if !change.dryRun, try await common.hasSucceeded() {
-                return try await moving.remove(named, isFailed: disk.failed)
-            }
-            let old = try await common.client.get(API.deviceInfo(named.node, named.device)).first
-            var addition = DeviceAddReq(device: new)
-            (addition.tags, addition.overcommit, addition.wipe) = (old?.tags, old?.overcommit, wipe)
-            let request = try API.deviceAdd(named.node, body: addition)
-            let isNew = try await common.client.get(API.devicesInPeer(named.node)).allSatisfy {
-                $0.device.split(separator: "/") != new.split(separator: "/")
-            }
-            if change.dryRun {
-                if isNew { return try await moving.plan(request, thenRemoving: named) }
-                return try await moving.plan(
-                    API.deviceMoveStart(body: moving.request), thenRemoving: named)
-            }
-            try await moving.confirm(
-                "Move all bricks from \(named.node):\(named.device) to \(new) and remove the old "
-                    + "device?", removing: named, isNew: isNew
-            )
-            if isNew { try await common.change(request, step: "add") }
-            try await moving.remove(named, isFailed: disk.failed)
+            try await moving.remove(named)
         }
     }
 }

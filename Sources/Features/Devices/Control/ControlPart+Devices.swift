@@ -1,10 +1,15 @@
 import Feature
+import FeatureAPI
 import FeatureModel
 
 extension ControlPart {
     static let devices = ControlPart(
         .devices, dependents: DeviceDependents(),
-        routes: DeviceRoutes.all + MoveRoutes.all + CapacityLimitRoutes.all + TrashRoutes.all,
-        reconcilers: [TrashSweeper().reconciler, BrickMover().reconciler], workflows: [.moves],
-        checks: [DeviceHealth.healthCheck])
+        routes: DeviceRoutes.all + MoveRoutes.all + [DeviceCapacity.route]
+            + CapacityLimitRoutes.all + TrashRoutes.all,
+        admission: ResetAdmission(),
+        reconcilers: [
+            TrashSweeper().reconciler, BrickMover().reconciler, DiskRebuilder().reconciler,
+        ], workflows: [.moves, .diskReplacement],
+        checks: [DeviceHealth.healthCheck, DiskHealth.healthCheck])
 }

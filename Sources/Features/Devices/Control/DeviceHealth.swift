@@ -41,8 +41,9 @@ struct DeviceHealth {
         let volumes = Set(entry.bricks.map(\.volume))
         guard let volume = volumes.min(), let usage = entry.usage else { return nil }
         let others = volumes.count - 1
+        let disk = (usage.disk ?? entry.device.disk).map { " (\($0))" } ?? ""
         let device =
-            "device \(entry.name)"
+            "device \(entry.name)\(disk)"
             + (others == 0 ? "" : " (shared with \(others.counted("other volume")))")
         let seen = usage.isKnown ? usage.problem : nil
         if let problem = seen ?? (entry.device.state == .failed ? "it is marked as failed" : nil) {
@@ -83,6 +84,15 @@ struct DeviceHealth {
     private func failureAdvice() -> Advice {
         let mount = "reconnect or remount the disk"
         let moves = evacuation(as: .failed)
+        let canHeal = moves.contains {
+            $0.volume.topology.layout != .distribute && isRestOfSetOnline($0.brick, of: $0.volume)
+        }
+        if canHeal, entry.usage?.problem != nil, moves.contains(where: { $0.to == nil }) {
+            return (
+                "\(mount), or put a new disk in its place and run",
+                "glustercli device replace \(arguments)"
+            )
+        }
         if let move = moves.first(where: { $0.to == nil }) {
             return (
                 "the brick of volume \(move.volume.name) cannot be rebuilt on another device "

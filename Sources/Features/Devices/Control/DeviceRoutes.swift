@@ -29,7 +29,7 @@ enum DeviceRoutes {
                 DeviceCalls.disks, directory, to: peer(call, core).id,
                 or: "cannot list the disks in \(directory)")
         },
-        add, edit, remove,
+        add, edit, remove, DiskRoutes.scan,
     ]
 
     private static let add = API.deviceAdd.change(
@@ -37,12 +37,13 @@ enum DeviceRoutes {
         plan: { request, call, core in
             let (entry, content) = try await setUp(request, isPlan: true, call, core)
             let what = entry.device.kind == .lvm ? "be formatted and added as" : "be added as"
+            let disk = entry.device.disk.map { ", \($0)" } ?? ""
             return DryRunInfo(
                 changes: [
                     PendingChange(
                         .create, "device/\(entry.name)",
                         "\(entry.name) would \(what) a device (\(entry.device.kind.rawValue), "
-                            + "\(ByteSize.text(entry.device.bytes)))")
+                            + "\(ByteSize.text(entry.device.bytes))\(disk))")
                 ],
                 notes: content.map { ["the existing contents of the disk (\($0)) would be erased"] }
                     ?? [])
@@ -103,7 +104,10 @@ enum DeviceRoutes {
         default: throw GD2Error(.invalid, "invalid value for after: expected evacuate or replace")
         }
         let name = found.name
-        var changes = [PendingChange(.delete, "device/\(name)", "device \(name) would be removed")]
+        let disk = found.device.disk.map { " (\($0))" } ?? ""
+        var changes = [
+            PendingChange(.delete, "device/\(name)", "device \(name)\(disk) would be removed")
+        ]
         do throws(GD2Error) {
             for brick in try await trash(on: found, core) {
                 let place = core.name(of: brick)
@@ -172,7 +176,7 @@ enum DeviceRoutes {
     }
 
     /// Applies the rules for brick paths, because the device's path becomes their prefix.
-    private static func valid(_ path: String) throws(GD2Error) -> String {
+    static func valid(_ path: String) throws(GD2Error) -> String {
         guard let valid = try? BrickPath(validating: path), path.utf8.count <= pathBytesMax else {
             throw GD2Error(
                 .invalid,
@@ -185,8 +189,9 @@ enum DeviceRoutes {
 
     private static let pathBytesMax = 150
 
-    private static func setUp(
-        _ request: DeviceAddReq, isPlan: Bool, _ call: RouteCall, _ core: any VolumeCore
+    static func setUp(
+        _ request: DeviceAddReq, isPlan: Bool, _ call: RouteCall, _ core: any VolumeCore,
+        replacing old: Device? = nil
     )
         async throws(GD2Error) -> (entry: DeviceInventory.Entry, content: String?)
     {
@@ -195,9 +200,18 @@ enum DeviceRoutes {
         guard !peer.isWitness else {
             throw GD2Error(.invalid, "\(refusal): a witness node cannot have bricks")
         }
-        let others = try await Device.table.all(core).values.filter { $0.peer == peer.id }
-        guard !others.contains(where: { $0.path == path }) else {
-            throw GD2Error(.conflict, "device \(peer.name):\(path) already exists")
+        // The node needs the old volume group, to refuse the old disk itself.
+        let others = try await Device.table.all(core).values.filter {
+            $0.peer == peer.id && ($0.path != old?.path || $0.group != nil)
+        }
+        guard old != nil || !others.contains(where: { $0.path == path }) else {
+            let advice = "; if that name now belongs to another disk, see glustercli device scan"
+            throw GD2Error(
+                .conflict,
+                "device \(peer.name):\(path) already exists"
+                    + (path.hasPrefix("/dev/") ? advice : "")
+                    + "; to replace a failed disk, run glustercli device replace "
+                    + "\(peer.name) \(path)")
         }
         if let wipe = request.wipe, try valid(wipe) != path {
             throw GD2Error(
@@ -275,6 +289,7 @@ enum DeviceRoutes {
             usage?.problem == nil && usage?.isInactive != true ? usage?.percent : nil,
             usage?.problem
         )
+        info.disk = usage?.disk ?? device.disk
         info.bricks = entry.bricks.map {
             DeviceInfo.Brick(
                 volume: "\($0.volume)", path: "\($0.brick.path)", size: $0.brick.space?.bytes ?? 0)

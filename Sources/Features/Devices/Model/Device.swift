@@ -21,6 +21,8 @@ package struct Device: Hashable, Sendable, Codable {
     package var bytes: UInt64
     /// The LVM volume group, which identifies the disk even if its name changes after a reboot.
     package var group: String?
+    /// The model and serial number that an LVM device's disk had when it was added.
+    package var disk: String?
     package var state = State.enabled
     package var tags: [String] = []
     /// The limit on total brick size, as a multiple of the device size.

@@ -1,4 +1,5 @@
 package import Feature
+package import FeatureAPI
 
 /// The calls that gd2-rest makes to the node of a device.
 package enum DeviceCalls {
@@ -8,6 +9,9 @@ package enum DeviceCalls {
     package static let usage = NodeQuery<[Device], [String: DeviceUsage]>("devices.usage")
     /// The whole disks in a directory, each listed under only one name.
     package static let disks = NodeQuery<String, [String]>("devices.disks")
+    /// The argument is the node's devices.
+    package static let scan = NodeQuery<[Device], [DiskInfo]>("devices.scan", timeout: .seconds(40))
+    package static let health = NodeQuery<Bool, DiskReport>("devices.health")
 }
 
 /// A request to set up a node's disk or directory as a device.
@@ -50,6 +54,8 @@ package struct DeviceUsage: Hashable, Sendable, Codable {
     package var didQueryFail: Bool?
     /// LVM does not report the usage of an inactive pool, so `free` is only an upper bound.
     package var isInactive: Bool?
+    /// The models and serial numbers of its disks, from when the device last worked.
+    package var disk: String?
 
     package init(problem: String, isKnown: Bool = true) {
         (self.problem, self.isKnown) = (problem, isKnown)

@@ -95,14 +95,17 @@ package final class DeviceStorage: BrickStorage {
                 }
             } catch {
                 // A failed disk must not prevent its bricks from being replaced.
-                guard space.kind != .lvm, await DirectoryFacts.problem(of: space.device) != nil
-                else {
-                    throw error
-                }
+                guard space.kind != .lvm, await hasFailed(space, node) else { throw error }
             }
         }
         made.withLock { $0[brick.id] = nil }
         fitted.withLock { $0[brick.id] = nil }
+    }
+
+    private func hasFailed(_ space: DeviceSpace, _ node: any NodeTools) async -> Bool {
+        if await DirectoryFacts.problem(of: space.device) != nil { return true }
+        let device = Device(peer: node.peer, path: space.device, kind: space.kind, bytes: 0)
+        return await DiskMonitor.shared.states(of: [device], on: node)[device.key]?.problem != nil
     }
 
     private func work(

@@ -4,8 +4,11 @@ extension NodePart {
     static let devices: NodePart = {
         let metrics = SpaceMetrics()
         return NodePart(
-            handlers: DeviceHandlers.all,
-            reconcilers: [SpaceReconciler(storage: .shared).reconciler], observer: FirstMounts(),
-            measure: { await metrics.samples(of: $0, on: $1) })
+            handlers: DeviceHandlers.all + ReplacementHandlers.all,
+            reconcilers: [SpaceReconciler(storage: .shared).reconciler]
+                + DiskMonitor.shared.reconcilers,
+            observer: FirstMounts(),
+            measure: { await metrics.samples(of: $0, on: $1) },
+            measureNode: { DiskMonitor.shared.samples(on: $0) })
     }()
 }

@@ -44,7 +44,9 @@ struct ExportDependents: Dependents {
 
     func of(_ node: PeerID, _ core: any VolumeCore) async throws(GD2Error) -> [NodeDependent] {
         let gateways = try await ExportRecords.ifAny(core)?.gateways(on: node) ?? []
+        guard !gateways.isEmpty else { return [] }
         let peer = core.peerName(node)
+        let follows = try await Self.isGateOpen(core)
         return gateways.map { gateway in
             NodeDependent("gateway", "\(gateway.name)") { change in
                 switch change {
@@ -55,6 +57,8 @@ struct ExportDependents: Dependents {
                                 + "unavailable during the maintenance")
                     }
                     return .follows("gateway \(gateway.name) would run on its other nodes")
+                case .replace where follows:
+                    return .follows("gateway \(gateway.name) would run on the new node")
                 case .replace, .remove:
                     return .blocks(
                         GD2Error(

@@ -1,6 +1,8 @@
+import EventLoops
 import Feature
 import FeatureAPI
 import FeatureModel
+import Formats
 import GD2Error
 import GlusterModel
 
@@ -11,10 +13,11 @@ extension ControlPart {
         checks: [RepairHealth.healthCheck, RepairHealth.layoutCheck])
 }
 
-/// Reports a stopped repair, and layouts that one failure would take offline.
+/// Reports a pending or stopped repair, and layouts that one failure would take offline.
 enum RepairHealth {
     static let healthCheck = HealthCheck(
-        "automatic repair", codes: ["REPAIR_STOPPED"], examine: RepairHealth.examine)
+        "automatic repair", codes: ["REPAIR_PENDING", "REPAIR_STOPPED"],
+        examine: RepairHealth.examine)
     static let layoutCheck = HealthCheck(
         "volume layouts", codes: ["SINGLE_POINT_OF_FAILURE"], examine: RepairHealth.layouts)
 
@@ -28,16 +31,43 @@ enum RepairHealth {
     @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
     {
         let volumes = try await core.volumes()
-        guard volumes.contains(where: \.hasBricksOnDevices) else { return [] }
+        guard let first = volumes.first(where: \.hasBricksOnDevices) else { return [] }
         let record = try await RepairRecord(core)
-        guard record.config != nil, let stop = record.status?.stop,
-            let volume = volumes.first(where: { $0.id == stop.volume })
+        guard let config = record.config, let status = record.status else { return [] }
+        guard let stop = status.stop else {
+            let nodes = Set(try await core.peers().values.map(\.name))
+            let now = ServiceClock.system.unixMs() / 1_000
+            return status.failures.map { failure -> FeatureFinding in
+                var finding = pending(failure, config, under: first.name, unixSeconds: now)
+                finding.node = nodes.contains(failure.name) ? failure.name : nil
+                return finding
+            }
+        }
+        guard let volume = volumes.first(where: { $0.id == stop.volume })
         else { return [] }
         let stopped = FeatureFinding(
             code: "REPAIR_STOPPED", isError: false, volume: volume.name,
             why: "automatic repair has stopped: \(stop.blocker.reason)", next: stop.blocker.next,
             command: stop.blocker.command)
         return [stopped]
+    }
+
+    private static func pending(
+        _ failure: RepairRecord.Failure, _ config: RepairConfig, under volume: VolumeName,
+        unixSeconds now: Int64
+    ) -> FeatureFinding {
+        let left = Int64(config.afterSeconds) &- max(0, now &- failure.since)
+        let time = left > 0 ? "in \(left.durationText)" : "as soon as possible"
+        var finding = FeatureFinding(
+            code: "REPAIR_PENDING", isError: false, volume: volume,
+            why: "automatic repair will try to rebuild \(failure.bricks.counted("brick")) of "
+                + "\(failure.name) on other devices \(time)",
+            next:
+                "to keep the bricks in place, bring \(failure.name) back online or run glustercli "
+                + "repair disable. To see where they would go, run",
+            command: "glustercli repair plan")
+        finding.isClusterWide = true
+        return finding
     }
 }
 

@@ -17,14 +17,43 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
         case refused
     }
 
+    /// A failed node or device, and the commands that deal with it.
+    struct Part {
+        var node: String
+        /// Nil if the whole node is down.
+        var device: String?
+
+        /// Introduces ``replacement``.
+        fileprivate var advice: String {
+            guard let device else {
+                return "If \(node) is lost, set up its replacement under the same name, run "
+                    + "glustercli peer pair there to get a code, then run"
+            }
+            return "If the disk is dead, put a new disk at \(node):\(device), then run"
+        }
+
+        fileprivate var replacement: String {
+            device.map { "device replace \(node.shellWord) \($0.shellWord)" }
+                ?? "peer replace \(node.shellWord) \(node.shellWord) --code CODE"
+        }
+
+        fileprivate var evacuation: String {
+            "device evacuate \(node.shellWord) "
+                + (device?.shellWord ?? "--fence \(node.shellWord)")
+        }
+    }
+
     var kind: Kind
     var reason: String
     var next: String
     var command: String
 
-    private init(_ kind: Kind, _ reason: String, next: String, command: String) {
+    private init(
+        _ kind: Kind, _ reason: String, next: String, command: String,
+        program: String = "glustercli"
+    ) {
         (self.kind, self.reason, self.next) = (kind, reason, next)
-        self.command = "glustercli " + command
+        self.command = "\(program) \(command)"
     }
 
     // MARK: The whole cluster
@@ -41,19 +70,19 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             command: "peer maintenance exit \(node.shellWord)")
     }
 
-    static func tooManyNodes(_ count: Int, of total: Int) -> Self {
+    static func tooManyNodes(_ count: Int, of total: Int, first: Part) -> Self {
         Self(
             .tooManyFailures, "too many failures at once (\(count) of \(total) nodes are down)",
-            next: "find out which nodes are down, then check their power and network",
-            command: "peer status")
+            next: "check the power and network of the nodes. " + first.advice,
+            command: first.replacement)
     }
 
-    static func tooManyDevices(_ count: Int, of total: Int) -> Self {
+    static func tooManyDevices(_ count: Int, of total: Int, first: Part) -> Self {
         Self(
             .tooManyFailures,
             "too many failures at once (\(count) of \(total) devices have failed)",
-            next: "check the disk controllers and mounts, or replace the devices manually",
-            command: "device list")
+            next: "check the disk controllers and mounts. " + first.advice,
+            command: first.replacement)
     }
 
     // MARK: One brick
@@ -73,9 +102,9 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func noRedundancy(_ volume: VolumeName) -> Self {
         Self(
             .noCopy, "volume \(volume) has no redundancy",
-            next: "check which brick is offline, then bring its node or disk back online "
-                + "or restore the files from a backup",
-            command: "volume status \(volume)")
+            next: "restore the files from a backup, or bring the failed node or disk back online "
+                + "and start its brick",
+            command: "volume start \(volume) force")
     }
 
     static func noCopy(_ volume: VolumeName) -> Self {
@@ -83,44 +112,46 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             .noCopy,
             "a replica set or disperse set of volume \(volume) has too few up-to-date bricks "
                 + "online to rebuild from",
-            next: "check which bricks are offline, then bring their nodes or disks back online",
-            command: "volume status \(volume)")
+            next: "bring the failed nodes or disks back online, then start their bricks",
+            command: "volume start \(volume) force")
     }
 
-    static func notOnDevice(_ volume: VolumeName) -> Self {
+    static func notOnDevice(_ volume: VolumeName, _ part: Part) -> Self {
         Self(
             .manual, "a failed brick of volume \(volume) is not on a device that gd2 manages",
-            next: "check which brick is offline, then replace it manually",
-            command: "volume status \(volume)")
+            next: "bring the node back online. " + part.advice, command: part.replacement)
     }
 
-    static func unconfirmedWrites(_ volume: VolumeName) -> Self {
+    static func unconfirmedWrites(_ volume: VolumeName, _ part: Part) -> Self {
         Self(
             .manual,
             "volume \(volume) accepts writes even when only one replica is online, "
                 + "so a failed brick may have the only copy of some changes",
-            next: "bring the failed brick back online. If its disk is dead, use glustercli "
-                + "device evacuate NODE DEVICE --failed, which loses any changes that exist only "
-                + "on that disk. To find the brick, run",
-            command: "volume status \(volume)")
+            next: "bring the failed brick back online. If its disk is dead, rebuild the brick, "
+                + "which loses any changes that exist only on that disk",
+            command: part.evacuation + " --failed")
     }
 
-    /// `state` completes the sentence, such as "is offline".
-    static func otherBrick(_ name: String, _ state: String, _ volume: VolumeName) -> Self {
-        Self(
-            .manual,
+    static func otherBrick(_ name: String, isOffline: Bool, _ volume: VolumeName) -> Self {
+        let reason =
             "a failed brick of volume \(volume) cannot be rebuilt automatically "
-                + "because its replica \(name) \(state)",
-            next: "check for offline bricks, bring them back online and wait for them to heal",
-            command: "volume status \(volume)")
+            + "because its replica \(name)"
+        guard isOffline else {
+            return Self(
+                .manual, "\(reason) may still be healing",
+                next: "start a heal, and wait for it to finish", command: "volume heal \(volume)")
+        }
+        return Self(
+            .manual, "\(reason) is offline",
+            next: "bring the replica's node or disk back online, then start its brick",
+            command: "volume start \(volume) force")
     }
 
-    static func noSpace(_ reason: String) -> Self {
+    static func noSpace(_ reason: String, _ part: Part) -> Self {
         Self(
             .noSpace, reason,
-            next: "check the free space on the devices, then add or enable a device, or delete "
-                + "unused volumes",
-            command: "device list")
+            next: "add or enable a suitable device, or delete unused volumes. " + part.advice,
+            command: part.replacement)
     }
 
     static func severalFences(_ nodes: [String]) -> Self {
@@ -129,9 +160,9 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             "several nodes that host the same volume are down (\(nodes.joined(separator: ", "))), "
                 + "but automatic repair can handle only one failed node per volume",
             next: "bring the nodes back online. If they are lost, power them off, then rebuild "
-                + "their bricks with glustercli device evacuate NODE, adding one --fence option "
-                + "for each lost node. To see which nodes are down, run",
-            command: "peer status")
+                + "the bricks of each node, starting with",
+            command: "device evacuate \(nodes[0].shellWord)"
+                + nodes.map { " --fence \($0.shellWord)" }.joined())
     }
 
     /// `evidence` follows the node's name, such as "still responds at 10.0.0.3".
@@ -140,8 +171,8 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             .fence,
             "node \(node) seems to have failed but \(evidence), "
                 + "so its bricks may be serving clients",
-            next: "check that gd2 is running and reachable on \(node), or power the node off",
-            command: "peer show \(node.shellWord)")
+            next: "power the node off, or check its cluster network and run this on \(node)",
+            command: "start gd2.target", program: "systemctl")
     }
 
     static func refused(_ message: String) -> Self {

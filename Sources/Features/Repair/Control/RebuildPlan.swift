@@ -57,11 +57,23 @@ struct RebuildPlan: Sendable {
     var excessFailures: RebuildBlocker? {
         let parts = survey.failures.keys
         let nodes = parts.count { if case .node = $0 { true } else { false } }
-        if nodes > max(1, survey.peers.count / 4) {
-            return .tooManyNodes(nodes, of: survey.peers.count)
+        let ordered = items.map(part)
+        if nodes > max(1, survey.peers.count / 4),
+            let first = ordered.first(where: { $0.device == nil })
+        {
+            return .tooManyNodes(nodes, of: survey.peers.count, first: first)
         }
         let (devices, total) = (parts.count - nodes, survey.inventory.entries.count)
-        return devices > max(2, total / 4) ? .tooManyDevices(devices, of: total) : nil
+        guard devices > max(2, total / 4), let first = ordered.first(where: { $0.device != nil })
+        else { return nil }
+        return .tooManyDevices(devices, of: total, first: first)
+    }
+
+    private func part(of item: Item) -> RebuildBlocker.Part {
+        let peer = item.brick.peer
+        return RebuildBlocker.Part(
+            node: survey.name(of: peer),
+            device: item.failure == .node(peer) ? nil : item.brick.space?.device)
     }
 
     /// Sorts by the node failures that the volume tolerates, then by the set's spare copies.
@@ -95,14 +107,14 @@ struct RebuildPlan: Sendable {
         if volume.topology.layout == .distribute { return .noRedundancy(name) }
         if volume.head.state != .started { return .notStarted(name) }
         if !item.members.isEmpty, Self.spareCopies(item, survey) < 0 { return .noCopy(name) }
-        return item.brick.space == nil ? .notOnDevice(name) : nil
+        return item.brick.space == nil ? .notOnDevice(name, part(of: item)) : nil
     }
 
     /// Only a brick that will be rebuilt takes space from later bricks.
     private mutating func place(_ item: inout Item) {
         let (found, failure) = replacement(for: item)
         guard let new = found else {
-            item.blocker = .noSpace(failure)
+            item.blocker = .noSpace(failure, part(of: item))
             return
         }
         item.blocker = replicaBlocker(item) ?? fenceBlocker(item)
@@ -134,13 +146,13 @@ struct RebuildPlan: Sendable {
             let name = "\(survey.name(of: other.peer)):\(other.path)"
             switch survey.state(of: other) {
             case .current: continue
-            case .down: return .otherBrick(name, "is offline", volume)
-            case .healing: return .otherBrick(name, "may still be healing", volume)
+            case .down: return .otherBrick(name, isOffline: true, volume)
+            case .healing: return .otherBrick(name, isOffline: false, volume)
             }
         }
         let quorum = WriteQuorum(of: item.volume)?.bricks ?? 1
         return quorum < 2 && survey.state(of: item.brick) == .down
-            ? .unconfirmedWrites(volume) : nil
+            ? .unconfirmedWrites(volume, part(of: item)) : nil
     }
 
     /// Nodes that were fenced together can confirm the old topology to each other

@@ -42,12 +42,19 @@ struct RebuildTracker: Sendable {
 
     /// False if another failure keeps the heal from finishing. Such a rebuild must not delay the
     /// rebuilds of other sets.
-    func canFinish(_ rebuild: RepairRecord.Rebuild) -> Bool {
+    func canFinish(_ rebuild: RepairRecord.Rebuild, among open: [RepairRecord.Rebuild]) -> Bool {
         guard let volume = survey.volumes.first(where: { $0.id == rebuild.volume }),
             let new = volume.topology.bricks.first(where: { $0.id == rebuild.new?.id }),
             volume.head.state == .started, survey.failure(of: new) == nil
         else { return false }
-        guard case .replicate = volume.topology.layout else { return true }
+        guard case .replicate = volume.topology.layout else {
+            // The other new bricks of a disperse set have no fragments to rebuild from either.
+            let unfilled = Set(open.compactMap { $0.new?.id })
+            let sources = volume.members(ofSetWith: new).count {
+                !unfilled.contains($0.id) && survey.state(of: $0) != .down
+            }
+            return sources >= Int(volume.topology.layout.sizeFactor)
+        }
         return !volume.members(ofSetWith: new).contains {
             survey.failure(of: $0) != nil && survey.state(of: $0) == .down
         }

@@ -53,7 +53,8 @@ final class RepairRunner: Sendable {
             else { return }
             let tracker = RebuildTracker(survey: survey, core: core)
             record.rebuilds = try await tracker.advance(record.rebuilds)
-            let healing = record.rebuilds.count(where: tracker.canFinish)
+            let open = record.rebuilds
+            let healing = open.count { tracker.canFinish($0, among: open) }
             let decision = await decide(survey, config, healing: healing, core)
             try await publish(decision.stop, survey, on: node, over: record.status, core)
             guard attempt < RepairLimits.attemptsPerRun, let item = decision.next else { return }

@@ -17,6 +17,32 @@ public struct VolumeGroup: Sendable {
         ).output.filter { !$0.isWhitespace }
     }
 
+    /// Returns the groups that have a volume that matches `selection` (lvmreport(7)).
+    public static func names(selecting selection: String, on node: any NodeTools)
+        async throws(GD2Error) -> Set<String>
+    {
+        // Without device-mapper, LVM's programs fail.
+        guard try pathExists("/sbin/lvs"), try pathExists("/sys/class/misc/device-mapper") else {
+            return []
+        }
+        return Set(try await column("vg_name", selection, node))
+    }
+
+    /// Returns the thin volumes that do not skip activation.
+    public func activatedThinVolumes() async throws(GD2Error) -> [String] {
+        try await Self.column(
+            "lv_name", "vg_name=\(name) && segtype=thin && lv_skip_activation=0", node)
+    }
+
+    private static func column(_ field: String, _ selection: String, _ node: any NodeTools)
+        async throws(GD2Error) -> [String]
+    {
+        let report = try await node.runChecked(
+            "/sbin/lvs", ["--noheadings", "-o", field, "--select", selection], within: Limits.report
+        )
+        return report.output.split(whereSeparator: \.isWhitespace).map { String($0) }
+    }
+
     public func create(on disk: String) async throws(GD2Error) {
         try await run("vgcreate", "--yes", name, disk)
     }

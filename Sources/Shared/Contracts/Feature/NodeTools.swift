@@ -59,7 +59,7 @@ public protocol NodeTools: Sendable {
         [UInt8]]
     /// Reads the feature's cluster-wide settings (``VolumeCore/settings(_:)``) from the store.
     func settings(_ feature: String) async throws(GD2Error) -> [String: String]
-    /// Records an event. The feature's gate must be open.
+    /// Records an event. Throws until all nodes support events.
     func emit(_ event: FeatureEvent) async throws(GD2Error)
     /// Lets a brick process that glusterd started outlive glusterd, so that this node can adopt it
     /// when gd2 manages the volume. Idempotent.

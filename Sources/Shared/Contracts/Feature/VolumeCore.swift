@@ -24,6 +24,17 @@ public protocol VolumeCore: Sendable {
     /// Finds a node by name or address. `localhost` is the node that received the request. Throws
     /// `notFound`.
     func peer(_ name: String) async throws(GD2Error) -> Peer
+    /// Whether the node responds to probes. Throws if that is unknown.
+    func isReachable(_ peer: Peer) async throws(GD2Error) -> Bool
+    /// Adds a machine to the cluster. It takes over the ID of `old`, and starts in maintenance.
+    func join(_ request: PeerAddReq, replacing old: Peer?) async throws(GD2Error) -> PeerID
+    func planJoin(_ request: PeerAddReq, replacing old: Peer?) async throws(GD2Error) -> DryRunInfo
+    /// Throws if the node could not be removed after its bricks have been replaced.
+    func planReplacement(of peer: Peer, force: Bool) async throws(GD2Error) -> DryRunInfo
+    func removePeer(_ peer: PeerID, force: Bool) async throws(GD2Error)
+    /// Like ``effects(of:)``. With `force`, blockers become losses.
+    func effects(of kind: NodeChangeKind, on peer: Peer, force: Bool) async throws(GD2Error)
+        -> DryRunInfo
     /// Applies `change` to the peer's metadata and stores the result.
     func mark(_ peer: Peer, _ change: (inout Peer) -> Void) async throws(GD2Error)
     /// Throws, with the reason, if stopping the node now would disrupt clients or the store.
@@ -81,6 +92,15 @@ public protocol VolumeCore: Sendable {
     /// online.
     func replaceBrick(_ request: ReplaceBrickReq, of volume: Volume, for call: RouteCall)
         async throws(GD2Error)
+    /// The dry run of ``replaceBrick(_:of:for:)``.
+    func planBrickReplacement(_ request: ReplaceBrickReq, of volume: Volume)
+        async throws(GD2Error) -> DryRunInfo
+    /// Works like `reset-brick commit`, with the same checks.
+    func resetBrick(_ request: ResetBrickReq, of volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
+    /// The dry run of ``resetBrick(_:of:for:)``.
+    func planBrickReset(_ request: ResetBrickReq, of volume: Volume) async throws(GD2Error)
+        -> DryRunInfo
     /// Adds a brick that will replace the old brick in `request` (``SpaceRequest``).
     func addSuccessor(_ request: ReplaceBrickReq, to volume: Volume, for call: RouteCall)
         async throws(GD2Error)

@@ -290,3 +290,11 @@ public struct RecoverReq: Hashable, Sendable, Codable {
 
     public init(snapshot: String? = nil) { self.snapshot = snapshot }
 }
+
+/// The body of `POST /v1/cluster/renumber`.
+public struct RenumberReq: Hashable, Sendable, Codable {
+    /// New addresses by node name. Other nodes are found by their host names.
+    public var addresses: [String: String]?
+
+    public init(addresses: [String: String]? = nil) { self.addresses = addresses }
+}

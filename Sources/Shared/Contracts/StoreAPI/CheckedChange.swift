@@ -1,8 +1,10 @@
+public import GlusterModel
 import SwiftProtobuf
 
 /// A cluster change that only gd2-store can validate. Used for dry runs.
 public enum CheckedChange: Hashable, Sendable {
     case addPeer(address: String, code: String)
+    case replacePeer(PeerID, address: String, code: String)
     case createToken(validFor: Duration, uses: Int)
     case revokeToken(id: String)
     case pair(validFor: Duration)
@@ -18,6 +20,12 @@ extension Gd2_Store_V1_CheckRequest {
             addPeer = .with {
                 $0.address = address
                 $0.code = code
+            }
+        case .replacePeer(let peer, let address, let code):
+            addPeer = .with {
+                $0.address = address
+                $0.code = code
+                $0.replaces = peer.description
             }
         case .createToken(let validFor, let uses):
             createToken = .init(validFor: validFor, uses: uses)

@@ -48,6 +48,18 @@ public struct ClusterClient: Sendable {
         return try Self.peer(reply.peerID)
     }
 
+    /// Gives the ID of the lost node `peer` to the machine at `address`.
+    public func replacePeer(_ peer: PeerID, address: String, code: String) async throws(GD2Error) {
+        let request = Gd2_Store_V1_AddPeerRequest.with {
+            $0.address = address
+            $0.code = code
+            $0.replaces = peer.description
+        }
+        _ = try await call(Self.longCall) { options in
+            try await cluster.addPeer(request, options: options)
+        }
+    }
+
     /// Returns a description of what was done, or of what would be done if `isDryRun` is set.
     public func removePeer(
         _ peer: PeerID, force: Bool, isDryRun: Bool
@@ -179,12 +191,30 @@ public struct ClusterClient: Sendable {
         } catch { return await HostLookup.system(host) }
     }
 
+    /// Returns a description of what was done, or would be done in a dry run.
+    public func renumber(_ addresses: [String: String], isDryRun: Bool) async throws(GD2Error)
+        -> String
+    {
+        let request = RenumberCall(addresses: addresses, isDryRun: isDryRun)
+        return try await call(Self.longCall) { _ in
+            try await RenumberCall.method.call(request, through: store.grpc, timeout: Self.longCall)
+        }
+    }
+
+    /// Returns the address that this node's etcd member has lost, if any.
+    public func formerAddress() async throws(GD2Error) -> String? {
+        try await call(Self.shortCall) { _ in
+            try await RenumberCall.formerAddress.call(
+                true, through: store.grpc, timeout: Self.shortCall)
+        }
+    }
+
     /// Sends `event` from this node and returns the HTTP status of the response.
     public func send(_ event: WebhookPost) async throws(GD2Error) -> Int {
         let request = Gd2_Store_V1_SendEventRequest.with {
             ($0.url, $0.headers, $0.body) = (event.url, event.headers, event.body)
         }
-        let reply = try await call(Self.sending) { options in
+        let reply = try await call(Self.sending + event.extraTime) { options in
             try await cluster.sendEvent(request, options: options)
         }
         return Int(reply.status)
@@ -215,6 +245,12 @@ public struct ClusterClient: Sendable {
         }
         return try await call(Self.longCall) { options in
             try await cluster.recover(request, options: options).message
+        }
+    }
+
+    public func volumes(inSnapshot name: String) async throws(GD2Error) -> [SnapshotVolume] {
+        try await call(Self.longCall) { _ in
+            try await SnapshotVolume.method.call(name, through: store.grpc, timeout: Self.longCall)
         }
     }
 

@@ -196,3 +196,22 @@ int gd2_interface_of(const unsigned char *address, int length, char name[16]) {
 }
 
 void gd2_timer_slack(unsigned long nanoseconds) { prctl(PR_SET_TIMERSLACK, nanoseconds, 0, 0, 0); }
+
+int gd2_test_write(const char *directory) {
+    int file = open(directory, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600);
+    if (file < 0 && errno == EOPNOTSUPP) {
+        char path[PATH_MAX + sizeof "/.gd2-probe"];
+        snprintf(path, sizeof path, "%s/.gd2-probe", directory);
+        file = open(path, O_CREAT | O_WRONLY | O_NOFOLLOW | O_CLOEXEC, 0600);
+        if (file >= 0) unlink(path);
+    }
+    if (file < 0) return -1;
+    // A file system could store zeros as a hole.
+    char block[4096];
+    memset(block, 0xa5, sizeof block);
+    int result = write(file, block, sizeof block) < 0 ? -1 : fdatasync(file);
+    int error = errno;
+    close(file);
+    errno = error;
+    return result;
+}

@@ -9,7 +9,7 @@ extension Authority {
     /// CRL that expired during a store outage would lock out all clients. `serials` are unsigned
     /// and big-endian.
     public func revocationList(of serials: [[UInt8]], now: Date) throws -> String {
-        let begin = now - Self.backdated
+        let begin = Self.start(now)
         var list = DER.Serializer()
         try list.appendConstructedNode(identifier: .sequence) { list in
             try Self.appendAlgorithm(to: &list)

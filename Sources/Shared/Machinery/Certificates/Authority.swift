@@ -15,6 +15,12 @@ public struct Authority: Sendable {
     private static let leafLife: TimeInterval = 365 * 86_400
     private static let authorityLife: TimeInterval = 10 * 365 * 86_400
 
+    /// The start of a certificate issued `now`. It is never after this release, so a certificate
+    /// from a clock that is ahead stays valid once the clock is corrected.
+    static func start(_ now: Date) -> Date {
+        min(now, Date(timeIntervalSince1970: TimeInterval(earliestValidTime))) - backdated
+    }
+
     /// The expiry of a leaf certificate issued `now`, unless its CA expires earlier.
     static func leafEnd(_ now: Date) -> Date { likely(now).addingTimeInterval(leafLife) }
 
@@ -31,7 +37,7 @@ public struct Authority: Sendable {
         let subject = try DistinguishedName { CommonName(name) }
         certificate = try Certificate(
             version: .v3, serialNumber: .init(), publicKey: key.publicKey,
-            notValidBefore: now.addingTimeInterval(-Self.backdated),
+            notValidBefore: Self.start(now),
             notValidAfter: Self.likely(now).addingTimeInterval(Self.authorityLife),
             issuer: subject,
             subject: subject, signatureAlgorithm: .ecdsaWithSHA256,
@@ -53,20 +59,26 @@ public struct Authority: Sendable {
     public var keyPEM: String { get throws { try key.serializeAsPEM().pemString } }
 
     /// Issues a client and server certificate for `commonName` and `hosts` (names and addresses).
+    /// The hosts of `old` are kept, because an interface may have no address during a renewal.
     public func issue(
-        to publicKey: Certificate.PublicKey, commonName: String, hosts: [String], now: Date
+        to publicKey: Certificate.PublicKey, commonName: String, hosts: [String], now: Date,
+        renewing old: Certificate? = nil
     ) throws -> Certificate {
+        var names = hosts.map(Self.name)
+        if let kept = try old?.extensions.subjectAlternativeNames {
+            for name in kept where !names.contains(name) { names.append(name) }
+        }
         let end = min(Self.leafEnd(now), certificate.notValidAfter)
         return try Certificate(
             version: .v3, serialNumber: .init(), publicKey: publicKey,
-            notValidBefore: now.addingTimeInterval(-Self.backdated), notValidAfter: end,
+            notValidBefore: Self.start(now), notValidAfter: end,
             issuer: certificate.subject, subject: try DistinguishedName { CommonName(commonName) },
             signatureAlgorithm: .ecdsaWithSHA256,
             extensions: try Certificate.Extensions {
                 Critical(BasicConstraints.notCertificateAuthority)
                 Critical(KeyUsage(digitalSignature: true))
                 try ExtendedKeyUsage([.serverAuth, .clientAuth])
-                SubjectAlternativeNames(hosts.map(Self.name))
+                SubjectAlternativeNames(names)
                 AuthorityKeyIdentifier(
                     keyIdentifier: SubjectKeyIdentifier(hash: certificate.publicKey).keyIdentifier)
             },

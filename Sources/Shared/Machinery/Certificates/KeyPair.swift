@@ -1,5 +1,6 @@
 import Crypto
 public import FoundationEssentials
+import GlusterModel
 import HostSystem
 import SwiftASN1
 public import X509
@@ -61,6 +62,11 @@ public struct KeyPair: Sendable {
     }
 
     public func lasts(until limit: Date) -> Bool { certificate.notValidAfter > limit }
+
+    /// Whether an earlier version issued the certificate while its clock was ahead of `now`.
+    public func isPostdated(_ now: Date) -> Bool {
+        certificate.notValidBefore > now && now.timeIntervalSince1970 >= Double(earliestValidTime)
+    }
 
     /// Whether renewing the certificate with this CA could not extend its validity.
     public func lastsAsLong(as authority: Authority) -> Bool {

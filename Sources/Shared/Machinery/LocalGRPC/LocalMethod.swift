@@ -50,7 +50,15 @@ public struct LocalMethod<Request: Codable & Sendable, Response: Codable & Senda
     public func service(
         for programs: Set<String>, _ handle: @escaping @Sendable (Request) async throws -> Response
     ) -> any RegistrableRPCService {
-        MethodService(method: self, programs: programs, handle: handle)
+        service(allowing: { !$0.localCaller.programs.isDisjoint(with: programs) }, handle)
+    }
+
+    /// Serves the method to the callers that `isAllowed` accepts.
+    public func service(
+        allowing isAllowed: @escaping @Sendable (ServerContext) throws -> Bool,
+        _ handle: @escaping @Sendable (Request) async throws -> Response
+    ) -> any RegistrableRPCService {
+        MethodService(method: self, isAllowed: isAllowed, handle: handle)
     }
 }
 
@@ -58,7 +66,7 @@ private struct MethodService<Request: Codable & Sendable, Response: Codable & Se
     RegistrableRPCService
 {
     let method: LocalMethod<Request, Response>
-    let programs: Set<String>
+    let isAllowed: @Sendable (ServerContext) throws -> Bool
     let handle: @Sendable (Request) async throws -> Response
 
     func registerMethods<Transport: ServerTransport>(with router: inout RPCRouter<Transport>) {
@@ -66,7 +74,7 @@ private struct MethodService<Request: Codable & Sendable, Response: Codable & Se
             forMethod: method.descriptor, deserializer: JSONMessage<Request>(),
             serializer: JSONMessage<Response>()
         ) { request, context in
-            guard !context.localCaller.programs.isDisjoint(with: programs) else {
+            guard try isAllowed(context) else {
                 throw GD2Error(
                     .notAllowed, "this user is not allowed to call \(context.descriptor)")
             }

@@ -37,6 +37,27 @@ public struct Peer: Hashable, Sendable, Codable {
 
     public static let maintenanceKey = "_maintenance"
 
+    /// Increases each time that another machine takes over the node's ID. 0 for the first machine.
+    public var installation: Int64 {
+        get { metadata["_installation"].flatMap { Int64($0) } ?? 0 }
+        set { metadata["_installation"] = newValue == 0 ? nil : "\(newValue)" }
+    }
+
+    /// The previous machine's name, until `peer replace` has finished.
+    public var replacedName: String? {
+        get { metadata["_replaces"] }
+        set { metadata["_replaces"] = newValue }
+    }
+
+    /// A node's place in the restore of a cluster that has lost every system disk.
+    public enum Restoration: String, Sendable { case first, later }
+
+    /// Nil once the node has returned from such a restore.
+    public var restoration: Restoration? {
+        get { metadata["_restored"].flatMap { Restoration(rawValue: $0) } }
+        set { metadata["_restored"] = newValue?.rawValue }
+    }
+
     /// Whether the node is assigned only the roles that no other node can take.
     public var avoidsRoles: Bool {
         get { metadata["_roles"] == "avoid" }

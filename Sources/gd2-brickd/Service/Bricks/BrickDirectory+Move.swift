@@ -13,6 +13,7 @@ extension BrickDirectory {
 
     func note(_ brick: BrickID) {
         if noted != brick.bytes { Xattrs(internals).logging().set(Self.identity, to: brick.bytes) }
+        clearRetired()
     }
 
     func checkHolds(_ ids: [BrickID], of volume: VolumeID, _ flags: BrickFlags) throws(GD2Error) {

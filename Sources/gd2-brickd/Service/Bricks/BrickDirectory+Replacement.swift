@@ -85,7 +85,9 @@ extension BrickDirectory {
 
     /// Whether a brick process has written to `.glusterfs`. Nil if that is missing or unreadable.
     var hasInternals: Bool? {
-        directoryEntries(internals)?.contains { !$0.hasPrefix(BrickPath.unfilledName) }
+        directoryEntries(internals)?.contains {
+            !$0.hasPrefix(BrickPath.unfilledName) && !$0.hasPrefix(Self.labelName)
+        }
     }
 
     /// Whether `.glusterfs/XX/YY/ID` exists for a user's file, which tells a wiped brick from one

@@ -193,11 +193,13 @@ struct BrickDirectory: Sendable {
             // An earlier attempt of this transaction set the volume ID.
             let isOurs = current == text && found == volume.bytes
             if !isOurs, found != nil || Self.read(Self.gfid, current) != nil {
+                let recovery = "; if that volume is lost, run glustercli volume recover instead"
                 throw refusal(
                     .conflict,
                     "\(current) is or was part of a volume; remove its \(Self.volumeID) and "
                         + "\(Self.gfid) extended attributes, or override with --reuse-bricks "
                         + "(with the gluster command, add \"force\")"
+                        + (FileStatus(labelFile) == nil ? "" : recovery)
                 )
             }
             // A removed brick loses its xattrs, but keeps `.glusterfs` as long as it has files.
@@ -296,6 +298,7 @@ struct BrickDirectory: Sendable {
         // An interrupted attempt may have left this behind.
         if FileTree.exists(removed) { remove(removed) }
         guard Self.read(Self.volumeID, text) == volume.bytes else { return nil }
+        removeLabel()
         removeInternals(volume, remove: remove)
         for name in [Self.gfid, Self.previousID, Self.madeFor, Self.emptyFor] {
             removeAttribute(name)
@@ -309,7 +312,7 @@ struct BrickDirectory: Sendable {
     func problem(_ volume: VolumeID, suggestsReset: Bool) -> String? {
         let advice =
             "check that its disk is mounted"
-            + (suggestsReset ? ", or use volume reset-brick if the disk was replaced" : "")
+            + (suggestsReset ? ", or use glustercli device replace if the disk is new" : "")
         guard FileStatus(text) != nil else {
             return "\(text) is not accessible (\(errorText())); \(advice)"
         }

@@ -64,7 +64,7 @@ enum GlusterPKI {
         let known = KeyPair(directory, Self.name)
         let file = "\(directory)/\(Self.name)"
         try TextFile.write(file + ".ca", bundle(trust.map(\.authority)))
-        if let known, known.lasts(until: now + seconds),
+        if let known, known.lasts(until: now + seconds), !known.isPostdated(now),
             known.certificate.subject == (try DistinguishedName { CommonName(name) }),
             signer.certificate.publicKey.isValidSignature(
                 known.certificate.signature, for: known.certificate)

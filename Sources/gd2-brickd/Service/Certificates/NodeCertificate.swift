@@ -37,7 +37,8 @@ actor NodeCertificate {
         else { return }
         let state = cluster.certificates
         if wanted != state { (wanted, next) = (state, nil) }
-        guard next.map({ $0 <= now }) ?? true else { return }
+        // A check that is due much later was planned before the clock was set back.
+        guard next.map({ $0 <= now || $0 > now + 2 * Limits.day }) ?? true else { return }
         let trust = try await trust(state)
         guard wanted == state else { return }
         let kept = try GlusterPKI.keep(

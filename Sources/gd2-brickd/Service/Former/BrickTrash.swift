@@ -14,6 +14,7 @@ struct BrickTrash: Sendable {
         async throws(GD2Error)
     {
         try await former.trash(brick, of: arguments)
+        await BrickDirectory.setRetired(true, brick)
         // A busy or dead disk must not block the change. The purge unmounts the brick later.
         await attempt("unmount", "\(brick.path)") { try await storage.close(brick, on: node) }
     }
@@ -55,6 +56,7 @@ struct AttachBricks: StepAction {
             // A brick on a dead disk stays offline, as in any other volume.
             await attempt("mount", "\(brick.path)") { try await storage.grow(brick, on: node) }
         }
+        for brick in step.arguments.bricks { await BrickDirectory.setRetired(false, brick) }
         // The input is the volfile name. An older gd2-rest sends none.
         guard step.input != nil else { return }
         let name = try step.input(as: VolumeName.self)
@@ -78,7 +80,13 @@ extension FormerVolumes {
             NodeHandler(FormerVolumeCalls.list) { _, _ in await self.summaries },
             NodeHandler(FormerVolumeCalls.record) { id, _ in await self.record(of: id) },
             NodeHandler(FormerVolumeCalls.abandon) { id, _ throws(GD2Error) in
+                let bricks = await self.record(of: id)?.unowned ?? []
                 try await self.abandon(id)
+                for brick in bricks { await BrickDirectory.setRetired(true, brick) }
+                return true
+            },
+            NodeHandler(FormerVolumeCalls.adopt) { record, node throws(GD2Error) in
+                try await trash.adopt(record, on: node)
                 return true
             },
             NodeHandler(FormerVolumeCalls.retain) { seconds, _ throws(GD2Error) in

@@ -313,7 +313,7 @@ actor FormerVolumes {
         return (record.id, brick)
     }
 
-    private func isInUse(_ path: BrickPath) -> Bool {
+    func isInUse(_ path: BrickPath) -> Bool {
         guard let peer = known.identity?.peer else { return true }
         let stored =
             known.mayOverlapBrick("\(path)", on: peer)
@@ -328,7 +328,7 @@ actor FormerVolumes {
     private func path(of id: VolumeID) -> String { "\(directory)/\(id).json" }
 
     /// The record takes effect even if it cannot be written.
-    private func save(_ record: FormerVolume) throws(GD2Error) {
+    func save(_ record: FormerVolume) throws(GD2Error) {
         let file = path(of: record.id)
         if known.volumes[record.id] != nil { claims[record.id] = nil }
         guard record.definition != nil || !record.trash.isEmpty else {

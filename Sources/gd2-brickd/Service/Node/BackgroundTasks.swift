@@ -18,7 +18,7 @@ struct BackgroundTasks: Sendable {
 
     init(
         node: LocalNode, certificate: NodeCertificate, firewall: FirewallController,
-        restSocket: String, log: Logger
+        labels: LabelWriter, restSocket: String, log: Logger
     ) {
         func task(
             _ name: String, _ summary: String, _ body: @escaping @Sendable () async throws -> Void
@@ -38,7 +38,7 @@ struct BackgroundTasks: Sendable {
             task("firewall", "Opens the required ports in firewalld.") {
                 try await firewall.check()
             },
-            sampler.reconciler, newDirectories.reconciler, walks.reconciler,
+            sampler.reconciler, newDirectories.reconciler, walks.reconciler, labels.reconciler,
             DirectoryScan.reconciler { [walks, requests = walkRequests.continuation] id in
                 try walks.requestWalk(of: id)
                 requests.yield()

@@ -4,12 +4,14 @@ import GD2Error
 import GlusterModel
 import StoreAPI
 import StoreMirror
+import StoreSchema
 
 /// Gives features access to this node.
 struct LocalNode: NodeTools {
     let peer: PeerID
     let supervisor: Supervisor
     let store: any KeyValueStore
+    let gates: FeatureGates
 
     func volume(_ id: VolumeID) async -> Volume? { await supervisor.cluster.volumes[id] }
 
@@ -129,6 +131,7 @@ struct LocalNode: NodeTools {
             events: [StoredEvent(event.name, gluster: event.gluster, event.data)])
         do {
             let keys = try await store.identity().keys
+            try await gates.require(.events)
             _ = try await store.txn(if: [], then: [keys.putting(record, by: peer)])
         } catch { throw GD2Error(.unavailable, "\(error)") }
     }

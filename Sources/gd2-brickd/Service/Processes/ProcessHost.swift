@@ -97,6 +97,8 @@ protocol BrickPlace: Sendable {
     func settle()
     /// Records the brick ID, so that the brick is recognised after a move.
     func note(_ brick: BrickID)
+    /// Whether the brick's label proves that `volume` comes from an outdated store.
+    func isAhead(of volume: Volume, in epoch: Epoch) -> Bool
 }
 
 extension BrickDirectory: BrickPlace {}

@@ -2,6 +2,7 @@ import GD2Error
 import GlusterModel
 import Logging
 import Processes
+import StoreAPI
 import StoreMirror
 import VolumeOptions
 
@@ -81,6 +82,14 @@ extension Supervisor {
     func preparePlace(of brick: Brick, _ volume: Volume, _ role: ProcessRole) throws {
         let place = host.place(of: brick)
         if let problem = place.problem(volume.id) { throw GD2Error(.unavailable, problem) }
+        if let epoch = cluster.identity?.epoch,
+            place.isAhead(of: cluster.volumes[volume.id] ?? volume, in: epoch)
+        {
+            throw GD2Error(
+                .unavailable,
+                "the brick has a newer configuration than the store (etcd); run glustercli "
+                    + "volume recover \(volume.name)")
+        }
         place.settle()
         place.note(brick.id)
         slots[role]?.device = place.device

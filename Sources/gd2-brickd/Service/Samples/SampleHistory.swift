@@ -62,9 +62,11 @@ struct SampleHistory: Hashable, Sendable, Codable {
         return hasChanged
     }
 
-    func series(_ request: SampleRequest) -> [SampleSeries] {
+    /// The total omits the shared storage volume `system`, whose bricks are on the system disks.
+    func series(_ request: SampleRequest, system: VolumeID? = nil) -> [SampleSeries] {
         guard let volume = request.volume else {
-            return [SampleSeries(samples: Self.total(of: Array(tracks.values), request))]
+            let counted = tracks.values.filter { $0.volume != system }
+            return [SampleSeries(samples: Self.total(of: counted, request))]
         }
         // A brick shares its index with the brick that it replaced.
         return Dictionary(grouping: tracks.values.filter { $0.volume == volume }, by: \.index).map {

@@ -49,7 +49,9 @@ final class Sampler: Sendable {
                 throw GD2Error(
                     .unavailable, "throughput and usage history is still loading; try again")
             }
-            return await offEventLoops { history.series(request) }
+            let started = await self.supervisor.startedBricks()
+            let system = started.first { $0.volume.isSharedStorage }?.volume.id
+            return await offEventLoops { history.series(request, system: system) }
         }
     }
 

@@ -1,6 +1,8 @@
 import Daemon
 import Feature
+import FeatureModel
 import GD2Error
+import GlusterModel
 import Transaction
 
 /// Checks directories and marks them as bricks of a volume.
@@ -11,6 +13,13 @@ struct PrepareBricks: StepAction {
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         let directories = try checks.check(step.arguments)
+        for directory in directories where step.input == SalvageCalls.unsharded {
+            guard try directory.hasShards() else { continue }
+            throw directory.refusal(
+                .conflict,
+                "\(directory.text) contains shards, so large files would appear truncated; try "
+                    + "again, or create the volume with the option features.shard=on")
+        }
         for directory in directories {
             try directory.mark(step.arguments.volume)
             FailPoint.pass("brickd-marked")

@@ -5,6 +5,7 @@ import StoreAPI
 /// The cluster operations of gd2-store. ``ClusterClient`` sends them to the local gd2-store.
 protocol ClusterCalls: Sendable {
     func peers() async throws(GD2Error) -> [PeerState]
+    func replacePeer(_ peer: PeerID, address: String, code: String) async throws(GD2Error)
     func addPeer(
         _ address: String, code: String, metadata: [String: String]
     ) async throws(GD2Error) -> PeerID
@@ -27,7 +28,10 @@ protocol ClusterCalls: Sendable {
     func nodes() async throws(GD2Error) -> [PolledNode]
     func saveSnapshot() async throws(GD2Error) -> StoreSnapshot
     func snapshots() async throws(GD2Error) -> [StoreSnapshot]
+    func volumes(inSnapshot name: String) async throws(GD2Error) -> [SnapshotVolume]
     func recover(snapshot: String?, isDryRun: Bool) async throws(GD2Error) -> String
+    func renumber(_ addresses: [String: String], isDryRun: Bool) async throws(GD2Error) -> String
+    func formerAddress() async throws(GD2Error) -> String?
     func authorities() async throws(GD2Error) -> StoreAuthorities
     func exchangeAuthorities(isDryRun: Bool) async throws(GD2Error) -> String
 

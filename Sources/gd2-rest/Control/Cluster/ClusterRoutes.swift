@@ -16,7 +16,7 @@ struct ClusterRoutes: Sendable {
     let features: FeatureFindings
 
     var listed: [RouteHandler] {
-        reads + snapshots + [join, recover] + AuthorityRoutes(local: local).listed
+        reads + snapshots + [join, renumber, recover] + AuthorityRoutes(local: local).listed
     }
 
     private var reads: [RouteHandler] {
@@ -105,14 +105,27 @@ struct ClusterRoutes: Sendable {
         return body.token
     }
 
+    private var renumber: RouteHandler {
+        .change(API.renumber) { body, _ in
+            _ = try await local.require()
+            let plan = try await local.calls.renumber(body.addresses ?? [:], isDryRun: true)
+            return DryRunInfo(changes: [PendingChange(.set, "cluster", plan)])
+        } answer: { body, _ in
+            _ = try await local.require()
+            let text = try await local.calls.renumber(body.addresses ?? [:], isDryRun: false)
+            return OutcomeInfo(message: text)
+        }
+    }
+
     private var recover: RouteHandler {
         .change(API.recover) { body, _ in
             let plan = try await recover(body, isDryRun: true)
-            let notes = body.snapshot.flatMap(RestorePreview.init)?
-                .notes(cluster.current, local.mirror.view)
-            return DryRunInfo(
-                changes: [PendingChange(.recover, "cluster", plan)],
-                notes: (notes ?? []) + RestorePreview.workNotes)
+            var notes = RestorePreview.workNotes
+            if let snapshot = body.snapshot {
+                let saved = try? await local.calls.volumes(inSnapshot: snapshot)
+                notes = RestorePreview.notes(restoring: saved, over: cluster.current) + notes
+            }
+            return DryRunInfo(changes: [PendingChange(.recover, "cluster", plan)], notes: notes)
         } answer: { body, _ in
             OutcomeInfo(message: try await recover(body, isDryRun: false))
         }

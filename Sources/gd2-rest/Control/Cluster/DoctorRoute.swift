@@ -62,6 +62,7 @@ struct DoctorRoute: Sendable {
         if let plugins = await ofPlugins {
             info.add(plugins)
             info.addWebhooks(in: events.view)
+            info.addMail(in: events.view)
         }
         let causes = Causes(
             info.findings, found.volumes, failed: found.failedBricks,
@@ -91,6 +92,7 @@ struct DoctorRoute: Sendable {
     private func facts() async throws -> HealthFacts {
         async let polled = local.answer { try await local.calls.nodes() }
         async let answering = answering()
+        async let former = local.answer { try await local.calls.formerAddress() }
         let summary = try await cluster.summary()
         let nodes = (await polled).map { polled in
             Dictionary(polled.map { ($0.peer, $0) }) { first, _ in first }
@@ -100,6 +102,7 @@ struct DoctorRoute: Sendable {
             now: summary.now, localNode: info.node.name, store: .init(summary, info),
             nodes: NodeFacts(summary: summary, polled: nodes).all)
         facts.programs = await answering
+        facts.store.formerAddress = await former ?? nil
         facts.unreadable = summary.state.unreadable
         for peer in summary.state.peers.values where !peer.invalidValues.isEmpty {
             facts.invalidValues[peer.name] = peer.invalidValues

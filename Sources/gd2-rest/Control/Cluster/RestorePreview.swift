@@ -2,63 +2,46 @@ import GlusterModel
 import StoreAPI
 import StoreMirror
 
-/// Predicts which volumes gd2-brickd will stop after a snapshot of the store is restored
-/// (docs/internals/bricks.md). Compares revisions without opening the snapshot.
-struct RestorePreview {
+/// Predicts what the restore of a store snapshot does to the current volumes.
+enum RestorePreview {
     /// Applies to every new epoch (docs/operators/recovery.md).
     static let workNotes = [
         "unfinished work would not resume until you start it again: rebalances, brick removals, "
             + "moves between devices, backup jobs, geo-replication failbacks and rollouts",
         "schedules, retention, automatic repair, brick restarts and other geo-replication "
             + "sessions would follow the restored settings, even if you changed them later",
+        "snapshots, quota limits and block volumes that are newer than the restored store would "
+            + "no longer be listed, although their data stays on the disks",
     ]
 
-    private let epoch: Epoch
-    private let revision: Int64
-
-    /// Returns nil unless the file name has the form `EPOCH-REVISION-TIME.db`.
-    init?(snapshot: String) {
-        let numbers = snapshot.split(separator: "/").last?.split(separator: "-") ?? []
-        guard numbers.count == 3, let epoch = UInt64(numbers[0]), let revision = Int64(numbers[1])
-        else { return nil }
-        (self.epoch, self.revision) = (Epoch(epoch), revision)
-    }
-
-    func notes(_ state: ClusterState, _ view: MirrorView) -> [String] {
-        let unknown = "after the restore, run glustercli doctor to check for stopped volumes"
-        guard let identity = view.identity else {
-            return [
-                "cannot predict which volumes the restore would stop: this node has no copy of "
-                    + "the current cluster configuration; \(unknown)"
-            ]
+    /// `saved` holds the snapshot's volumes, and is nil if gd2-store did not return them.
+    static func notes(restoring saved: [SnapshotVolume]?, over state: ClusterState) -> [String] {
+        var notes: [String] = []
+        if saved == nil || state.identity == nil || !state.unreadableVolumes.isEmpty {
+            notes.append(
+                "cannot compare every volume with the snapshot; after the restore, run "
+                    + "glustercli doctor to check for stopped volumes")
         }
-        let volumes = state.volumes.values.filter { $0.head.snapshot == nil }
-        let notes = volumes.sorted { $0.name < $1.name }.compactMap { volume in
-            change(of: volume, view, identity.keys).map {
-                "restoring the store may stop volume \(volume.name), because \($0) after "
+        guard let saved else { return notes }
+        let restored = Dictionary(saved.map { ($0.id, $0) }) { first, _ in first }
+        for volume in state.volumes.values.sorted(by: { $0.name < $1.name }) {
+            guard volume.head.snapshot == nil,
+                let change = change(from: restored[volume.id], to: SnapshotVolume(volume))
+            else { continue }
+            notes.append(
+                "restoring the store may stop volume \(volume.name), because \(change) after "
                     + "the store snapshot was taken; if the volume stops, "
-                    + "run glustercli volume attach \(volume.name)"
-            }
+                    + "run glustercli volume attach \(volume.name)")
         }
-        // Revision numbers are reused after a restore, so a later change can have a lower revision
-        // than the snapshot.
-        guard identity.epoch != epoch else { return notes }
-        return notes + [
-            "the restore may stop volumes that are not listed here, because the snapshot is "
-                + "older than the last restore or recovery and cannot be compared fully; "
-                + "\(unknown)"
-        ]
+        return notes
     }
 
-    private func change(of volume: Volume, _ view: MirrorView, _ keys: StoreKeys) -> String? {
-        let head = view.values[keys.volumeHead(volume.id)]
-        let layout = view.values[keys.generationLayout(volume.id, volume.head.generation)]
-        let options = view.values[keys.volumeOptions(volume.id)]
-        if head?.createRevision ?? 0 > revision { return "the volume was created" }
-        if layout?.modRevision ?? 0 > revision { return "its brick list changed" }
-        if volume.options["features.shard"] == "on", options?.modRevision ?? 0 > revision {
-            return "it is sharded and its options changed"
-        }
-        return nil
+    /// Follows the rule by which gd2-brickd stops a volume (`supersedes` in FormerVolumes.swift).
+    private static func change(from old: SnapshotVolume?, to new: SnapshotVolume) -> String? {
+        guard let old else { return "the volume was created" }
+        if old.generation > new.generation { return nil }
+        if old.bricks != new.bricks { return "its brick list changed" }
+        if old.volfileName != new.volfileName { return "it was restored under another name" }
+        return new.isSharded && !old.isSharded ? "sharding was enabled" : nil
     }
 }

@@ -8,7 +8,7 @@ struct Causes {
     /// The findings that can result from a node being down.
     private static let ofNode: Set = [
         "PEER_SILENT", "PROGRAM_SILENT", "NODE_UNREPORTED", "VOTER_SILENT", "LEFT_TO_CLEAN",
-        "PEER_FENCED",
+        "PEER_FENCED", "REPAIR_PENDING",
     ]
     /// The findings that can result from one of a volume's bricks being down.
     private static let ofBrick: Set = [

@@ -44,8 +44,9 @@ extension Diagnosis {
             why: outage.summary(of: name) + cause,
             next:
                 "check that the node is up, gd2-store is running and TCP port 24008 is open. "
-                + "If the node is permanently lost, use "
-                + "glustercli peer replace \(name) NEW-NODE. To see all nodes, run",
+                + "If the node was replaced or reinstalled, get a code from glustercli peer pair "
+                + "on the new machine, then use "
+                + "glustercli peer replace \(name) \(name) --code CODE. To see all nodes, run",
             command: "glustercli peer status")
     }
 

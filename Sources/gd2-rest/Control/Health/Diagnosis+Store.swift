@@ -11,7 +11,11 @@ extension Diagnosis {
         check(store.answers ? nil : unreachable(facts.localNode))
         // The remaining checks need a response from gd2-store.
         guard store.answers else { return }
-        examineQuorum(facts)
+        if let address = store.formerAddress, !store.isWritable {
+            check(addressChanged(address, facts.localNode))
+        } else {
+            examineQuorum(facts)
+        }
         for endpoint in store.endpoints ?? [] {
             guard let isHealthy = endpoint.isHealthy else { continue }
             check(isHealthy ? nil : unhealthy(endpoint))
@@ -74,6 +78,15 @@ extension Diagnosis {
             )
         }
         check(store.isWritable || isShort ? nil : readOnly(store.message))
+    }
+
+    private func addressChanged(_ address: String, _ node: String) -> Finding {
+        Finding(
+            code: .addressChanged, severity: .error, object: .cluster,
+            why: "the store is read-only, and \(node) no longer has the address \(address) that "
+                + "the other nodes and the clients use",
+            next: "restore the address or, once every node runs at its new address, run",
+            command: "glustercli cluster renumber")
     }
 
     private func noQuorum(_ quorum: HealthFacts.Quorum, _ message: String) -> Finding {

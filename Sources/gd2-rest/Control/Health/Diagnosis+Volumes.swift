@@ -153,7 +153,7 @@ extension Diagnosis {
         guard !brick.isOnDevice else {
             return (
                 "reconnect the brick's device, "
-                    + "or use glustercli device replace --failed if the device has failed; "
+                    + "or use glustercli device replace if its disk has failed; "
                     + "to list the devices, run",
                 "glustercli device list \(brick.node)"
             )
@@ -162,7 +162,8 @@ extension Diagnosis {
             disk == .unreadable
                 ? "remount or replace the disk on \(brick.node), then run"
                 : "mount the disk on \(brick.node); if the disk is new, "
-                    + "rebuild the brick by running",
+                    + "rebuild all its bricks with glustercli device replace \(brick.node) "
+                    + "MOUNTPOINT, or only this brick by running",
             "glustercli volume reset-brick \(volume) \(brick.node):\(brick.path) commit"
                 + (disk == .emptyDirectory ? "" : " --create-brick-dir")
         )

@@ -6,6 +6,7 @@ enum HealthCode: String, CaseIterable, Sendable {
 
     // The store
     case storeUnresponsive = "STORE_SILENT"
+    case addressChanged = "ADDRESS_CHANGED"
     case noQuorum = "NO_QUORUM"
     case storeReadOnly = "STORE_READ_ONLY"
     case voterUnreachable = "VOTER_SILENT"

@@ -62,6 +62,8 @@ struct HealthFacts: Hashable, Sendable {
         var endpoints: [Endpoint]?
         /// The names of the damaged snapshots on the local node. Nil if they were not read in time.
         var damagedSnapshots: [String]?
+        /// The address that the local etcd member has lost.
+        var formerAddress: String?
 
         init(answers: Bool, isWritable: Bool, message: String) {
             self.answers = answers

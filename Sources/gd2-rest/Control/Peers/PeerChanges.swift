@@ -56,8 +56,13 @@ struct PeerChanges: Sendable {
         let state = try await cluster.fresh()
         for address in addresses {
             guard let owner = state.peer(named: PeerAddress.host(of: address)) else { continue }
+            let advice =
+                "; if this machine replaces that node, run glustercli peer replace \(owner.name) "
+                + "\(address) --code CODE"
             throw GD2Error(
-                .conflict, "address \(address) already belongs to node \(owner.name) (\(owner.id))",
+                .conflict,
+                "address \(address) already belongs to node \(owner.name) (\(owner.id))"
+                    + (request.code == nil ? "" : advice),
                 because: .member, fields: ["peer-id": "\(owner.id)"])
         }
         try await cluster.requireServerQuorum(to: "add node \(addresses[0])", state)

@@ -56,6 +56,7 @@ package struct Routes: Sendable {
             CertificateRoutes(changes: CertificateChanges(cluster: cluster, bricks: nodes)).listed,
             FirewallRoute(cluster: cluster, bricks: nodes).listed,
             EventRoutes(log: events).listed,
+            MailRoutes(log: events, cluster: cluster, bricks: nodes).listed,
             WebhookRoutes(log: events, cluster: cluster, bricks: nodes).listed,
             JobRoutes(presenter: jobs, core: core).listed,
             doctor.listed,

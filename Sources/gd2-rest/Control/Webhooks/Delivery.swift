@@ -5,8 +5,16 @@ import GlusterModel
 import RESTAPI
 import StoreAPI
 
+/// A receiver of events that ``WebhookSender`` serves.
+protocol EventDelivery {
+    var state: StoredDelivery { get }
+    /// Whether ``send(_:at:by:)`` should be called again at once.
+    var hasMore: Bool { get }
+    mutating func send(_ log: EventLog, at clock: ServiceClock, by calls: any ClusterCalls) async
+}
+
 /// Tracks one webhook's position in the event log, and sends it the next events.
-struct Delivery {
+struct Delivery: EventDelivery {
     let hook: StoredWebhook
     private(set) var state: StoredDelivery
     /// Whether more events are waiting than fit into one batch.

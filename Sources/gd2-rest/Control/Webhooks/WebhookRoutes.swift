@@ -91,7 +91,7 @@ struct WebhookRoutes: Sendable {
             })
     }
 
-    private static func time(_ ms: Int64) -> String {
+    static func time(_ ms: Int64) -> String {
         Date(timeIntervalSince1970: Double(ms) / 1_000).formatted(.iso8601)
     }
 

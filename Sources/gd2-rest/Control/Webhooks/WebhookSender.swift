@@ -9,8 +9,8 @@ import StoreAPI
 import StoreMirror
 import Synchronization
 
-/// Sends all events, in order, to all webhooks. One gd2-rest in the cluster is the sender. If it
-/// exits, another takes over and may resend the most recent events.
+/// Sends all events, in order, to all webhooks, and health events by e-mail. One gd2-rest in the
+/// cluster is the sender. If it exits, another takes over and may resend the latest events.
 final class WebhookSender: Service {
     /// The exclusive right to send events.
     private struct Turn: Sendable {
@@ -31,7 +31,7 @@ final class WebhookSender: Service {
     private let log: Logger
     private let clock: ServiceClock
     private let calls: any ClusterCalls
-    /// The webhooks that are being served.
+    /// The receivers that are being served.
     private let served = Mutex<Set<String>>([])
 
     init(
@@ -53,7 +53,7 @@ final class WebhookSender: Service {
                     guard let turn = await self.turn() else { continue }
                     let view = self.events.view
                     guard let keys = view.identity?.keys else { continue }
-                    for hook in view.values.below(keys.webhookList)
+                    for hook in Self.receivers(in: view, keys)
                     where self.served.withLock({ $0.insert(hook.key).inserted }) {
                         group.addTask {
                             await self.session.keeping { await self.serve(hook, keys, turn) }
@@ -66,11 +66,17 @@ final class WebhookSender: Service {
         }
     }
 
-    /// Returns nil if another gd2-rest is the sender, or if there are no webhooks.
+    private static func receivers(in view: MirrorView, _ keys: StoreKeys) -> [KeyValue] {
+        var all = Array(view.values.below(keys.webhookList))
+        if let mail = view.values[keys.mail] { all.append(mail) }
+        return all
+    }
+
+    /// Returns nil if another gd2-rest is the sender, or if there are no receivers.
     private func turn() async -> Turn? {
         let view = events.view
         guard view.freshness == .current, let identity = view.identity, session.takesOver,
-            !view.values.below(identity.keys.webhookList).isEmpty
+            !Self.receivers(in: view, identity.keys).isEmpty
         else { return nil }
         let key = identity.keys.webhookSender
         if let held = view.values[key] {
@@ -87,16 +93,26 @@ final class WebhookSender: Service {
         return Turn(key: key, revision: taken.revision)
     }
 
-    /// Runs until the webhook is changed or deleted, or another gd2-rest becomes the sender.
+    /// Runs until the receiver is changed or deleted, or another gd2-rest becomes the sender.
     private func serve(_ stored: KeyValue, _ keys: StoreKeys, _ turn: Turn) async {
-        guard let hook = try? RecordCoding.decode(StoredWebhook.self, from: stored.value) else {
+        let id = String(stored.key.dropFirst(keys.webhookList.count))
+        let key = stored.key == keys.mail ? keys.mailDelivery : keys.delivery(id)
+        let state = events.view.values[key].flatMap {
+            try? RecordCoding.decode(StoredDelivery.self, from: $0.value)
+        }
+        var delivery: any EventDelivery
+        do {
+            if stored.key == keys.mail {
+                let settings = try RecordCoding.decode(StoredMail.self, from: stored.value)
+                delivery = MailDelivery(settings: settings, state: state)
+            } else {
+                let hook = try RecordCoding.decode(StoredWebhook.self, from: stored.value)
+                delivery = Delivery(hook: hook, state: state)
+            }
+        } catch {
+            // `doctor` reports the damaged record.
             return
         }
-        let id = String(stored.key.dropFirst(keys.webhookList.count))
-        let known = events.view.values[keys.delivery(id)]
-        var delivery = Delivery(
-            hook: hook,
-            state: known.flatMap { try? RecordCoding.decode(StoredDelivery.self, from: $0.value) })
         var pausedUntil: Duration?
         for await _ in events.changes() {
             let view = events.view
@@ -116,7 +132,7 @@ final class WebhookSender: Service {
                         if: [
                             turn.condition,
                             .modRevision(key: stored.key, equals: stored.modRevision),
-                        ], then: [.put(key: keys.delivery(id), value: value)])
+                        ], then: [.put(key: key, value: value)])
                     guard written.succeeded else { return }
                 } catch {
                     // The next event saves the state. Until then, a takeover may resend some

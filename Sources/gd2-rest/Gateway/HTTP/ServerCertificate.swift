@@ -12,6 +12,7 @@ struct ServerCertificate {
     let configuration: RESTConfiguration
     private static let life: TimeInterval = 365 * 86_400
     private static let renewWithin: TimeInterval = 30 * 86_400
+    private static let released = Date(timeIntervalSince1970: TimeInterval(earliestValidTime))
 
     func tls(now: Date, hostName: String) throws -> TLSConfiguration {
         var paths = (configuration.tlsCertificate, configuration.tlsKey)
@@ -40,13 +41,13 @@ struct ServerCertificate {
             let known = try? Certificate(pemEncoded: String(decoding: data, as: UTF8.self))
         else { return false }
         return known.notValidAfter > now.addingTimeInterval(Self.renewWithin)
+            && (known.notValidBefore <= now || now < Self.released)
     }
 
     /// A certificate that is created while the clock shows 1970 stays valid once the clock is
     /// corrected.
     private static func end(_ now: Date) -> Date {
-        max(now, Date(timeIntervalSince1970: TimeInterval(earliestValidTime))).addingTimeInterval(
-            life)
+        max(now, released).addingTimeInterval(life)
     }
 
     /// Creates a self-signed certificate. HTTPS clients pin it, or the administrator configures one
@@ -56,7 +57,7 @@ struct ServerCertificate {
         let subject = try DistinguishedName { CommonName(host) }
         let certificate = try Certificate(
             version: .v3, serialNumber: .init(), publicKey: key.publicKey,
-            notValidBefore: now.addingTimeInterval(-86_400),
+            notValidBefore: min(now, Self.released).addingTimeInterval(-86_400),
             notValidAfter: Self.end(now), issuer: subject, subject: subject,
             signatureAlgorithm: .ecdsaWithSHA256,
             extensions: try Certificate.Extensions {

@@ -4,8 +4,9 @@ import GlusterModel
 import LocalGRPC
 public import ServiceLifecycle
 
-/// The gd2-sender unit, which makes gd2-store's HTTP requests to hosts outside the cluster. It has
-/// network access, but no keys and no access to the store (docs/security.md).
+/// The gd2-sender unit, which makes gd2-store's HTTP and SMTP requests to hosts outside the
+/// cluster. It has network access, but no keys and no access to the store
+/// (docs/security.md).
 public enum SenderDaemon {
     public static func services(_ context: DaemonContext<SenderConfiguration>) throws
         -> [any Service]
@@ -14,7 +15,8 @@ public enum SenderDaemon {
             "sender", or: .unix(path: context.configuration.senderSocket, mode: 0o600))
         let service = LocalMethod<WebhookPost, Int>(WebhookPost.method).service(for: ["gd2-store"])
         {
-            try await OutboundHTTP.send($0)
+            if $0.isMail { return try await OutboundMail.send($0) }
+            return try await OutboundHTTP.send($0)
         }
         return [
             LocalServer(
@@ -30,7 +32,7 @@ public struct SenderConfiguration: DaemonConfiguration {
 
     public static let meanings = [
         "sender-socket":
-            "Socket on which gd2-sender receives webhook events and traces from gd2-store."
+            "Socket on which gd2-sender receives webhook events, e-mail and traces from gd2-store."
     ]
 
     public init() {}

@@ -72,6 +72,7 @@ struct AuthorityFollower: Sendable {
         let hosts = node.peers.peer(node.own)?.addresses ?? []
         if let authority = certificates.nodeAuthority, authority.certificate == known.new.node {
             let key = KeyPair.newKey()
+            let hosts = hosts + Installation.hosts(certificates.installation)
             let certificate = try authority.issue(
                 to: key.publicKey, commonName: node.own.description,
                 hosts: hosts + ["localhost", "127.0.0.1"], now: Date())

@@ -79,8 +79,11 @@ final class CARotationController: Service {
     /// Runs this node's next step and, on the leader, the cluster's next step. Returns true if
     /// gd2-store must restart to present its new certificate.
     func reconcile() async throws -> Bool {
-        // A stale view may show a phase that has already finished.
-        guard node.peers.isCurrent else {
+        // A stale view may show a phase that has already finished. So does an adopted store, until
+        // `ClusterAdoption.markNodes` has run.
+        let identity = node.state.identity
+        let isAdopting = identity.adoptedSnapshot != nil && identity.recovering != nil
+        guard node.peers.isCurrent, !isAdopting else {
             await node.authorities.refresh(node.role)
             return false
         }

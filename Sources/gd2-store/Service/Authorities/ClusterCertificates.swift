@@ -46,15 +46,18 @@ struct ClusterCertificates: Sendable {
                 authority = new
             }
             guard let authority else { continue }
+            let old = KeyPair(directory, leaf)
             // If the CA itself expires soon, the certificate would be reissued on every check.
-            if let pair = KeyPair(directory, leaf),
+            if let pair = old, !pair.isPostdated(now),
                 pair.lasts(until: limit) || pair.lastsAsLong(as: authority)
             {
                 continue
             }
             let key = KeyPair.newKey()
+            let hosts = hosts + Installation.hosts(leaf == "node" ? installation : 0)
             let certificate = try authority.issue(
-                to: key.publicKey, commonName: peer.description, hosts: hosts, now: now)
+                to: key.publicKey, commonName: peer.description, hosts: hosts, now: now,
+                renewing: old?.certificate)
             try KeyPair(certificate: certificate, key: key).save(directory, leaf)
             made = true
         }

@@ -78,7 +78,7 @@ final class IdentityController: Sendable {
             let isOutdated = claim.isOutdated(own: identity.peer, recordedVoters: Set(voters))
             if isMember, !etcdRuns, isOutdated { start = .serveAgain }
         }
-        note(StateOwner(addresses: own))
+        note(StateOwner(addresses: own.isEmpty ? known?.addresses ?? [] : own))
         do { try StateOwner.serving(directory).take() } catch {
             log.warning("failed to write state file", metadata: ["error": "\(error)"])
         }

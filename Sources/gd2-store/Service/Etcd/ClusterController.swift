@@ -17,6 +17,7 @@ struct ClusterController: Service {
     let configuration: StoreConfiguration
     let schema: SchemaController
     let claim: IdentityController
+    let newAddresses: NewAddresses
     /// Returns why the store is unavailable, as far as that is known.
     let quorum: @Sendable () -> String
     let log: Logger
@@ -80,9 +81,10 @@ struct ClusterController: Service {
             group.addTask { try await onEventLoop { try await checkIn.run() } }
             group.addTask {
                 while schema.schema.refusal == nil {
+                    let hasNetwork = configuration.hasNetwork
                     try await state.changes.pause(every: CheckIn.every, since: state.changes.number)
                     {
-                        schema.schema.refusal == nil
+                        schema.schema.refusal == nil && hasNetwork
                     }
                     try await noteAddresses(interfaces)
                 }
@@ -98,11 +100,15 @@ struct ClusterController: Service {
             now: NodeAddresses.ofInterfaces(configured: configuration.ownAddress), before: before)
     }
 
-    /// Keeps the interfaces in this node's record up to date.
+    /// Keeps the name, addresses and interfaces in this node's record up to date.
     private func noteAddresses(_ interfaces: Interfaces) async throws {
         let known = await interfaces.known
         let now = addresses(before: known)
         let key = state.identity.store.keys.peer(state.identity.peer)
+        if let stored = peers.peer(peers.own), ownRecord(stored, now).supersedes(stored) {
+            try await registerPeer(state.keys, now)
+            return await interfaces.set(now)
+        }
         guard now != known, let old = try await record(key) else { return }
         var peer = try RecordCoding.decode(Peer.self, from: Array(old.value))
         peer.interfaces = now
@@ -159,6 +165,10 @@ struct ClusterController: Service {
     /// Writes the new epoch of a store that was restored here, so that all nodes see the restore.
     private func beginRecoveredEpoch(_ keys: StoreKeys) async throws {
         guard let epoch = state.identity.recovering else { return }
+        if state.identity.adoptedSnapshot != nil {
+            try await ClusterAdoption.markNodes(
+                in: schema.store, as: state.identity.store, schema: schema.schema.newest)
+        }
         _ = try await etcd.kv.put(
             .with {
                 $0.key = Data(keys.epoch.utf8)
@@ -189,8 +199,13 @@ struct ClusterController: Service {
         let old = try await record(key)
         guard old != nil || !state.identity.hasJoined else { return }
         let known = try old.map { try RecordCoding.decode(Peer.self, from: Array($0.value)) }
-        var peer = OwnPeer.record(state.identity.peer, configuration, known: known)
-        peer.interfaces = interfaces
+        // A replaced machine can still reach an external etcd.
+        let own = ClusterCertificates(
+            stateDirectory: configuration.stateDirectory, cluster: keys.cluster)
+        guard !own.isRevoked(by: known) else {
+            throw RPCError(code: .failedPrecondition, message: "another machine replaced this node")
+        }
+        let peer = ownRecord(known, interfaces)
         if known == peer { return }
         guard await claim.mayRegister(over: known?.addresses ?? []) else {
             throw RPCError(
@@ -202,6 +217,20 @@ struct ClusterController: Service {
                 message: "cannot update this node's entry in the store (etcd): "
                     + "another request changed the entry at the same time")
         }
+    }
+
+    private func ownRecord(_ known: Peer?, _ interfaces: [String]) -> Peer {
+        var peer = OwnPeer.record(state.identity.peer, configuration, known: known)
+        peer.interfaces = interfaces
+        guard let known else { return peer }
+        if let new = newAddresses.address(of: peer.id), peer.hasSetAddresses {
+            let lost = Set(known.interfaces).subtracting(NodeAddresses.ofInterfaces())
+            peer.replace(addresses: lost, with: new, clientPort: Int(configuration.clientPort))
+        }
+        let taken = peers.peers.values.filter { $0.id != known.id }.map(\.name)
+        // A node that has never had a network still follows its settings.
+        let hasNetwork = configuration.hasNetwork || known.addresses.first == "127.0.0.1"
+        return peer.settled(over: known, hasNetwork: hasNetwork, taken: Set(taken))
     }
 
     /// Returns false, without writing, if the record was changed or removed concurrently.

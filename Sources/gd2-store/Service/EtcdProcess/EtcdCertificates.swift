@@ -23,7 +23,11 @@ public struct EtcdCertificates: Sendable {
         let (authority, isNew) = try preparedAuthority(now: now, limit: limit)
         var made = isNew
         for leaf in ["server", "client"] {
-            if !isNew, let pair = KeyPair(directory, leaf), pair.lasts(until: limit) { continue }
+            if !isNew, let pair = KeyPair(directory, leaf), pair.lasts(until: limit),
+                !pair.isPostdated(now)
+            {
+                continue
+            }
             let key = KeyPair.newKey()
             let certificate = try authority.issue(
                 to: key.publicKey, commonName: "gd2 \(leaf)", hosts: ["localhost", "127.0.0.1"],
@@ -54,7 +58,9 @@ public struct EtcdCertificates: Sendable {
     private func preparedAuthority(
         now: Date, limit: Date
     ) throws -> (Authority, isNew: Bool) {
-        if let pair = KeyPair(directory, "client-ca"), pair.lasts(until: limit) {
+        if let pair = KeyPair(directory, "client-ca"), pair.lasts(until: limit),
+            !pair.isPostdated(now)
+        {
             return (
                 try Authority(certificatePEM: pair.certificatePEM, keyPEM: pair.keyPEM), false
             )

@@ -1,4 +1,5 @@
 import CLinux
+import CoreFoundation
 import Glibc
 import HostSystem
 
@@ -31,6 +32,12 @@ public enum EtcdRunner {
     public static func runningRole(stateDirectory: String) -> RoleFile? {
         guard runningPid(stateDirectory: stateDirectory) != nil else { return nil }
         return try? RoleFile.load(from: lock(stateDirectory).path)
+    }
+
+    /// A value that changes with each start of etcd, or nil if etcd has never started.
+    static func lastStart(stateDirectory: String) -> Int? {
+        var file = stat()
+        return stat(lock(stateDirectory).path, &file) == 0 ? file.st_mtim.tv_sec : nil
     }
 
     /// etcd inherits the lock's descriptor. The lock file records the role that etcd starts with,

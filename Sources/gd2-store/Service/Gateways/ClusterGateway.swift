@@ -69,7 +69,8 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
     ) async throws -> Gd2_Store_V1_AddPeerReply {
         try check(context)
         let peer = try await changes.add(
-            request.address, code: request.code, metadata: request.metadata)
+            request.address, code: request.code, metadata: request.metadata,
+            replacing: PeerID(request.replaces))
         await liveness.probeAdded(peer)
         return .with { $0.peerID = peer.description }
     }
@@ -160,7 +161,8 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         let text: String
         switch request.change {
         case .addPeer(let add):
-            let name = try await changes.checkAdd(add.address, code: add.code)
+            let name = try await changes.checkAdd(
+                add.address, code: add.code, replacing: PeerID(add.replaces))
             text = "\(name) (\(add.address)) would be added to the cluster"
         case .createToken(let token):
             try tokens.check(seconds: token.validSeconds, uses: token.uses)
@@ -319,9 +321,9 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         request: Gd2_Store_V1_SendEventRequest, context: ServerContext
     ) async throws -> Gd2_Store_V1_SendEventReply {
         if !context.localCaller.programs.contains("gd2-brickd") { try check(context) }
+        let post = WebhookPost(url: request.url, headers: request.headers, body: request.body)
         let status = try await LocalMethod<WebhookPost, Int>(WebhookPost.method).call(
-            WebhookPost(url: request.url, headers: request.headers, body: request.body),
-            at: senderSocket, of: "gd2-sender", timeout: Limits.senderWait)
+            post, at: senderSocket, of: "gd2-sender", timeout: Limits.senderWait + post.extraTime)
         return .with { $0.status = UInt32(clamping: status) }
     }
 

@@ -41,7 +41,7 @@ struct CertificateController: Service {
     /// A member signs its own certificate. Other nodes request one from a voter.
     private func renewOwn() async throws -> Bool {
         let limit = Date().addingTimeInterval(30 * 86_400)
-        if let own = cluster.own, own.lasts(until: limit) { return false }
+        if let own = cluster.own, own.lasts(until: limit), !own.isPostdated(Date()) { return false }
         // A CA rotation issues new certificates anyway.
         if let rotation = peers.rotation, rotation.phase != .done { return false }
         let hosts = peers.peer(peers.own)?.addresses ?? []

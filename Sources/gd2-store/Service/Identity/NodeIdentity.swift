@@ -16,6 +16,8 @@ struct NodeIdentity: Codable, Hashable {
     var joined: Bool?
     /// The new epoch of a recovery started on this node, until it is written to the store.
     var recovering: Epoch?
+    /// The digest of the snapshot from which this node took its identity, until the next recovery.
+    var adoptedSnapshot: String?
     /// The hexadecimal ID of the external etcd that holds this cluster. Nil if gd2 manages etcd or
     /// the cluster is not stored yet.
     var externalEtcd: String?

@@ -47,9 +47,10 @@ struct JoinAcceptance: Sendable {
         for _ in 0..<Limits.joinTries {
             let terms = try await terms(for: request, peer, from: caller)
             let certificate = try certificate(
-                for: peer, publicKey: request.publicKey, hosts: request.addresses)
-            if try await add(peer, request, terms) {
-                return try reply(certificate, terms.rotation)
+                for: terms.record.id, publicKey: request.publicKey,
+                hosts: Installation.hosts(terms.record.installation) + request.addresses)
+            if try await add(request, terms) {
+                return try reply(to: terms.record.id, certificate, terms.rotation)
             }
             if try await store.get(keys.peer(peer)) != nil { break }
         }
@@ -62,14 +63,17 @@ struct JoinAcceptance: Sendable {
     }
 
     /// Throws as ``accept(_:from:)`` would.
-    func check(_ request: Gd2_Node_V1_JoinRequest, from caller: NodeCaller? = nil) async throws {
-        _ = try await terms(for: request, peer(of: request), from: caller)
+    func check(
+        _ request: Gd2_Node_V1_JoinRequest, from caller: NodeCaller? = nil,
+        replacing old: PeerID? = nil
+    ) async throws {
+        _ = try await terms(for: request, peer(of: request), from: caller, replacing: old)
     }
 
     private func reply(
-        _ certificate: String, _ rotation: KnownRotation?
+        to peer: PeerID, _ certificate: String, _ rotation: KnownRotation?
     ) throws -> Gd2_Node_V1_JoinReply {
-        let voters = [node.own] + node.peers.otherVoters
+        let voters = [node.own] + node.peers.otherVoters.filter { $0 != peer }
         return try .with {
             $0.clusterID = node.state.identity.cluster.description
             $0.epoch = node.state.identity.epoch.number
@@ -90,6 +94,7 @@ struct JoinAcceptance: Sendable {
     /// The store state that a join depends on. The transaction that adds the node checks that none
     /// of it has changed, and consumes one use of the token.
     private struct Terms {
+        var record: Peer
         var rotation: KnownRotation?
         var unchanged: [Compare]
         var operations: [StoreAPI.Operation]
@@ -129,7 +134,8 @@ struct JoinAcceptance: Sendable {
     }
 
     private func terms(
-        for request: Gd2_Node_V1_JoinRequest, _ peer: PeerID, from caller: NodeCaller?
+        for request: Gd2_Node_V1_JoinRequest, _ peer: PeerID, from caller: NodeCaller?,
+        replacing old: PeerID? = nil
     ) async throws -> Terms {
         if node.certificates.nodeAuthority == nil {
             throw GD2Error(
@@ -139,20 +145,34 @@ struct JoinAcceptance: Sendable {
                     + "join through a node that glustercli cluster members lists as leader or voter"
             )
         }
-        try check(request, peer)
         async let authorities = store.get(keys.authorities)
         async let version = store.get(keys.schemaVersion)
-        async let token = token(of: caller)
+        let token = try await token(of: caller)
+        let stored = try token?.found.map {
+            try RecordCoding.decode(StoredToken.self, from: $0.value)
+        }
+        let replaced = old ?? stored?.replaces
+        let others = node.peers.peers.values.filter { $0.id != replaced }
+        if let conflict = Self.conflict(peer, request.name, request.addresses, among: others) {
+            throw conflict
+        }
         var terms = Terms(
-            rotation: nil, unchanged: [.createRevision(key: keys.peer(peer), equals: 0)],
-            operations: [])
+            record: try Self.record(of: peer, request), rotation: nil,
+            unchanged: [.createRevision(key: keys.peer(peer), equals: 0)], operations: [])
+        if let replaced {
+            let succession = try await Succession(of: replaced, node, store)
+            let rotating: [Certificate] = try rotation(await authorities)?.bothNode ?? []
+            let roots = try node.certificates.nodeRoots() + rotating
+            terms.record = succession.record(on: terms.record, roots: roots)
+            (terms.unchanged, terms.operations) = (succession.unchanged, succession.operations)
+        }
         let schema = try schema(await version, for: request)
         terms.rotation = try rotation(await authorities)
         terms.compare(try await authorities, at: keys.authorities)
         terms.compare(schema, at: keys.schemaVersion)
         // Rewriting the key forces a concurrent schema upgrade to check the nodes again.
         terms.operations.append(.put(key: keys.schemaVersion, value: schema.value))
-        if let token = try await token {
+        if let token {
             terms.compare(token.found, at: token.key)
             terms.operations.append(try Self.use(token.found, at: token.key))
         }
@@ -190,9 +210,9 @@ struct JoinAcceptance: Sendable {
 
     /// Returns false if a precondition has changed.
     private func add(
-        _ peer: PeerID, _ request: Gd2_Node_V1_JoinRequest, _ terms: Terms
+        _ request: Gd2_Node_V1_JoinRequest, _ terms: Terms
     ) async throws -> Bool {
-        let record = try Self.record(of: peer, request)
+        let (record, peer) = (terms.record, terms.record.id)
         let builds = StoredBuilds(programs: builds(of: request))
         let result = try await store.txn(
             if: terms.unchanged,
@@ -205,12 +225,6 @@ struct JoinAcceptance: Sendable {
         node.log.notice(
             "node joined", metadata: ["peer": "\(request.name)", "peer.id": "\(peer)"])
         return true
-    }
-
-    private func check(_ request: Gd2_Node_V1_JoinRequest, _ peer: PeerID) throws {
-        let conflict = Self.conflict(
-            peer, request.name, request.addresses, among: Array(node.peers.peers.values))
-        if let conflict { throw conflict }
     }
 
     /// Returns an error if the ID, the name or an address conflicts with one of `peers`.
@@ -241,7 +255,8 @@ struct JoinAcceptance: Sendable {
             GD2Error(
                 .conflict,
                 "\(name) has the same name or address as node \(taken.name); use a unique name "
-                    + "and address, or remove the old node (glustercli peer remove \(taken.name))"
+                    + "and address, or replace the old node (glustercli peer replace \(taken.name) "
+                    + "\(name) --code CODE, with the code from glustercli peer pair)"
             )
         }
     }

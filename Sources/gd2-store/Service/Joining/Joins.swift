@@ -202,7 +202,9 @@ struct Joins: Sendable {
         let pair = KeyPair(certificate: try Certificate(pemEncoded: reply.certificate), key: key)
         try pair.save(directory.directory, "node")
         try TextFile.write(directory.path("node-ca.pem"), reply.authorities)
-        var identity = NodeIdentity(cluster: cluster, peer: node.own, epoch: Epoch(reply.epoch))
+        // A machine that replaces a node gets that node's ID.
+        let peer = PeerID(try CertificateChain.commonName(of: pair.certificate)) ?? node.own
+        var identity = NodeIdentity(cluster: cluster, peer: peer, epoch: Epoch(reply.epoch))
         identity.joined = true
         identity.left = node.state.identity.cluster
         identity.externalEtcd = reply.externalStore.isEmpty ? nil : reply.externalStore
@@ -215,6 +217,6 @@ struct Joins: Sendable {
         }
         node.log.notice("joined a cluster", metadata: ["cluster": "\(cluster)"])
         node.restart.soon()
-        return (cluster, node.own)
+        return (cluster, peer)
     }
 }

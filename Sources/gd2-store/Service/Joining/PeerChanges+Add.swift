@@ -16,14 +16,16 @@ import X509
 extension PeerChanges {
     private static let invitationSeconds = UInt32(Limits.nodeCall.seconds * 6)
 
-    /// Retries while the other node is busy or restarting, as it is just after a removal.
+    /// Retries while the other node is busy or restarting, as it is just after a removal. With
+    /// `old`, the node takes the place of that lost node (``Succession``).
     func add(
-        _ text: String, code: String, metadata: [String: String], clock: ServiceClock = .system
+        _ text: String, code: String, metadata: [String: String], replacing old: PeerID? = nil,
+        clock: ServiceClock = .system
     ) async throws -> PeerID {
         let began = clock.now()
         while true {
             do {
-                return try await addOnce(text, code: code, metadata: metadata)
+                return try await addOnce(text, code: code, metadata: metadata, replacing: old)
             } catch let error as GD2Error {
                 // Another node is adding this one. The result depends on the new cluster.
                 if node.joinLock.isJoining { throw JoinLock.busy }
@@ -39,21 +41,26 @@ extension PeerChanges {
     }
 
     /// Throws as `add` would. Returns the name of the node that would be added.
-    func checkAdd(_ text: String, code: String) async throws -> String {
-        let (address, pairing) = try await addable(text, code: code)
+    func checkAdd(_ text: String, code: String, replacing old: PeerID? = nil) async throws -> String
+    {
+        let (address, pairing) = try await addable(text, code: code, replacing: old)
         _ = try tokens.authority()
         let response = try await checkInvite(address, pairing?.key, pairing?.authorityFingerprint)
-        try await acceptance.check(response)
+        try await acceptance.check(response, replacing: old)
         return response.name
     }
 
     /// Sends the node an invitation key to join through this node. If this node cannot sign
     /// certificates, it sends a join token instead.
     private func addOnce(
-        _ text: String, code: String, metadata: [String: String]
+        _ text: String, code: String, metadata: [String: String], replacing old: PeerID?
     ) async throws -> PeerID {
         if node.joinLock.hasJoined { throw JoinLock.busy }
-        let (address, pairing) = try await addable(text, code: code)
+        let (address, pairing) = try await addable(text, code: code, replacing: old)
+        if let old {
+            return try await addByToken(
+                address, pairing, [Peer.shownHostKey: address.host], replacing: old)
+        }
         var metadata = metadata
         if code.isEmpty, pairing != nil {
             metadata.merge(Peer.metadata(probedAs: address.host)) { given, _ in given }
@@ -73,10 +80,11 @@ extension PeerChanges {
     }
 
     private func addByToken(
-        _ address: HostPort, _ pairing: JoinSecret?, _ metadata: [String: String]
+        _ address: HostPort, _ pairing: JoinSecret?, _ metadata: [String: String],
+        replacing old: PeerID? = nil
     ) async throws -> PeerID {
         let (token, secret) = try await tokens.create(
-            seconds: Self.invitationSeconds, uses: 1)
+            seconds: Self.invitationSeconds, uses: 1, replacing: old)
         do {
             return try await invite(address, pairing, secret, metadata)
         } catch {
@@ -89,13 +97,13 @@ extension PeerChanges {
 
     /// `pairing` is nil with `open-join`.
     private func addable(
-        _ text: String, code: String
+        _ text: String, code: String, replacing old: PeerID?
     ) async throws -> (address: HostPort, pairing: JoinSecret?) {
         guard let address = HostPort(text, defaultPort: 24_008) else {
             throw GD2Error(.invalid, "invalid address \"\(text)\": expected HOST or HOST:PORT")
         }
         var known = node.peers.peers.values.first {
-            $0.name == address.host || $0.addresses.contains(address.host)
+            $0.id != old && ($0.name == address.host || $0.addresses.contains(address.host))
         }
         if known == nil, code.isEmpty { known = await member(at: address) }
         if let known {

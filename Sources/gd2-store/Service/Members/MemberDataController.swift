@@ -21,6 +21,7 @@ final class MemberDataController: Service {
     private let now: Now
     private let log: Logger
     private let loss = Mutex<Loss?>(nil)
+    private let failedStarts = Mutex<Set<Int>>([])
 
     init(
         role: MemberRole, state: StoreState, etcd: any RaftEngine, log: Logger,
@@ -52,7 +53,9 @@ final class MemberDataController: Service {
                 }
                 let record = await self.role.record
                 let isSettled = failed.isEmpty && (record?.member == nil || record?.hasRun == true)
-                let isCalm = isSettled && self.loss.withLock { $0 == nil }
+                let isCalm =
+                    isSettled && self.loss.withLock { $0 == nil }
+                    && (record?.member == nil || !self.isServedByOthers())
                 do {
                     try await changes.pause(since: seen) { isCalm && self.state.status.available }
                 } catch { return }
@@ -64,6 +67,7 @@ final class MemberDataController: Service {
         try await role.repairRoleFile()
         guard let text = await role.dataLoss else {
             loss.withLock { $0 = nil }
+            try await discardIfCrashing()
             return try await noteRun()
         }
         let now = now()
@@ -81,6 +85,22 @@ final class MemberDataController: Service {
         } else if !state.status.available {
             state.status.message = text
         }
+    }
+
+    /// A member from an old image has lost entries that it acknowledged, and panics at the leader's
+    /// first heartbeat (raft/log.go, `commitTo`). It has also lost its votes, so it gets a new ID.
+    /// The other members have quorum without it, and therefore every committed entry.
+    private func discardIfCrashing() async throws {
+        guard isServedByOthers(), let start = await role.lastStart,
+            (try? await etcd.status(within: Limits.upstreamProbeTime)) == nil
+        else { return failedStarts.withLock { $0 = [] } }
+        let count = failedStarts.withLock { starts in
+            starts.insert(start)
+            return starts.count
+        }
+        guard count >= Limits.failedStartsMax else { return }
+        log.notice("resetting this node's etcd member because it keeps crashing")
+        try await role.discard()
     }
 
     private func noteRun() async throws {

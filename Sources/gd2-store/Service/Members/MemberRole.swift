@@ -79,6 +79,13 @@ actor MemberRole {
             // Data may exist from this point on, whatever the settings are at the next start.
             try record?.save(configuration.stateDirectory)
         }
+        if record == nil, own.installation > 0 {
+            // The previous machine's member, whose ID is unknown here, must be removed.
+            record = MemberRecord(
+                cluster: identity.cluster, member: nil, peerURL: "", initialCluster: [],
+                joins: true, isAlone: false, dataDirectory: "", digest: "", clusterToken: "",
+                discarded: UInt64.max)
+        }
         if let repaired = record?.repaired(url: configuration.peerURL) {
             try repaired.save(configuration.stateDirectory)
             record = repaired
@@ -109,7 +116,8 @@ actor MemberRole {
     /// Creates a key for this member's peer certificate. Returns the public key and the member URL.
     func prepare() throws -> (publicKey: String, url: String) {
         let key = KeyPair.newKey()
-        let url = configuration.peerURL(back: backAddress())
+        var url = configuration.peerURL(back: backAddress())
+        if !configuration.hasNetwork, let record, record.member != nil { url = record.peerURL }
         pending = (key, url)
         return (try key.publicKey.serializeAsPEM().pemString, url)
     }
@@ -201,8 +209,8 @@ actor MemberRole {
         log.notice("no longer a store member")
     }
 
-    /// Discards this node's etcd data after another machine has run as the same member. Forgotten
-    /// votes would break Raft's guarantees. The leader removes the member and adds a new one.
+    /// Discards this node's etcd data because it is outdated or lost. Forgotten votes would
+    /// break Raft's guarantees. The leader removes the member and adds a new one.
     func discard() async throws {
         guard let member = record?.member, member != 0 else { return }
         record?.discarded = member
@@ -275,6 +283,17 @@ actor MemberRole {
     var dataLoss: String? {
         guard let record, record.member != nil, !life.runs else { return nil }
         return role(of: record).loss
+    }
+
+    /// Identifies the last start of a member that has run before. Nil on a nearly full disk, where
+    /// a new member would fail too.
+    var lastStart: Int? {
+        var disk = statvfs()
+        guard record?.member != nil, record?.hasRun == true,
+            statvfs(configuration.stateDirectory, &disk) == 0,
+            UInt64(disk.f_bavail) * UInt64(disk.f_frsize) >= Limits.newMemberBytes
+        else { return nil }
+        return EtcdRunner.lastStart(stateDirectory: configuration.stateDirectory)
     }
 
     /// Records that etcd has run as `member`. From now on it is not started without its data.

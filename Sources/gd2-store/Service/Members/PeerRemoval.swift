@@ -22,7 +22,7 @@ struct PeerRemoval: Sendable {
             let had = try await holders.removal(of: peer, name: node.peers.name(of: peer))
             // The keys of `Device.table` and `MoveOrder.table` start with the peer ID.
             var operations = had.operations
-            for table in ["devices", "device-orders"] {
+            for table in ["devices", "device-orders", "disk-rebuilds"] {
                 operations.append(.deletePrefix(keys.featureSettings(table) + "\(peer)/"))
             }
             let result = try await store.txn(

@@ -7,6 +7,8 @@ struct Quorum: Sendable {
     let state: StoreState
     let peers: PeerDirectory
     let liveness: Liveness
+    /// Set if most voters have new addresses. Their etcd may respond, but cannot elect a leader.
+    var hasMoved = false
 
     /// Why the store is not accepting changes, including the voter counts.
     var text: String {
@@ -38,7 +40,7 @@ struct Quorum: Sendable {
     /// election is in progress.
     var isElecting: Bool {
         let up = voters.count - unreachable.count
-        return !state.isExternal && voters.count > 1 && up >= voters.count / 2 + 1
+        return !state.isExternal && !hasMoved && voters.count > 1 && up >= voters.count / 2 + 1
     }
 
     private var voters: [PeerID] {

@@ -193,6 +193,11 @@ struct NodeCallerInterceptor: ServerInterceptor {
                 code: .unauthenticated, message: "a certificate from this cluster is required")
         }
         if let refusal = callers.refusal(of: caller, calling: context.descriptor) { throw refusal }
+        if case .peer(let peer) = caller, Installation.isRevoked(leaf, of: peers.peer(peer)) {
+            throw RPCError(
+                code: .permissionDenied, message: "another machine has replaced node \(peer)",
+                metadata: [NodeRefusal.key: "removed"])
+        }
         var context = context
         context.transportSpecific = NodeCallerContext(caller: caller)
         var response = try await next(request, context)

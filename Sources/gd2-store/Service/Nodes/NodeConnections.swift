@@ -21,6 +21,7 @@ final class NodeConnections: Service {
         var addresses: [HostPort]
         var address: Int
         var pingAfter: Duration
+        var peer: Peer
     }
 
     let hostEvents: AsyncStream<(PeerID, HostMonitor.Event)>
@@ -102,15 +103,15 @@ final class NodeConnections: Service {
         let pingAfter = pace().ping.after
         return try entries.withLock { entries in
             if let entry = entries[peer.id], entry.addresses == addresses,
-                entry.pingAfter == pingAfter
+                entry.pingAfter == pingAfter, entry.peer.installation == peer.installation
             {
                 return entry.client
             }
             entries[peer.id]?.client.beginGracefulShutdown()
-            let (client, monitor) = try connect(to: first, peer.id)
+            let (client, monitor) = try connect(to: first, peer)
             entries[peer.id] = Entry(
                 client: client, monitor: monitor, addresses: addresses, address: 0,
-                pingAfter: pingAfter)
+                pingAfter: pingAfter, peer: peer)
             return client
         }
     }
@@ -135,7 +136,7 @@ final class NodeConnections: Service {
         entries.withLock { entries in
             guard var entry = entries[peer], entry.addresses.count > 1 else { return }
             let next = (entry.address + 1) % entry.addresses.count
-            guard let made = try? connect(to: entry.addresses[next], peer) else { return }
+            guard let made = try? connect(to: entry.addresses[next], entry.peer) else { return }
             entry.client.beginGracefulShutdown()
             (entry.client, entry.monitor, entry.address) = (made.client, made.monitor, next)
             entries[peer] = entry
@@ -153,12 +154,12 @@ final class NodeConnections: Service {
     }
 
     private func connect(
-        to address: HostPort, _ peer: PeerID
+        to address: HostPort, _ peer: Peer
     ) throws -> (client: Client, monitor: HostMonitor) {
-        let monitor = HostMonitor { [hostReporter] in hostReporter.yield((peer, $0)) }
+        let monitor = HostMonitor { [hostReporter] in hostReporter.yield((peer.id, $0)) }
         let client = GRPCClient(
             transport: try Self.transport(
-                to: address, NodeTLS.client(certificates, to: peer), pace: pace(),
+                to: address, NodeTLS.client(certificates, to: peer.id, record: peer), pace: pace(),
                 monitor: monitor),
             interceptors: [TraceInterceptor()])
         giver.yield(client)

@@ -221,9 +221,10 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
         request: Gd2_Node_V1_RenewRequest, context: ServerContext
     ) async throws -> Gd2_Node_V1_RenewReply {
         let peer = try context.callingPeer
+        let known = node.peers.peer(peer)
         let certificate = try acceptance.certificate(
             for: peer, publicKey: request.publicKey,
-            hosts: node.peers.peer(peer)?.addresses ?? [])
+            hosts: Installation.hosts(known?.installation ?? 0) + (known?.addresses ?? []))
         return .with { $0.certificate = certificate }
     }
 

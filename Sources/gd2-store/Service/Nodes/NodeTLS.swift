@@ -37,16 +37,16 @@ enum NodeTLS {
         }
     }
 
-    /// For a connection to `peer`, as this node.
+    /// For a connection to `peer`, as this node. `record` excludes its earlier machines.
     static func client(
-        _ certificates: ClusterCertificates, to peer: PeerID
+        _ certificates: ClusterCertificates, to peer: PeerID, record: Peer? = nil
     ) -> HTTP2ClientTransport.Posix.TransportSecurity {
-        client(certificates, accepting: { $0 == peer.description })
+        client(certificates, record: record, accepting: { $0 == peer.description })
     }
 
     /// For a connection to any node of this cluster whose certificate has an accepted name.
     static func client(
-        _ certificates: ClusterCertificates,
+        _ certificates: ClusterCertificates, record: Peer? = nil,
         accepting isAccepted: @escaping @Sendable (String) -> Bool
     ) -> HTTP2ClientTransport.Posix.TransportSecurity {
         .mTLS(
@@ -61,7 +61,7 @@ enum NodeTLS {
                 guard let roots = try? certificates.nodeRoots(),
                     let name = try? await CertificateChain.verifiedName(of: leaf, roots: roots)
                 else { return false }
-                return isAccepted(name)
+                return isAccepted(name) && !Installation.isRevoked(leaf, of: record)
             }
         }
     }

@@ -1,6 +1,7 @@
 import Certificates
 import FoundationEssentials
 import GD2Error
+import GlusterModel
 import StoreAPI
 import X509
 
@@ -15,15 +16,16 @@ struct JoinTokens: Sendable {
     private var keys: StoreKeys { node.state.keys }
 
     func create(
-        seconds: UInt32, uses: UInt32
+        seconds: UInt32, uses: UInt32, replacing old: PeerID? = nil
     ) async throws -> (JoinToken, secret: String) {
         let root = try check(seconds: seconds, uses: uses)
         try await dropOld()
         let key = KeyPair.newKey()
         let id = CertificateChain.fingerprint(of: key.publicKey)
         let now = Int64(Date().timeIntervalSince1970)
-        let token = StoredToken(
+        var token = StoredToken(
             created: now, expires: now + Int64(seconds), usesLeft: Int(uses))
+        token.replaces = old
         let revision = try await store.txn(
             if: [], then: [.put(key: keys.token(id), value: RecordCoding.encode(token))]
         ).revision

@@ -10,9 +10,14 @@ import StoreAPI
 /// Snapshots of the store on this node's disk: `snapshots/<epoch>-<revision>-<seconds>.db`.
 struct SnapshotDirectory: Sendable {
     let path: String
+    /// For the time of one request, glustercli copies a file to `import-<pid>-<name>`.
+    private let importPrefix: String
     private let verified = VerifiedSnapshots()
 
-    init(stateDirectory: String) { path = stateDirectory + "/snapshots" }
+    init(stateDirectory: String) {
+        path = stateDirectory + "/snapshots"
+        importPrefix = stateDirectory + "/import-"
+    }
 
     /// Saves a snapshot from the local etcd and verifies the file. Waits for an etcd that is
     /// restarting, as it does when members join.
@@ -95,9 +100,22 @@ struct SnapshotDirectory: Sendable {
 
     /// Finds a snapshot by its name or path.
     func find(_ text: String) async throws -> StoreSnapshot? {
+        if text.hasPrefix(importPrefix) { return try await imported(text) }
         let name = text.hasPrefix(path + "/") ? String(text.dropFirst(path.count + 1)) : text
         guard !name.contains("/") else { return nil }
         return try await NIOThreadPool.singleton.runIfActive { describe(name) }
+    }
+
+    private func imported(_ copy: String) async throws -> StoreSnapshot? {
+        let suffix = copy.dropFirst(importPrefix.count)
+        guard !suffix.contains("/") else { return nil }
+        let name = String(suffix.drop { $0 != "-" }.dropFirst())
+        let file = try await NIOThreadPool.singleton.runIfActive { SnapshotFile(reading: copy) }
+        return file.map {
+            StoreSnapshot(
+                name: name, path: copy, created: 0, bytes: $0.bytes, revision: 0,
+                digest: $0.digest, isDamaged: $0.problem != nil, message: $0.problem ?? "")
+        }
     }
 
     /// When the newest was taken, in seconds since 1970.

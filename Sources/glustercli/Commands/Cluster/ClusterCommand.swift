@@ -12,6 +12,6 @@ struct ClusterCommand: AsyncParsableCommand {
         subcommands: [
             ClusterStatus.self, ClusterMembers.self, ClusterVersion.self, ClusterOpVersion.self,
             ClusterRestarts.self, ClusterRoles.self, CACommand.self,
-            SnapshotCommand.self, ClusterRecover.self,
+            SnapshotCommand.self, ClusterRecover.self, ClusterRenumber.self,
         ])
 }

@@ -2,7 +2,7 @@ import ArgumentParser
 
 struct EventsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "events", abstract: "Show cluster events and manage webhooks.",
+        commandName: "events", abstract: "Show cluster events, and manage webhooks and e-mail.",
         discussion: """
             Example:
               glustercli events
@@ -11,6 +11,6 @@ struct EventsCommand: AsyncParsableCommand {
             """,
         subcommands: [
             EventsList.self, WebhookAdd.self, WebhookDelete.self, WebhookList.self,
-            WebhookTest.self,
+            WebhookTest.self, EmailCommand.self,
         ], defaultSubcommand: EventsList.self, aliases: ["event"])
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CLIClient
+import FeatureAPI
 import Formats
 import GD2Error
 import RESTAPI
@@ -7,13 +8,13 @@ import RESTAPI
 struct PeerReplace: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replace",
-        abstract: "Replace a node with another node, and rebuild its bricks there.",
+        abstract: "Replace a node with a new or reinstalled machine, or with another node.",
         discussion: """
             Example:
               glustercli peer replace h3 h4                 # h4 is already in the cluster
-              glustercli peer replace h3 h3 --code CODE     # a new node with the same name
-            The new bricks have the same paths, and heal from the other bricks in their replica or \
-            disperse sets. If the command is interrupted, run it again to resume.
+              glustercli peer replace h3 h3 --code CODE     # a new or reinstalled machine
+            Bricks that a reinstalled machine still has are kept. The others heal from the rest of \
+            their replica or disperse sets. If the command fails, run it again to resume.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -28,52 +29,100 @@ struct PeerReplace: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let client = try common.client
-            let lastStep = "remove \(old) for \(self.new)"
-            if !change.dryRun, try await common.hasSucceeded(step: lastStep) {
-                return try report(await client.get(API.getPeer(self.new)))
+            if try await !replaceInJob(client) { try await replaceStepwise(client) }
+        }
+    }
+
+    /// Returns false, before any change, if the cluster cannot run the job.
+    private func replaceInJob(_ client: APIClient) async throws -> Bool {
+        var body = PeerReplaceReq(replacement: new)
+        (body.code, body.flags, body.discardData) = (code, flags.names, discard.field)
+        let request = try API.peerReplace(old, body: body)
+        let watch = JobWatch(client: client, limit: .seconds(common.timeout))
+        let started: PeerReplaceInfo
+        if !change.dryRun, try await common.hasSucceeded() {
+            let first = try await common.changeCluster(request).value
+            let hasFailed = try await client.get(API.jobShow(first.job)).error != nil
+            if hasFailed { started = try await client.send(request).value } else { started = first }
+        } else {
+            guard let plan = try await jobPlan(request, client) else { return false }
+            if change.dryRun {
+                try common.show(plan: plan)
+                return true
             }
-            let nodes = try await NodeReplacement(old, new, code: code) { name in
-                do {
-                    return try await client.get(API.getPeer(name))
-                } catch let error as GD2Error where error.code == .notFound { return nil }
-            }
-            let volumes = try await client.volumes()
-            let bricks = NodeReplacement.bricks(of: nodes.old.id, in: volumes)
-            let sized = Set(volumes.filter { $0.capacity != nil }.map(\.name))
-            if let brick = bricks.first(where: { sized.contains($0.volumeName) }) {
-                throw GD2Error(
-                    .conflict,
-                    "cannot replace node \(old): volume \(brick.volumeName) has bricks "
-                        + "on the node's gd2-managed devices; "
-                        + "move the bricks first with glustercli device evacuate \(old)")
-            }
-            // Check every brick before the first change.
-            let losses = try await check(bricks, nodes.old, nodes.new, client)
-            let effects = try await dependents(of: nodes.old, client)
-            let expected = DryRunInfo(changes: losses).appending(effects)
-            guard !change.dryRun else { return try plan(nodes, bricks, expected) }
-            for line in expected.consequences { writeError(line) }
+            for line in plan.consequences { writeError(line) }
+            let discards = plan.changes.contains { $0.isLoss }
             try common.confirm(
-                prompt(nodes.old, bricks.count)
-                    + (losses.isEmpty ? "" : " The files listed above will be discarded."))
-            var done: [String] = []
+                "Replace node \(old) with \(new)?"
+                    + (discards ? " The files listed above will be discarded." : ""))
+            started = try await common.changeCluster(request).value
+        }
+        _ = try await watch.follow(started.job)
+        try report(await client.get(API.getPeer(started.peer)))
+        return true
+    }
+
+    private func jobPlan(_ request: APIRequest<PeerReplaceInfo>, _ client: APIClient) async throws
+        -> DryRunInfo?
+    {
+        do {
+            let plan = try await client.dryRun(request)
+            // A node that removes itself cannot follow the job to its end.
+            guard plan.changes.last?.action == .delete, old != new else { return plan }
+            return try await client.get(API.getPeer(old)).isSelf == true ? nil : plan
+        } catch let error as GD2Error
+            where error.code == .notFound || error.fields[PeerReplaceReq.needsUpgradeField] != nil
+        { return nil }
+    }
+
+    /// Uses only the requests that every release has.
+    private func replaceStepwise(_ client: APIClient) async throws {
+        let lastStep = "remove \(old) for \(self.new)"
+        if !change.dryRun, try await common.hasSucceeded(step: lastStep) {
+            return try report(await client.get(API.getPeer(self.new)))
+        }
+        let nodes = try await NodeReplacement(old, new, code: code) { name in
             do {
-                let new = try await successor(of: nodes, &done)
-                if nodes.new == nil { _ = try await check(bricks, nodes.old, new, client) }
-                for brick in bricks {
-                    try await replace(brick, nodes.old, new)
-                    done.append("replaced brick \(brick.path) of volume \(brick.volumeName)")
-                    try common.printOutcome(
-                        "\(brick.volumeName): brick \(new.name):\(brick.path) is healing")
-                }
-                let removal = try PeerOperations.remove(nodes.old.id, force: !nodes.old.online)
-                try await common.changeCluster(removal.request, step: lastStep)
-                try report(new)
-            } catch let error as GD2Error where !done.isEmpty {
-                writeError("completed so far: \(done.joined(separator: ", "))")
-                writeError("fix the error below, then run the same command again to continue")
-                throw error
+                return try await client.get(API.getPeer(name))
+            } catch let error as GD2Error where error.code == .notFound { return nil }
+        }
+        let volumes = try await client.volumes()
+        let bricks = NodeReplacement.bricks(of: nodes.old.id, in: volumes)
+        let sized = Set(volumes.filter { $0.capacity != nil }.map(\.name))
+        if let brick = bricks.first(where: { sized.contains($0.volumeName) }) {
+            throw GD2Error(
+                .conflict,
+                "cannot replace node \(old): volume \(brick.volumeName) has bricks "
+                    + "on the node's gd2-managed devices; "
+                    + "finish upgrading the cluster and run this command on another node, or "
+                    + "move the bricks first with glustercli device evacuate \(old)")
+        }
+        // Check every brick before the first change.
+        let losses = try await check(bricks, nodes.old, nodes.new, client)
+        let effects = try await dependents(of: nodes.old, client)
+        let expected = DryRunInfo(changes: losses).appending(effects)
+        guard !change.dryRun else { return try plan(nodes, bricks, expected) }
+        for line in expected.consequences { writeError(line) }
+        try common.confirm(
+            prompt(nodes.old, bricks.count)
+                + (losses.isEmpty ? "" : " The files listed above will be discarded."))
+        var done: [String] = []
+        do {
+            let new = try await successor(of: nodes, &done)
+            if nodes.new == nil { _ = try await check(bricks, nodes.old, new, client) }
+            for brick in bricks {
+                try await replace(brick, nodes.old, new)
+                done.append("replaced brick \(brick.path) of volume \(brick.volumeName)")
+                try common.printOutcome(
+                    "\(brick.volumeName): brick \(new.name):\(brick.path) is healing")
             }
+            let removal = try PeerOperations.remove(nodes.old.id, force: !nodes.old.online)
+            try await common.changeCluster(removal.request, step: lastStep)
+            try report(new)
+        } catch let error as GD2Error where !done.isEmpty {
+            writeError("completed so far: \(done.joined(separator: ", "))")
+            writeError("fix the error below, then run the same command again to continue")
+            throw error
         }
     }
 

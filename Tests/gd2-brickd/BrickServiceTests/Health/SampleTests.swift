@@ -43,6 +43,13 @@ import VolumeData
         #expect(rates(count: 6) == [10, 20, nil, nil, 1, nil])
     }
 
+    @Test mutating func totalOmitsTheSystemVolume() {
+        record(at: 60, written: 60)
+        let request = SampleRequest(start: Self.zero, stepSeconds: 60, count: 1)
+        #expect(history.series(request)[0].samples != [nil])
+        #expect(history.series(request, system: Self.subject().volume)[0].samples == [nil])
+    }
+
     @Test mutating func restartedBrickCountsFromZero() {
         record(at: 60, written: 6_000)
         record(at: 120, written: 60, startedAt: 100)

@@ -11,13 +11,6 @@ import Testing
 @Suite struct RestorePreviewTests {
     private static let peer = PeerID(high: 2, low: 2)
 
-    private func notes(_ rest: RESTFixture, epoch: UInt64, revision: Int64) async throws -> [String]
-    {
-        let body = #"{"snapshot":"\#(epoch)-\#(revision)-1700000000.db"}"#
-        return try await rest.send(.post, "/v1/cluster/recover?dry-run=true", body: body)
-            .value(DryRunInfo.self).notes.filter { !RestorePreview.workNotes.contains($0) }
-    }
-
     @Test(arguments: ["{}", #"{"snapshot":"renamed.db"}"#])
     func statesWhatDoesNotResume(body: String) async throws {
         try await RESTFixture.with { rest in
@@ -36,34 +29,33 @@ import Testing
         try await rest.put([.put(key: keys.volumeOptions(id), value: options)])
     }
 
-    @Test func namesVolumesThatWereCreatedOrShardedAfterTheSnapshot() async throws {
+    @Test func namesVolumesThatWereCreatedOrChangedAfterTheSnapshot() async throws {
         try await RESTFixture.with { rest in
-            for name in ["early", "late", "tuned"] {
+            for name in ["early", "late", "moved", "tuned"] {
                 try await rest.addVolume(name, bricksOn: [Self.peer])
             }
             try await set("features.shard", of: "early", rest)
-            let revision = rest.mirror.view.revision
+            var saved = ClusterState(rest.mirror.view).volumes.values.map { SnapshotVolume($0) }
+            for index in saved.indices where "\(saved[index].volfileName)" == "moved" {
+                saved[index].bricks = []
+            }
             try await set("features.shard", of: "late", rest)
             try await set("features.read-only", of: "tuned", rest)
             try await rest.addVolume("new", bricksOn: [Self.peer])
-            let epoch = try await rest.store.identity().epoch.number
-            let notes = try await notes(rest, epoch: epoch, revision: revision)
+            let notes = RestorePreview.notes(restoring: saved, over: ClusterState(rest.mirror.view))
             #expect(
                 notes.map { $0.split(separator: " after").first } == [
-                    "restoring the store may stop volume late, "
-                        + "because it is sharded and its options changed",
+                    "restoring the store may stop volume late, because sharding was enabled",
+                    "restoring the store may stop volume moved, because its brick list changed",
                     "restoring the store may stop volume new, because the volume was created",
                 ])
         }
     }
 
-    @Test func warnsThatASnapshotOfAnotherEpochCannotBeCompared() async throws {
+    @Test func unknownContentsAreNotReportedAsUnchanged() async throws {
         try await RESTFixture.with { rest in
-            try await rest.addVolume("gv0", bricksOn: [Self.peer])
-            let epoch = try await rest.store.identity().epoch.number
-            let notes = try await notes(rest, epoch: epoch - 1, revision: 1_000)
+            let notes = RestorePreview.notes(restoring: nil, over: ClusterState(rest.mirror.view))
             #expect(notes.count == 1)
-            #expect(notes.first?.contains("older than the last restore or recovery") == true)
         }
     }
 }

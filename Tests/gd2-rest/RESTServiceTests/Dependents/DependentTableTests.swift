@@ -28,7 +28,7 @@ import Testing
         "exports": [
             "volume export: pauses blocks follows pauses follows",
             "volume gateway: blocks blocks blocks blocks follows",
-            "node gateway: pauses blocks blocks",
+            "node gateway: pauses follows blocks",
         ],
         "geo-replication": [
             "volume geo-session: pauses lost blocks pauses follows",

@@ -78,6 +78,10 @@ actor FakeCluster: ClusterCalls {
 
     private var added: PeerID?
 
+    func replacePeer(_ peer: PeerID, address: String, code: String) async throws(GD2Error) {
+        requests.append("replace \(peer) with \(address)")
+    }
+
     func addPeer(
         _ address: String, code: String, metadata: [String: String]
     ) async throws(GD2Error) -> PeerID {
@@ -188,11 +192,16 @@ actor FakeCluster: ClusterCalls {
 
     func snapshots() throws(GD2Error) -> [StoreSnapshot] { saved }
 
+    func volumes(inSnapshot name: String) async throws(GD2Error) -> [SnapshotVolume] { [] }
+
     func recover(snapshot: String?, isDryRun: Bool) throws(GD2Error) -> String {
         "\(isDryRun ? "would recover" : "recovered") from \(snapshot ?? "itself")"
     }
 
     func set(authorities: StoreAuthorities) { authoritiesNow = authorities }
+
+    func renumber(_ addresses: [String: String], isDryRun: Bool) -> String { "connected" }
+    func formerAddress() -> String? { nil }
 
     func authorities() throws(GD2Error) -> StoreAuthorities {
         guard let authoritiesNow else { throw GD2Error(.unavailable, "not known") }

@@ -61,6 +61,9 @@ struct Ailment: Sendable, CustomTestStringConvertible {
     static let ailments: [Ailment] = storeAilments + nodeAilments + volumeAilments
 
     private static let storeAilments = [
+        Ailment(.addressChanged, .error, .cluster) { facts in
+            (facts.store.isWritable, facts.store.formerAddress) = (false, "10.0.0.1")
+        },
         Ailment(.noQuorum, .error, .cluster) { facts in
             facts.store.isWritable = false
             facts.store.quorum = .init(voters: 3, up: 1, needed: 2)

@@ -8,8 +8,7 @@ import Testing
 /// A member that has lost its data is not started. It is abandoned only if other members still
 /// serve the store.
 @Suite struct MemberDataControllerTests {
-    /// Runs the member, then deletes its data.
-    private static func lose(_ node: TestNode, _ controller: MemberDataController) async throws {
+    private static func start(_ node: TestNode, _ controller: MemberDataController) async throws {
         // A founder gets its member ID from the leader.
         try await node.settle()
         let log = node.directory + "/etcd/member/wal"
@@ -17,6 +16,11 @@ import Testing
         try Data().write(to: URL(filePath: log + "/0.wal"))
         try await controller.reconcile()
         try #require(await node.node.role.record?.hasRun == true)
+    }
+
+    /// Runs the member, then deletes its data.
+    private static func lose(_ node: TestNode, _ controller: MemberDataController) async throws {
+        try await start(node, controller)
         node.process.crash()
         try FileManager.default.removeItem(atPath: node.directory + "/etcd")
         node.process.start()
@@ -37,6 +41,26 @@ import Testing
             time.advance(by: .seconds(1))
             try await controller.reconcile()
             #expect(await node.node.role.record?.member == nil)
+        }
+    }
+
+    @Test(arguments: [true, false], [true, false])
+    func resetsOnlyACrashingMemberThatIsNotNeeded(isServed: Bool, restarts: Bool) async throws {
+        try await TestNode.with { node in
+            let controller = MemberDataController(
+                role: node.node.role, state: node.node.state, etcd: node.etcd, log: TestNode.log,
+                isServedByOthers: { isServed })
+            try await Self.start(node, controller)
+            node.etcd.update { $0.isAway = true }
+            let lock = node.directory + "/etcd.lock"
+            try Data().write(to: URL(filePath: lock))
+            for start in 1...Limits.failedStartsMax {
+                let time = Date(timeIntervalSince1970: restarts ? Double(start) : 1)
+                try FileManager.default.setAttributes([.modificationDate: time], ofItemAtPath: lock)
+                try await controller.reconcile()
+            }
+            let isReset = await node.node.role.record?.member == nil
+            #expect(isReset == (isServed && restarts))
         }
     }
 

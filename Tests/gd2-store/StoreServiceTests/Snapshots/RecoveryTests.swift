@@ -37,6 +37,7 @@ import Testing
     /// Runs `body` on a node whose two other voters are down, or on a single-node cluster.
     private static func with(
         status: Int = 0, storeAnswers: Bool = false, isAlone: Bool = false,
+        isRunningElsewhere: Bool = false,
         _ body: @escaping @Sendable (TestNode, Recovery) async throws -> Void
     ) async throws {
         try await TestNode.with { configuration in
@@ -58,6 +59,12 @@ import Testing
                 quorum: Quorum(
                     state: node.node.state, peers: node.node.peers, liveness: node.liveness),
                 directory: SnapshotDirectory(stateDirectory: node.directory), etcd: node.process,
+                adoption: ClusterAdoption(
+                    configuration: node.configuration,
+                    checkEmpty: {
+                        try await Joins(node: node.node, store: node.store).checkEmpty()
+                    },
+                    isRunning: { _ in isRunningElsewhere }),
                 storeAnswers: { storeAnswers })
             try await body(node, recovery)
         }
@@ -136,6 +143,86 @@ import Testing
             }
             #expect(error?.code == .conflict)
             #expect(node.node.state.identity.epoch == Epoch(1))
+        }
+    }
+
+    private static let lostCluster = ClusterID(high: 7, low: 7)
+    private static let formerSelf = Peer(
+        id: PeerID(high: 1, low: 1), name: "former", addresses: ["10.0.0.1"], clientAddresses: [])
+
+    /// Expects a conflict from the dry run and from the real run.
+    private static func expectRefusal(
+        of snapshot: TestSnapshot, _ node: TestNode, _ recovery: Recovery
+    ) async throws {
+        let path = try snapshot.write(in: node.directory)
+        for isDryRun in [true, false] {
+            let error = await #expect(throws: GD2Error.self) {
+                try await recovery.recover(snapshot: path, isDryRun: isDryRun)
+            }
+            #expect(error?.code == .conflict)
+        }
+        #expect(try NodeIdentity.prepare(directory: node.directory) == node.node.state.identity)
+        #expect(node.process.runs)
+    }
+
+    @Test func emptyNodeTakesItsPlaceInTheSnapshotsCluster() async throws {
+        try await Self.with(storeAnswers: true, isAlone: true) { node, recovery in
+            var former = Self.formerSelf
+            former.installation = 5
+            let path = try TestSnapshot(Self.lostCluster, peers: [former]).write(in: node.directory)
+            _ = try await recovery.recover(snapshot: path, isDryRun: true)
+            #expect(try NodeIdentity.prepare(directory: node.directory).peer == node.own)
+            _ = try await recovery.recover(snapshot: path, isDryRun: false)
+            let identity = try NodeIdentity.prepare(directory: node.directory)
+            #expect(identity.cluster == Self.lostCluster && identity.peer == former.id)
+            #expect(identity.recovering == Epoch(5) && identity.expectsStore)
+            let record = try MemberRecord.load(node.directory, cluster: Self.lostCluster)
+            #expect(record?.initialCluster.first?.hasPrefix("\(former.id)=") == true)
+            let certificates = ClusterCertificates(
+                stateDirectory: node.directory, cluster: Self.lostCluster)
+            #expect(certificates.installation == 5)
+        }
+    }
+
+    @Test func restoredStoreLetsTheLostMachinesBeReplaced() async throws {
+        try await TestNode.with { node in
+            let (other, keys) = (try await node.join("h2"), node.keys)
+            try await node.write(keys.alive(other), ["lease"])
+            try await node.write(keys.schemaVersion, StoredSchemaVersion(2))
+            try await ClusterAdoption.markNodes(
+                in: node.store, as: node.node.state.identity.store, schema: 5)
+            try await node.synced()
+            let peers = node.node.peers
+            #expect(peers.peer(node.own)?.isInMaintenance == true)
+            #expect(peers.peer(node.own)?.restoration == .first)
+            #expect(peers.peer(other)?.restoration == .later)
+            #expect(try node.holders.had(by: other).isEmpty)
+            #expect(peers.checkIns.isEmpty && peers.schemaVersion == 5)
+        }
+    }
+
+    @Test func nodeWithPeersRefusesAnotherClustersSnapshot() async throws {
+        try await Self.with { node, recovery in
+            let snapshot = try TestSnapshot(Self.lostCluster, peers: [Self.formerSelf])
+            try await Self.expectRefusal(of: snapshot, node, recovery)
+        }
+    }
+
+    @Test func runningClusterIsNotRestoredTwice() async throws {
+        try await Self.with(isAlone: true, isRunningElsewhere: true) { node, recovery in
+            let snapshot = try TestSnapshot(Self.lostCluster, peers: [Self.formerSelf])
+            try await Self.expectRefusal(of: snapshot, node, recovery)
+        }
+    }
+
+    @Test func snapshotWithoutThisNodeOrWithANewerSchemaIsRefused() async throws {
+        try await Self.with(isAlone: true) { node, recovery in
+            for cluster in [Self.lostCluster, node.keys.cluster] {
+                try await Self.expectRefusal(of: TestSnapshot(cluster, peers: []), node, recovery)
+            }
+            var newer = try TestSnapshot(Self.lostCluster, peers: [Self.formerSelf])
+            try newer.set(schema: 99)
+            try await Self.expectRefusal(of: newer, node, recovery)
         }
     }
 

@@ -317,10 +317,11 @@ def punch_holes(job: Job, path: str) -> bool:
 
 def restore_store(job: Job, restic: Restic) -> Json:
     origins = [backup["tags"]["origin"] for backup in catalog.read(restic)[0] if backup["id"] == job.spec["backup"]]
-    # A store recovered from that snapshot would have no records of this cluster.
-    if origins != [store.cluster()["id"]]:
+    is_foreign = origins != [store.cluster()["id"]]
+    # Only a newly installed node can take over another cluster (ClusterAdoption.swift).
+    if is_foreign and (len(store.request("GET", "/v1/peers")) > 1 or store.request("GET", "/v1/volumes")):
         raise Failure("cannot restore the store: the backup is from a different cluster",
-                      "choose a store backup from this cluster; only volumes can be restored across clusters")
+                      "choose a store backup from this cluster, or restore it on a newly installed node")
     place = job.scratch + "/restored"
     restic.run(["restore", "--no-lock", job.spec["backup"], "--target=" + place])
     names = [name for name in os.listdir(place + "/files") if re.fullmatch(r"\d+-\d+-\d+\.db", name)]
@@ -336,4 +337,4 @@ def restore_store(job: Job, restic: Restic) -> Json:
             os.fchown(copy.fileno(), owner.st_uid, owner.st_gid)
             os.fsync(copy.fileno())
             os.link(f"/proc/self/fd/{copy.fileno()}", name, dst_dir_fd=directory, follow_symlinks=True)
-    return {"text": f"restored {path}/{name}"}
+    return {"text": f"restored {path}/{name}; to apply it, run glustercli cluster snapshot restore {name}"}

@@ -10,7 +10,11 @@ import Transaction
 enum MoveRoutes {
     static let all: [FeatureRoute] = [
         API.deviceMoveList.read { _, core in try await list(core) },
+        DiskReplacement.route,
         API.deviceMoveStart.change(plan: planStart) { request, call, core in
+            guard request.adding == nil else {
+                throw GD2Error(.invalid, "the adding field is allowed only in a dry run")
+            }
             let start = try await Start(request, core)
             // A dependent may refuse the moves.
             _ = try await start.losses(core)
@@ -69,7 +73,8 @@ enum MoveRoutes {
 
     /// The orders for a request. The initializer throws unless all affected bricks can move.
     struct Start {
-        let inventory: DeviceInventory
+        private(set) var inventory: DeviceInventory
+        let isFailed: Bool
         private(set) var orders: [String: MoveOrder] = [:]
         private(set) var moves: [MovePlan.Move] = []
 
@@ -84,12 +89,22 @@ enum MoveRoutes {
                         + "\"device\" requires \"peer\", and \"to\" requires \"device\""
                 )
             }
+            isFailed = request.failed == true
             inventory = try await DeviceInventory(core)
             if let name = request.peer {
+                if let addition = request.adding {
+                    let call = RouteCall(caller: Device.feature, parameters: ["peer": name])
+                    var new = try await DeviceRoutes.setUp(addition, isPlan: true, call, core).entry
+                    new.device = new.device.afterFormatting
+                    inventory.entries[new.device.key] = new
+                }
                 var fence: [String] = []
                 for name in request.fence ?? [] { fence.append("\(try await core.peer(name).id)") }
                 orders = try Self.orders(request, await core.peer(name), inventory)
                 for key in orders.keys where !fence.isEmpty { orders[key]?.fence = fence }
+                for key in orders.keys where isFailed {
+                    inventory.entries[key]?.device.state = .failed
+                }
                 let entries = inventory.entries.filter { [orders] in orders[$0.key] != nil }.values
                 let former = await FormerSurvey(of: Set(entries.map(\.device.peer)), core)
                 for entry in entries { try former.requireNoUnowned(on: entry) }
@@ -102,10 +117,14 @@ enum MoveRoutes {
                 isBalance || own.contains($0.from.device.key)
             }
             if let move = moves.first(where: { $0.to == nil }) {
+                let advice =
+                    "; if a new disk has taken its place, run glustercli device replace "
+                    + "\(move.from.node) \(move.from.device.path)"
+                let cause: String = (move.blocker ?? "") + (isFailed ? advice : "")
                 throw GD2Error(
                     .conflict,
                     "cannot move a brick of volume \(move.volume.name) off \(move.from.name): "
-                        + (move.blocker ?? ""))
+                        + cause)
             }
         }
 
@@ -115,8 +134,8 @@ enum MoveRoutes {
             let known = try await MoveOrder.table.current(core)
             let restored = try await core.restoredSettings(MoveOrder.table.name)
             for (key, order) in orders {
-                if var device = devices[key], device.state == .enabled {
-                    device.state = .disabled
+                if var device = devices[key], isFailed || device.state == .enabled {
+                    device.state = isFailed ? .failed : .disabled
                     try await Device.table.set(key, device, core)
                 }
                 let isNeeded = moves.contains {
@@ -176,8 +195,9 @@ enum MoveRoutes {
         async throws -> DryRunInfo
     {
         let start = try await Start(request, core)
+        let state = start.isFailed ? "marked as failed" : "disabled"
         let disabled = start.inventory.sorted.filter {
-            start.orders[$0.device.key] != nil && $0.device.state == .enabled
+            start.orders[$0.device.key] != nil && (start.isFailed || $0.device.state == .enabled)
         }
         let (moves, trash) = try await start.forecast(core)
         var changes: [PendingChange] = moves.map { shape($0) }.map { move in
@@ -192,7 +212,7 @@ enum MoveRoutes {
             .flatMap { migrationWarnings(for: "\($0.name)", options: $0.options) }
         return DryRunInfo(
             changes: disabled.map {
-                PendingChange(.set, "device/\($0.name)", "device \($0.name) would be disabled")
+                PendingChange(.set, "device/\($0.name)", "device \($0.name) would be \(state)")
             }
                 + changes,
             notes: changes.isEmpty

@@ -16,6 +16,7 @@ struct DevicePlacer: Sendable {
     var avoidsUnknown = false
     /// The first reason that each device was rejected for a brick, by device key.
     private(set) var rejections: [String: String] = [:]
+    private var keepsDevice = false
 
     /// The maximum number of reasons in an error or a dry run.
     private static let reasonsShown = 20
@@ -32,6 +33,15 @@ struct DevicePlacer: Sendable {
     }
 
     init(_ inventory: DeviceInventory) { self.inventory = inventory }
+
+    /// Lets the replacement of `old` use the same device, and the space that `old` is allocated.
+    /// The device's limit is raised, because its node also counts both bricks until the commit.
+    mutating func keepDevice(of old: Brick) {
+        guard let key = old.deviceKey, let device = inventory.entries[key]?.device else { return }
+        let bytes = Double(old.space?.promised ?? 0) / device.overcommit
+        inventory.entries[key]?.device.bytes += UInt64(bytes.rounded(.up))
+        keepsDevice = true
+    }
 
     /// Places `set.count` bricks for `volume`, whose existing bricks are `others`. The caller
     /// assigns the indices.
@@ -69,7 +79,8 @@ struct DevicePlacer: Sendable {
         guard
             var new = choose(
                 space, beside: set.filter { $0 != old }, of: volume.topology.bricks,
-                perZone: max(before, volume.topology.layout.canLose), leaving: old.deviceKey)
+                perZone: max(before, volume.topology.layout.canLose),
+                leaving: keepsDevice ? nil : old.deviceKey)
         else { return nil }
         (new.index, new.isArbiter) = (old.index, old.isArbiter)
         return new

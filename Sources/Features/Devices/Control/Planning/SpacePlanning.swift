@@ -116,7 +116,10 @@ struct SpacePlanning: Sendable {
         try await filter.limit(
             peers: request.newPeer.map { [$0] } ?? request.limitPeers, zones: request.limitZones,
             without: (request.excludePeers, request.excludeZones), core)
-        let placer = try await placer(filter, force: false)
+        var placer = try await self.placer(filter, force: false)
+        if filter.peers == [old.peer], filter.device == old.space?.device {
+            placer.keepDevice(of: old)
+        }
         return try await verified(placer, from: volume.topology) { placer throws(GD2Error) in
             guard let new = placer.replace(old, in: volume) else {
                 throw placer.failure(

@@ -7,7 +7,7 @@ import GlusterModel
 
 extension DeviceSetup {
     /// A smaller device could not hold a brick.
-    private static let bytesMin: UInt64 = 400 << 20
+    static let bytesMin: UInt64 = 400 << 20
 
     func run(on node: any NodeTools) async throws(GD2Error) -> Outcome {
         try await path.hasPrefix("/dev/") ? disk(node) : directory(node)
@@ -51,6 +51,7 @@ extension DeviceSetup {
                 "the disk is not empty (found \(content)); to erase it, add --wipe \(path)")
         }
         var device = Device(peer: node.peer, path: path, kind: .lvm, bytes: bytes)
+        device.disk = (try? await BlockDevice.list(path, on: node))?.first?.identity
         if !isPlan {
             let pool = try await pools.prepare(path, bytes: bytes, group: group)
             (device.group, device.bytes) = (pool.group, pool.bytes)
@@ -59,12 +60,16 @@ extension DeviceSetup {
     }
 
     /// Nil if the disk looks empty: it has no known signature, and begins with a MiB of zeros.
-    private func content(_ node: any NodeTools) async throws(GD2Error) -> String? {
-        let found = try await node.output(
-            of: "/sbin/wipefs", ["--noheadings", "--output", "TYPE", path])
+    func content(_ node: any NodeTools, within deadline: Duration = ClientRun.defaultDeadline)
+        async throws(GD2Error) -> String?
+    {
+        let found = try await node.runChecked(
+            "/sbin/wipefs", ["--noheadings", "--output", "TYPE", path], within: deadline
+        ).output
         let types = Set(found.split(whereSeparator: \.isWhitespace))
         guard types.isEmpty else { return types.sorted().joined(separator: ", ") }
-        let compared = try await node.runOutside("/usr/bin/cmp", ["-n", "1M", path, "/dev/zero"])
+        let compared = try await node.runOutside(
+            "/usr/bin/cmp", ["-n", "1M", path, "/dev/zero"], within: deadline)
         // cmp(1) exits with 1 for a difference, and with 2 for an error.
         guard compared.status == 0 || compared.status == 1 else {
             throw GD2Error(
@@ -90,6 +95,13 @@ extension DeviceSetup {
                 "the directory is on the same file system as \(other.path), "
                     + "which has already been added as a device")
         }
+        if let owner = await DirectoryFacts.otherOwner(of: path),
+            others.contains(where: { $0.path == owner })
+        {
+            throw GD2Error(
+                .conflict,
+                "the directory holds the disk of device \(owner); mount the disk at \(owner) again")
+        }
         if let brick = await node.brickPaths().first(where: { (path + "/").hasPrefix("\($0)/") }) {
             throw GD2Error(.conflict, "the directory is inside brick \(brick)")
         }
@@ -100,7 +112,9 @@ extension DeviceSetup {
             if kind == .btrfs {
                 try await Btrfs(on: node).enableQuotas(at: path)
             }
-            try await node.output(of: "/usr/bin/touch", ["\(path)/\(DirectoryFacts.mark)"])
+            let script = #"printf %s "$0" >"$1" && sync "$1""#
+            try await node.output(
+                of: "/bin/sh", ["-c", script, path, "\(path)/\(DirectoryFacts.mark)"])
         }
         // Leave 5% for file system overhead.
         return Outcome(

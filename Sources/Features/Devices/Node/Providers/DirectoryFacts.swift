@@ -9,7 +9,8 @@ import NIOCore
 /// The result of statvfs(3) for a directory.
 struct DirectoryFacts: Hashable, Sendable {
     /// The marker file in each directory that is a device. If it is missing, the disk is not
-    /// mounted, and bricks would fill the underlying file system.
+    /// mounted, and bricks would fill the underlying file system. It contains the device's path,
+    /// unless an older version created it.
     static let mark = ".gd2-device"
     /// A dead disk may hang.
     private static let diskWait = TimeAmount.seconds(3)
@@ -31,20 +32,40 @@ struct DirectoryFacts: Hashable, Sendable {
         return state ?? nil
     }
 
-    /// Returns the reason that the device is unusable, if any. After disk errors, XFS fails every
-    /// call and btrfs becomes read-only.
+    /// Returns the reason that no brick can be created on the device now, if any. The kernel
+    /// answers from its cache, so only ``DiskProbes`` can show that the disk works.
     static func problem(of directory: String) async -> String? {
-        let error = await blocking(within: diskWait) {
-            access("\(directory)/\(mark)", W_OK) == 0 ? 0 : errno
+        let found: String?? = await blocking(within: diskWait) { () -> String? in
+            if let problem = markProblem(of: directory) { return problem }
+            guard access("\(directory)/\(mark)", W_OK) != 0 else { return nil }
+            return "the directory is not writable (\(String(cString: strerror(errno))))"
         }
-        switch error {
-        case 0: return nil
-        case nil: return "the disk is not responding"
-        case ENOENT:
+        guard let found else { return "the disk is not responding" }
+        return found
+    }
+
+    /// Returns a problem if the device's own disk is not mounted at its directory. Blocks.
+    static func markProblem(of directory: String) -> String? {
+        if access("\(directory)/\(mark)", F_OK) != 0, errno == ENOENT {
             return "the device's marker file \(mark) is missing; check that the disk is mounted"
-        case let error?:
-            return "the directory is not writable (\(String(cString: strerror(error))))"
         }
+        return readOtherOwner(of: directory).map {
+            "the disk of device \($0) is mounted in its place; mount the disks by UUID"
+        }
+    }
+
+    /// Returns the path in the directory's marker file, if it is that of another device.
+    static func otherOwner(of directory: String) async -> String? {
+        let found: String?? = await blocking(within: diskWait) { () -> String? in
+            readOtherOwner(of: directory)
+        }
+        return found ?? nil
+    }
+
+    private static func readOtherOwner(of directory: String) -> String? {
+        let bytes = try? DurableFile.read("\(directory)/\(mark)", atMost: Int(PATH_MAX))
+        let owner = String(decoding: bytes ?? [], as: UTF8.self)
+        return owner.hasPrefix("/") && owner != directory ? owner : nil
     }
 }
 

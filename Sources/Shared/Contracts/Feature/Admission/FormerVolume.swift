@@ -59,6 +59,8 @@ public enum FormerVolumeCalls {
     public static let record = NodeQuery<VolumeID, FormerVolume?>("former.record")
     /// Marks a volume that is missing from the store as deleted.
     public static let abandon = NodeAction<VolumeID, Bool>("former.abandon")
+    /// Finds the node's bricks of a deleted volume, given another node's record of that volume.
+    public static let adopt = NodeAction<FormerVolume, Bool>("former.adopt")
     /// Records the retention of bricks in the trash, in seconds.
     public static let retain = NodeAction<[BrickID: Int], Bool>("former.retain")
     /// Deletes these bricks if they are in the trash.

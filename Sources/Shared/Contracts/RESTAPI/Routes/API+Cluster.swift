@@ -13,6 +13,10 @@ extension API {
         "Recover", .post, "/v1/cluster/recover",
         "Rebuild the store (etcd) from this node's copy or from a store snapshot.",
         defaultBody: RecoverReq(), traits: [.refusesKey])
+    public static let renumber = APIRoute<Void, RenumberReq, OutcomeInfo>(
+        "Renumber", .post, "/v1/cluster/renumber",
+        "Reconnect the nodes after their IP addresses have changed.",
+        defaultBody: RenumberReq(), traits: [.refusesKey])
     public static let getAuthorities = APIRoute<Void, Void, AuthoritiesInfo>(
         "GetAuthorities", .get, "/v1/cluster/authorities",
         "List the cluster's CAs.")

@@ -26,6 +26,18 @@ extension API {
     public static let webhookTest = APIRoute<Void, WebhookReq, Void>(
         "WebhookTest", .post, "/v1/events/webhook/test",
         "Send a test event to a webhook from every node.", traits: [.refusesKey])
+    public static let emailStatus = APIRoute<Void, Void, EmailInfo>(
+        "EmailStatus", .get, "/v1/events/email",
+        "Get the e-mail settings and delivery status. Returns 404 while e-mail is disabled.",
+        access: RouteAccess(.admin, isScoped: false))
+    public static let emailEnable = APIRoute<Void, EmailReq, Void>(
+        "EmailEnable", .post, "/v1/events/email", "Send health events by e-mail.",
+        traits: [.refusesKey])
+    public static let emailDisable = APIRoute<Void, Void, Void>(
+        "EmailDisable", .delete, "/v1/events/email", "Stop sending e-mail.", status: [204])
+    public static let emailTest = APIRoute<Void, Void, [String]>(
+        "EmailTest", .post, "/v1/events/email/test",
+        "Send a test message from up to five nodes, and return their names.", traits: [.refusesKey])
     public static let traceStatus = APIRoute<Void, Void, TraceSettings>(
         "TraceStatus", .get, "/v1/tracemgmt", "Get the tracing settings.")
     public static let traceEnable = APIRoute<Void, TraceSettings, TraceSettings>(

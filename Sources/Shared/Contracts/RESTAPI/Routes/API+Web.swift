@@ -18,7 +18,7 @@ extension API {
         access: RouteAccess(.viewer))
     public static let samples = APIRoute<Void, Void, SamplesInfo>(
         "Samples", .get, "/v1/samples",
-        "Get the recent throughput and raw capacity, summed over all online bricks.",
+        "Get the recent throughput and raw capacity of all online bricks, except shared storage.",
         query: [sampleRange, .text("node", "Include only the bricks of this node.")])
     public static let volumeSamples = APIRoute<String, Void, SamplesInfo>(
         "VolumeSamples", .get, "/v1/volumes/{volume}/samples",

@@ -97,6 +97,8 @@ public struct ResetBrickReq: Hashable, Sendable, Codable {
     public var newBrick: BrickReq?
     /// Imply all `flags`, and stop the brick even if files become unavailable.
     public var force: Bool?
+    /// The brick's old disk has failed: discard any changes that only that disk had.
+    public var failed: Bool?
     /// Reset the brick even if files may be lost. A dry run lists the loss.
     public var discardData: Bool?
     /// Overrides for the checks of brick directories, as when creating a volume.
@@ -105,7 +107,7 @@ public struct ResetBrickReq: Hashable, Sendable, Codable {
     public init(brick: BrickReq) { self.brick = brick }
 
     enum CodingKeys: String, CodingKey {
-        case brick, force, flags
+        case brick, force, flags, failed
         case newBrick = "new-brick"
         case discardData = "discard-data"
     }

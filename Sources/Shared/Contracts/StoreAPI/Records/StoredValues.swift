@@ -137,6 +137,8 @@ public struct StoredToken: Hashable, Sendable, Codable {
     public var created: Int64
     public var expires: Int64
     public var usesLeft: Int
+    /// The lost node whose ID the joining machine takes over.
+    public var replaces: PeerID?
 
     public init(created: Int64, expires: Int64, usesLeft: Int) {
         self.created = created

@@ -94,6 +94,9 @@ package nonisolated struct Gd2_Store_V1_AddPeerRequest: Sendable {
 
   package var metadata: Dictionary<String,String> = [:]
 
+  /// The ID of a lost node that the machine takes over. Requires schema 5.
+  package var replaces: String = String()
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -1257,7 +1260,7 @@ nonisolated extension Gd2_Store_V1_PeerState: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension Gd2_Store_V1_AddPeerRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".AddPeerRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}address\0\u{1}code\0\u{1}metadata\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}address\0\u{1}code\0\u{1}metadata\0\u{1}replaces\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1268,6 +1271,7 @@ nonisolated extension Gd2_Store_V1_AddPeerRequest: SwiftProtobuf.Message, SwiftP
       case 1: try { try decoder.decodeSingularStringField(value: &self.address) }()
       case 2: try { try decoder.decodeSingularStringField(value: &self.code) }()
       case 3: try { try decoder.decodeMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: &self.metadata) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.replaces) }()
       default: break
       }
     }
@@ -1283,6 +1287,9 @@ nonisolated extension Gd2_Store_V1_AddPeerRequest: SwiftProtobuf.Message, SwiftP
     if !self.metadata.isEmpty {
       try visitor.visitMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: self.metadata, fieldNumber: 3)
     }
+    if !self.replaces.isEmpty {
+      try visitor.visitSingularStringField(value: self.replaces, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1290,6 +1297,7 @@ nonisolated extension Gd2_Store_V1_AddPeerRequest: SwiftProtobuf.Message, SwiftP
     if lhs.address != rhs.address {return false}
     if lhs.code != rhs.code {return false}
     if lhs.metadata != rhs.metadata {return false}
+    if lhs.replaces != rhs.replaces {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -46,6 +46,9 @@ int gd2_btrfs_remove(int folder, const char *name);
 /// Returns 1 if `path` is a mount point and 0 if not (statx(2), STATX_ATTR_MOUNT_ROOT; Linux 5.8),
 /// or -1 with errno: ENOTSUP on older kernels.
 int gd2_is_mounted(const char *path);
+/// Writes one block to a temporary file in `directory`, and waits until it is on the disk. 0, or -1
+/// with errno.
+int gd2_test_write(const char *directory);
 /// Finds the interface with a 4- or 16-byte address. Uses SIOCGIFCONF (netdevice(7)) and
 /// /proc/net/if_inet6, because units may forbid netlink sockets. 0, or -1 with errno.
 int gd2_interface_of(const unsigned char *address, int length, char name[16]);

@@ -1,5 +1,6 @@
 import Feature
 import FeatureControl
+import FeatureModel
 import Formats
 import GD2Error
 import GlusterModel
@@ -32,13 +33,18 @@ struct VolumeCreation: Sendable {
         -> Volume
     {
         let state = try await cluster.fresh()
-        let (volume, spaces) = try await wanted(request, state)
+        let (requested, spaces) = try await wanted(request, state)
+        var volume = requested
         try await cluster.checkReachable(
             Set(volume.topology.allBricks.map(\.peer)), state,
             "cannot create volume \(volume.name)")
         let flags = try BrickFlags(requested: request.flags, force: request.force)
-        let steps = Step.perNode(
-            .prepareBricks, volume.topology.allBricks, volume, flags, spaces?.input)
+        if try await ReusedShards.exist(in: volume, flags, core) {
+            volume.options[ReusedShards.option] = "on"
+        }
+        let input: JSONValue? =
+            ReusedShards.mayExist(in: volume, flags) ? SalvageCalls.unsharded : spaces?.input
+        let steps = Step.perNode(.prepareBricks, volume.topology.allBricks, volume, flags, input)
         try await core.transactions.create(volume, steps, changeRequest, state)
         return volume
     }
@@ -77,6 +83,9 @@ struct VolumeCreation: Sendable {
         if let spaces {
             let made: [PendingChange] = [changes[0]] + bricks.map { state.making($0) }
             return DryRunInfo(changes: made + spaces.losses, notes: spaces.notes)
+        }
+        if notes.isEmpty, try await ReusedShards.exist(in: volume, flags, core) {
+            changes[0].text += ", and with sharding, because its bricks contain shards"
         }
         // Skip the next query if a node just timed out, because it would time out again.
         guard notes.isEmpty, core.isLoaded("snapshots") else {

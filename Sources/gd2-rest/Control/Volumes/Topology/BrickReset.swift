@@ -87,7 +87,7 @@ struct BrickReset: Sendable {
     {
         let removal = BrickRemoval(
             kind, of: [reset.brick], from: reset.volume,
-            accepting: .init(discardsData: request.discardData))
+            accepting: .init(discardsData: request.discardData, isFailed: request.failed))
         var reset = reset
         reset.losses = try await changes.admissions.review(.brickRemoval(removal))
         return reset

@@ -1,5 +1,6 @@
 // Changes to devices. Replacing one adds the new device, marks the old one if it has failed, and moves its bricks.
 import { at, get } from "../lib/api.js";
+import { bytes, sentence } from "../lib/format.js";
 import { command, parseList } from "../lib/input.js";
 import { fenceField } from "../volumes/brick-fields.js";
 import { open } from "../widgets/change.js";
@@ -35,16 +36,39 @@ function addition(node, { device, wipe }, tags, overcommit) {
   };
 }
 
-export function addDevice(node) {
+// Scans again for each dialog, because a path can name another disk after a swap. Without a scan, paths are typed.
+async function freeDisks(node) {
+  const [found] = await get(at`disks?peer=${node}`).catch(() => []);
+  return found?.disks.filter(disk => disk.free) ?? [];
+}
+
+const diskLabel = ({ path, size, model, serial, smart }) =>
+  [path, bytes(size), model, serial && `serial ${serial}`, smart === "failing" && "FAILING"].filter(Boolean).join(", ");
+
+export async function addDevice(node, chosen) {
+  const disks = await freeDisks(node),
+    isTyped = values => !disks.length || values.disk === "other";
   open({
     title: `Add a device to ${node}`,
     verb: "Add device",
     fields: [
-      pathField("Path"),
+      disks.length > 0 && {
+        name: "disk",
+        label: "Disk",
+        type: "select",
+        options: {
+          "": "Choose a free disk",
+          ...Object.fromEntries(disks.map(disk => [disk.path, diskLabel(disk)])),
+          other: "Another disk or a directory",
+        },
+        value: disks.find(disk => disk.path === chosen)?.path,
+        hint: values => !isTyped(values) && "gd2 formats the disk.",
+      },
+      { ...pathField("Path"), when: isTyped },
       { name: "tags", label: "Tags", isOptional: true, placeholder: "ssd, rack1" },
-      wipeField,
+      { ...wipeField, when: values => isTyped(values) && isDisk(values.device) },
     ],
-    request: values => addition(node, values, parseList(values.tags)),
+    request: values => addition(node, isTyped(values) ? values : { device: values.disk }, parseList(values.tags)),
   });
 }
 
@@ -97,6 +121,7 @@ export async function replaceDevice(old) {
     request: values => {
       const path = values.device.replace(/(.)\/+$/, "$1"),
         isNew = !known.some(each => each.device === path);
+      if (path === old.device) return replacementInPlace(old, values);
       const steps = [
         isNew && ["Add device", addition(node, { ...values, device: path }, old.tags, old.overcommit)],
         values.isFailed && ["Mark as failed", edit(old, { state: "failed" })],
@@ -115,6 +140,19 @@ export async function replaceDevice(old) {
       return chain(`Replace device ${old.device}`, steps.filter(Boolean));
     },
   });
+}
+
+function replacementInPlace(old, values) {
+  const options = { wipe: values.wipe ? old.device : undefined, failed: values.isFailed || undefined };
+  return {
+    method: "POST",
+    path: "disk-replacements",
+    body: { peer: old["peer-name"], path: old.device, ...options },
+    danger: old.device,
+    command: command("device replace", argumentsOf(old), options),
+    done: ({ job, skipped }) =>
+      [job ? "bricks are being rebuilt on the new disk" : "no brick was rebuilt", ...skipped].map(sentence).join(" "),
+  };
 }
 
 // Returns the first request, which offers the rest in turn.

@@ -12,6 +12,7 @@ import { pager, table } from "../widgets/table.js";
 import { editNode, endMaintenance, removeNode, startMaintenance } from "./changes.js";
 import { addDevice } from "./device-changes.js";
 import { deviceDependentsCard, deviceTable, movesCard } from "./devices.js";
+import { disksCard } from "./disks.js";
 import { isUp, stateBadge, storeRole, zoneOf } from "./state.js";
 import { whatIfCard } from "./what-if.js";
 
@@ -59,6 +60,7 @@ function content(peer) {
       ),
     deviceDependentsCard(devices.data ?? []),
     movesCard(name),
+    disksCard(name),
     brickCard(name),
     may("PeerDependents") &&
       dependentsCard(at`peers/${peer.id}/dependents`, { stop: "Maintenance", replace: "Replace", remove: "Remove" }),

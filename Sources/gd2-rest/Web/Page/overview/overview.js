@@ -1,7 +1,7 @@
 // The whole cluster at a glance. No response grows with the number of volumes.
 import { eventList, runningJobs } from "../activity/feeds.js";
 import { h } from "../lib/dom.js";
-import { bytes, count, list, number, rate, sum } from "../lib/format.js";
+import { bytes, count, isKnown, list, number, rate, sum } from "../lib/format.js";
 import { connection, use } from "../lib/resources.js";
 import { may } from "../lib/session.js";
 import { isUp } from "../nodes/state.js";
@@ -24,13 +24,15 @@ export function view() {
   // The slower reads wait for these two, so that they do not delay the first view.
   const isReady = [summary, peers].every(resource => resource.loadedAt);
   const doctor = may("Doctor") && (isReady ? useProblems(version) : {}),
-    samples = may("Samples") && (isReady ? useSamples("samples", version) : {});
+    samples = may("Samples") && (isReady ? useSamples("samples", version) : {}),
+    capacity = may("DeviceCapacity") && (isReady ? use("device-capacity", { every: 60, version }) : {});
+  const space = capacity && capacity.data?.devices !== 0 ? deviceTile(capacity) : samples && brickTile(samples);
   return [
     pageTitle("Overview", { actions: action("VolumeCreate", "Create volume", createVolume, { style: "primary" }) }),
-    h(".tiles", doctor && healthTile(doctor), nodeTile(peers), volumeTile(summary), samples && capacityTile(samples)),
+    h(".tiles", doctor && healthTile(doctor), nodeTile(peers), volumeTile(summary), space),
     doctor?.data?.findings.length > 0 && problemList(doctor.data.findings),
     runningJobs(),
-    samples && charts(samples, "Totals for all bricks. Data with three replicas counts three times."),
+    samples && charts(samples, "Totals without shared storage. Data with three replicas counts three times."),
     h(
       ".columns.wide-first",
       card(
@@ -103,8 +105,20 @@ function volumeTile(summary) {
   });
 }
 
-function capacityTile(samples) {
-  return figures("Raw capacity", samples, info => {
+function deviceTile(capacity) {
+  return figures("Capacity", capacity, ({ total, allocated, used, unmeasured }) => [
+    [isKnown(used) ? bytes(used) : "Unknown", h("small", ` of ${bytes(total)}`)],
+    !unmeasured && meter(fullness({ used, capacity: total }), "Used space"),
+    detail(
+      `${bytes(allocated)} allocated`,
+      unmeasured > 0 && h("span.warn-text", `; usage unknown on ${count(unmeasured, "device")}`),
+    ),
+  ]);
+}
+
+// Without devices, the capacity is that of the bricks' file systems.
+function brickTile(samples) {
+  return figures("Capacity", samples, info => {
     const space = latest(info, "used"),
       traffic = latest(info, "read-rate");
     if (!space) return ["Unknown", detail("No usage data from online bricks")];

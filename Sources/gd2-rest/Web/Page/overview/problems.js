@@ -132,7 +132,7 @@ function subject(finding) {
 function fix(finding) {
   const command = finding.command.replace(/^glustercli /, ""),
     about = finding.name;
-  const device = command.match(/^device (?:evacuate|remove) (\S+)/);
+  const device = command.match(/^device (?:evacuate|remove|replace) (\S+)/);
   if (device) return h("a.button", { href: href("nodes", device[1]) }, "Open devices");
   if (finding.code === "SPLIT_BRAIN") return h("a.button", { href: href(...page(finding)) }, "Review files");
   const [pattern, operation, label, load, open] = FIXES.find(([each]) => each.test(command)) ?? [];

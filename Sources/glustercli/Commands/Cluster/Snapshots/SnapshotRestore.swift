@@ -11,10 +11,12 @@ struct SnapshotRestore: AsyncParsableCommand {
               glustercli cluster snapshot restore NAME
             This does the same as glustercli cluster recover --snapshot NAME.
             The restored store starts with this node as its only etcd voter.
+            If every system disk is lost, pass a copied snapshot file on one reinstalled node. The \
+            node takes its former place in the cluster, and prints the commands for the other nodes.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The snapshot's name or path.") var name: String
+    @Argument(help: "The snapshot's name, or a snapshot file on this node.") var name: String
 
     func run() async throws {
         try await running {

@@ -19,6 +19,7 @@ struct VolumeResetBrick: AsyncParsableCommand {
             commit. The other bricks in the same replica or disperse set must have all the data.
             With --force, the brick is stopped even if that makes files unavailable. A reset that \
             could lose data is still refused unless you add --discard-data.
+            To rebuild all bricks of a disk, or a brick on a device, use glustercli device replace.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions

@@ -1,0 +1,81 @@
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+import StoreSchema
+import Transaction
+
+/// Rebuilds the bricks of each ``RebuildOrder``. It is stateless, so any node can continue.
+struct DiskRebuilder: Sendable {
+    /// The number of nodes that do the work. The volume locks prevent conflicts between them.
+    private static let nodes = 2
+    /// The limit for one disk in one run.
+    private static let triesMax = 16
+
+    var reconciler: ControlReconciler {
+        .periodic(
+            "disk-rebuilds", summary: "Rebuilds bricks on replaced disks.", deadline: .seconds(600)
+        ) { try await self.run(on: $0, $1) }
+    }
+
+    func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
+        let peers = try await core.allPeers()
+        guard try await core.workers(Self.nodes, among: peers).contains(node) else { return }
+        do throws(GD2Error) { try await core.require(.dependents) } catch {
+            if error.code == .conflict { return }
+            throw error
+        }
+        let settings = try await core.settings(RebuildOrder.table.name)
+        guard try RebuildOrder.table.decode(settings).values.contains(where: \.isActive) else {
+            return
+        }
+        for (key, order) in try await RebuildOrder.table.current(core) where order.isActive {
+            // Shuffle, or bricks that keep failing would starve the rest.
+            for id in order.bricks.shuffled().prefix(Self.triesMax) {
+                try await Self.advance(id, key, core)
+            }
+        }
+    }
+
+    private static func advance(_ id: BrickID, _ key: String, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        guard let order = try await RebuildOrder.table.current(core)[key], order.isActive,
+            order.bricks.contains(id)
+        else { return }
+        do throws(GD2Error) { try await rebuild(id, order, core) } catch {
+            let message = error.message
+            guard order.blocker != message else { return }
+            return try await RebuildOrder.update(key, core) { $0.blocker = message }
+        }
+        try await RebuildOrder.update(key, core) { order in
+            order.bricks.removeAll { $0 == id }
+            order.blocker = nil
+        }
+    }
+
+    /// Does nothing if the brick has been rebuilt, or has left its volume.
+    private static func rebuild(_ id: BrickID, _ order: RebuildOrder, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        let call = RouteCall(caller: Device.feature, parameters: [:])
+        for volume in try await core.volumes() {
+            guard let brick = volume.topology.bricks.first(where: { $0.id == id }) else { continue }
+            if brick.space != nil {
+                let request = order.replacement(of: brick, volume)
+                return try await core.replaceBrick(request, of: volume, for: call)
+            }
+            if core.reportedOnline(of: volume).contains(id) {
+                let states = try await core.presence(
+                    of: [VolumeBrick(brick, of: volume.id)], on: nil,
+                    or: "cannot examine brick \(core.name(of: brick))")
+                if states == [.present] { return }
+            }
+            return try await core.resetBrick(order.reset(of: brick), of: volume, for: call)
+        }
+        // Another node is replacing the brick, and the volume is locked until that job ends.
+        if let old = await core.departedBricks().first(where: { $0.brick.id == id }) {
+            throw GD2Error(.conflict, old.blocker)
+        }
+    }
+}

@@ -1,0 +1,78 @@
+import Feature
+import FeatureAPI
+import GD2Error
+import GlusterModel
+import RESTAPI
+import Synchronization
+import Testing
+
+@testable import FeatureControl
+
+@Suite struct ReplacementOrderTests {
+    private let node = DeviceSite.id(3)
+
+    private func start(_ old: String, _ new: String, code: String?, _ site: DeviceSite)
+        async throws -> ReplacementStart
+    {
+        var request = PeerReplaceReq(replacement: new)
+        request.code = code
+        return try await ReplacementStart(
+            request, RouteCall(caller: "test", parameters: ["peer": old]), site)
+    }
+
+    @Test func onlyAnOfflineNodeLosesItsID() async throws {
+        let site = try await DeviceSite(nodes: 3)
+        #expect(try await !start("n3", "n5", code: "c", site).keepsID)
+        await #expect(throws: GD2Error.self) { _ = try await start("n3", "n3", code: "c", site) }
+        site.state.withLock { $0.offline = [node] }
+        #expect(try await start("n3", "n3", code: "c", site).keepsID)
+        #expect(try await start("n3", "n5", code: "c", site).keepsID)
+        #expect(try await !start("n3", "n2", code: nil, site).keepsID)
+        await #expect(throws: GD2Error.self) { _ = try await start("n3", "n3", code: nil, site) }
+        await #expect(throws: GD2Error.self) { _ = try await start("n2", "n3", code: nil, site) }
+    }
+
+    @Test func aRepeatedCommandFindsTheNodeUnderItsOldName() async throws {
+        let site = try await DeviceSite(nodes: 3)
+        site.state.withLock { $0.peers[node]?.replacedName = "old" }
+        let again = try await start("old", "n3", code: "used", site)
+        #expect(again.keepsID && again.new?.id == node)
+    }
+
+    @Test func aRefusedTaskStopsOnlyLaterStages() async throws {
+        let site = try await DeviceSite(nodes: 3)
+        try await ReplacementOrder.table.set(
+            "\(node)", ReplacementOrder(old: node, new: node), site)
+        var ran: [String] = []
+        let tasks = ["refused", "other", "later"].map { (id: String) in
+            ReplacementTask(id: id) {
+                if id == "refused" { throw GD2Error(.invalid, "no disk") }
+                ran.append(id)
+                return nil
+            }
+        }
+        var code: ErrorCode?
+        for _ in 0..<ReplacementOrder.refusalsMax + 2 {
+            let state = try await ReplacementOrder.advance("\(node)", site) { _ in
+                [[tasks[0], tasks[1]], [tasks[2]]]
+            }
+            if case .failed(let error) = state { code = error.code }
+        }
+        #expect(ran == ["other"] && code == .invalid)
+    }
+
+    @Test func anOrderFromARestoredStoreDoesNotRun() async throws {
+        let site = try await DeviceSite(nodes: 3)
+        try await ReplacementOrder.table.set(
+            "\(node)", ReplacementOrder(old: node, new: node), site)
+        site.state.withLock { $0.restored[ReplacementOrder.table.name] = ["\(node)"] }
+        let state = try await ReplacementOrder.advance("\(node)", site) { _ in [] }
+        #expect(state != .done)
+    }
+}
+
+extension DeviceSite {
+    func isReachable(_ peer: Peer) async throws(GD2Error) -> Bool {
+        state.withLock { !$0.offline.contains(peer.id) }
+    }
+}
