@@ -33,8 +33,7 @@ extension TransactionRunner {
         }
         let cause = Cause.failed(failure.code, failure.message, step: number)
         if isCleaning {
-            let isUnresponsive = [.unavailable, .timedOut].contains(failure.code)
-            var isAway = isUnresponsive && timer.isOver(number, now: clock.now())
+            var isAway = Self.isUnresponsive(failure.code) && timer.isOver(number, now: clock.now())
             if !isAway { isAway = await bricks.isAway(step.peer) }
             if isAway {
                 lastCause = cause
@@ -43,6 +42,19 @@ extension TransactionRunner {
         }
         return isUndo
             ? .undoFailed(step: number, cause: cause) : .stepFailed(step: number, cause: cause)
+    }
+
+    /// Whether the client can wait for the result. After the commit, a step on an unresponsive node
+    /// either succeeds or is deferred when `Limits.cleanUpTimeout` has passed.
+    static func succeedsSoon(_ record: TransactionRecord, despite cause: Cause) -> Bool {
+        guard case .committed = record.phase, case .failed(let code, _, _) = cause else {
+            return false
+        }
+        return isUnresponsive(code)
+    }
+
+    private static func isUnresponsive(_ code: ErrorCode) -> Bool {
+        code == .unavailable || code == .timedOut
     }
 
     /// Runs the steps concurrently, and waits for all of them even if one fails.

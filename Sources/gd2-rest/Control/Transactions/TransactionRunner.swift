@@ -257,7 +257,9 @@ final class TransactionRunner: Service {
         // If another gd2-rest has finished the transaction, the step failed only because its
         // journal is gone.
         if await isTaken(record.id, run.written) { throw Self.lockLost }
-        run.work.reports.yield(.ended(.failure(Self.unfinished(record, cause))))
+        if !Self.succeedsSoon(record, despite: cause) {
+            run.work.reports.yield(.ended(.failure(Self.unfinished(record, cause))))
+        }
         try await clock.sleep(.milliseconds(run.pauseMs))
         run.pauseMs = min(run.pauseMs * 2, Limits.stepRetryMaxMs)
     }

@@ -71,9 +71,7 @@ import Transaction
             cluster.nodes.marks.withLock { marks in
                 if isKnown { marks.away = [Self.dead] } else { marks.unreachable = [Self.dead] }
             }
-            // If the node is not known to be down, the delete waits briefly and reports that to the
-            // client.
-            try? await node.delete("gv0")
+            try await node.delete("gv0")
             #expect(try await eventually { try await Self.isSettled(cluster) })
             let left = try await Self.left(cluster)
             #expect(left.map(\.peer) == [Self.dead] && left.first?.isUndo == false)
