@@ -41,19 +41,35 @@ struct SnapshotDependents: Dependents {
         let isOnDevice: @Sendable (Brick) -> Bool = {
             $0.peer == device.node && $0.space?.device == device.path
         }
-        let found = try await Self.snapshots(core, where: isOnDevice)
+        // Bricks that gd2 did not create outlive the device, but not its disk.
+        let isInside: @Sendable (Brick) -> Bool = {
+            $0.peer == device.node && $0.space == nil && "\($0.path)/".hasPrefix(device.path + "/")
+        }
+        let found = try await Self.snapshots(core) { isOnDevice($0) || isInside($0) }
+        // Such a brick keeps its path on a new disk, so only its node can report an earlier loss.
+        var inside: [String: Snapshot] = [:]
+        for entry in found where entry.snapshot.topology.bricks.contains(where: isInside) {
+            inside[entry.name] = entry.snapshot
+        }
+        let missing = try await MissingCopies.find(in: inside, core)
         return found.map { entry -> DeviceDependent in
             // The store does not record whether the disk of a replaced brick still works.
-            let blockers = entry.snapshot.blockers { old in
-                isOnDevice(old)
-                    || !entry.volume.bricks(of: old.peer).contains { $0.path == old.path }
+            let isGone = { (old: Brick) -> Bool in
+                if isOnDevice(old) || missing[entry.name]?.gone.contains(old) == true {
+                    return true
+                }
+                return !entry.volume.bricks(of: old.peer).contains { $0.path == old.path }
             }
+            let hasCopy: Bool = entry.snapshot.topology.bricks.contains(where: isOnDevice)
+            let needsDevice: Bool = hasCopy && entry.snapshot.blockers(among: isGone) != nil
+            let needsDisk: Bool = entry.snapshot.blockers { isGone($0) || isInside($0) } != nil
             let loss =
                 "snapshot \(entry.name) of volume \(entry.volume.name) would not move, and may be "
                 + "unreadable without \(device.path)"
             return DeviceDependent("snapshot", entry.name) { change in
                 switch change {
-                case .replace, .remove: return blockers == nil ? .unaffected : .lost(loss)
+                case .replace: return needsDisk ? .lost(loss) : .unaffected
+                case .remove: return needsDevice ? .lost(loss) : .unaffected
                 }
             }
         }
