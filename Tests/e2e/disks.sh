@@ -42,8 +42,10 @@ if ! short; then
     end=$((SECONDS + 60))
     until holds "$both" doctor >/dev/null || [ $SECONDS -ge $end ]; do sleep 2; done
     found=$(cli doctor)
+    refusal=$(cli device replace "$node" /run/b --yes 2>&1)
     for disk in a b; do fsfreeze -u /run/$disk; done
     [ "$(grep -c 'disk hang' <<<"$found")" = 2 ] || fail "hung disks were not reported within a minute: $found"
+    grep 'disk hang' <<<"$refusal" || fail "a hung disk was accepted: $refusal"
     shows 'all(.findings[]; .code | test("(DEVICE|DISK)_FAILED") | not)' doctor
 fi
 for disk in a b; do xfs_io -x -c shutdown /run/$disk || fail shutdown; done
@@ -51,4 +53,19 @@ shows "$both" doctor
 cli doctor
 must task run disk-probe
 shows '[.[] | select(.name == "disk.failed").data.path] | unique == ["/run/a", "/run/b"]' events list
+must_not "unmount the failed disk" device replace "$node" /run/a --dry-run
+
+say "an unmounted disk without a serial number, inside another disk"
+btrfs_disk() { truncate -s 300M "/run/bricks/$1.img" && mkfs.btrfs -q "/run/bricks/$1.img" >/dev/null && mount -m -o loop "/run/bricks/$1.img" "$2"; }
+btrfs_disk outer /run/c && btrfs_disk inner /run/c/d || fail "no disks"
+must volume create inner "$node:/run/c/d/brick" force
+must volume start inner
+must snapshot create before inner
+must task run disk-probe
+pid=$(pgrep -f -- '[-]-brick-name /run/c/d/') && kill -STOP "$pid" && umount -l /run/c/d && kill -9 "$pid" || fail pull
+shows "any(.findings[]; .code == \"DISK_FAILED\" and (.why | test(\"/run/c/d .*not mounted\")))" doctor
+must device replace "$node" /run/c --discard-data --dry-run
+btrfs_disk spare /run/c/d || fail "no new disk"
+exits 3 "snapshot before .* unreadable" cli device replace "$node" /run/c/d --dry-run
+exits 6 "still missing 1 brick" cli device replace "$node" /run/c/d --yes
 node_stop

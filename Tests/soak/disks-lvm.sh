@@ -33,3 +33,5 @@ say "writes fail"
 dmsetup wipe_table --force --nolockfs --noflush "${group//-/--}-pool_tdata" || fail pull
 found() { cli doctor -o json | jq -e 'any(.findings[]; .code == "DEVICE_FAILED" and (.why | test("test write")))'; }
 wait_for 3 finding found || fail "$(cli device list)"
+losetup -d /dev/loop0
+must_not "device replace h1 /dev/loop0 NEW-DISK" device replace h1 /dev/loop0 --yes

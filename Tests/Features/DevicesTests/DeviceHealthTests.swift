@@ -35,6 +35,19 @@ import Testing
         #expect(last == ["glustercli device show n1 /d1"])
     }
 
+    @Test func aWorkingDeviceThatIsMarkedAsFailedCanBeEnabled() async throws {
+        try await site.add(1, "/d1", 10 * gib) { $0.state = .failed }
+        let commands = try await DeviceHealth.examine(site).map(\.command)
+        #expect(commands == ["glustercli device edit n1 /d1 --state enabled"])
+    }
+
+    @Test func aNodeWithoutBricksReportsAFailingDisk() async throws {
+        try await site.add(4, "/d1", 10 * gib)
+        site.state.withLock { $0.disks.predictions = ["serial A": "worn"] }
+        let commands = try await DiskHealth.examine(site).map(\.command)
+        #expect(commands.contains("glustercli device scan n4"))
+    }
+
     @Test func theAdviceForAFullDeviceDependsOnTheCause() async throws {
         #expect(try await findings(withFirst: DeviceUsage(free: gib, percent: 79)).isEmpty)
         let full = DeviceUsage(free: gib, percent: 80)

@@ -38,6 +38,8 @@ final class DeviceSite: QuietCore {
         /// The result of setting up a device.
         var newDisk: Device?
         var mountPoint = "/d1"
+        /// Every node's report.
+        var disks = DiskReport()
     }
 
     let state = Mutex(State())
@@ -182,6 +184,7 @@ final class DeviceSite: QuietCore {
     private func diskResponse(to name: String, _ argument: any Sendable) -> (any Sendable)? {
         let known = state.withLock { $0 }
         if name == ReplacementCalls.mountPoint.name { return known.mountPoint }
+        if name == DeviceCalls.health.name { return known.disks }
         if name == ReplacementCalls.examine.name, let bricks = argument as? [VolumeBrick] {
             return bricks.map {
                 known.missing.contains($0.brick.id) ? BrickPresence.blank : .present

@@ -86,6 +86,28 @@ import Testing
         #expect(try await work() == ["a", "b"])
     }
 
+    @Test func aWaitingJobKeepsTheBricksOfADiskThatIsBack() async throws {
+        try await replace()
+        site.state.withLock { $0.missing = [] }
+        let before = try await site.volume("a").topology.bricks
+        _ = try await work()
+        let after = try await site.volume("a").topology.bricks
+        #expect(after == before)
+    }
+
+    @Test func aDiskThatHasOnlyLostItsMarkerKeepsItsSizeAndSnapshots() async throws {
+        site.state.withLock {
+            $0.missing = []
+            $0.hasDependents = true
+            $0.newDisk?.bytes = gib
+        }
+        try await replace()
+        let device = try await Device.table.all(site)[key]
+        let lost = site.state.withLock { $0.lost }
+        #expect(device?.bytes == 10 * gib)
+        #expect(lost.isEmpty)
+    }
+
     @Test func aResetIsRefusedWithTheRightCommand() async throws {
         let volume = try await site.volume("a")
         let removal = BrickRemoval(.resetCommit, of: volume.bricks(of: node), from: volume)

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
 import FeatureAPI
+import Formats
 import GD2Error
 import RESTAPI
 
@@ -62,6 +63,12 @@ struct DeviceReplace: AsyncParsableCommand {
         if let job = info.job {
             let watch = JobWatch(client: try common.client, limit: .seconds(common.timeout))
             _ = try await watch.follow(job)
+        }
+        guard info.skipped.isEmpty else {
+            throw GD2Error(
+                .conflict,
+                "disk \(name) is still missing \(info.skipped.count.counted("brick")); "
+                    + "see the warnings above")
         }
         try render(info, as: common.output, names: [name]) {
             info.job == nil

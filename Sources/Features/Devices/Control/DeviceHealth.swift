@@ -93,10 +93,20 @@ struct DeviceHealth {
                 "glustercli device replace \(arguments)"
             )
         }
+        if entry.usage?.problem == nil, moves.contains(where: { $0.to == nil }) {
+            return (
+                "put a new disk in its place and run glustercli device replace \(arguments); "
+                    + "if the old disk is sound, enable the device instead",
+                "glustercli device edit \(arguments) --state enabled"
+            )
+        }
+        let recovery =
+            "\(mount). If the disk is dead, put a new disk in its place and see glustercli device "
+            + "replace \(arguments) --dry-run. To check the device, run"
         if let move = moves.first(where: { $0.to == nil }) {
             return (
                 "the brick of volume \(move.volume.name) cannot be rebuilt on another device "
-                    + "(\(move.blocker ?? "")); \(mount), then check the device",
+                    + "(\(move.blocker ?? "")); \(recovery)",
                 showCommand
             )
         }
@@ -104,7 +114,7 @@ struct DeviceHealth {
             return (
                 "other bricks of volume \(move.volume.name) are offline, "
                     + "so this disk may have the only current copy of some files; "
-                    + "\(mount), then check the device", showCommand
+                    + recovery, showCommand
             )
         }
         return (

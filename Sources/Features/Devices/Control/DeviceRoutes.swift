@@ -196,7 +196,7 @@ enum DeviceRoutes {
         async throws(GD2Error) -> (entry: DeviceInventory.Entry, content: String?)
     {
         let (peer, path) = (try await peer(call, core), try valid(request.device))
-        let refusal = "cannot add device \(peer.name):\(path)"
+        let refusal = "cannot \(old == nil ? "add device" : "replace disk") \(peer.name):\(path)"
         guard !peer.isWitness else {
             throw GD2Error(.invalid, "\(refusal): a witness node cannot have bricks")
         }

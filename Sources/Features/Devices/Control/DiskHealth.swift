@@ -11,23 +11,29 @@ enum DiskHealth {
 
     @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
     {
+        let all: [Volume] = try await core.volumes().sorted { $0.name < $1.name }
+        guard let first = all.first else { return [] }
         var volumes: [PeerID: [Volume]] = [:]
-        for volume in try await core.volumes().sorted(by: { $0.name < $1.name }) {
+        for peer in try await core.peers().values where !peer.isWitness { volumes[peer.id] = [] }
+        for volume in all {
             for peer in Set(volume.topology.bricks.map(\.peer)) {
                 volumes[peer, default: []].append(volume)
             }
         }
         let reports = await core.query(DeviceCalls.health, true, on: Set(volumes.keys))
         return volumes.keys.sorted().flatMap { (peer: PeerID) -> [FeatureFinding] in
-            findings(in: try? reports[peer]?.get(), of: core.peerName(peer), volumes[peer] ?? [])
+            let own: [Volume] = volumes[peer] ?? []
+            return findings(
+                in: try? reports[peer]?.get(), of: core.peerName(peer), own,
+                under: own.first ?? first)
         }
     }
 
-    /// `report` is nil if the node did not respond, which other checks report.
-    static func findings(in report: DiskReport?, of node: String, _ volumes: [Volume])
-        -> [FeatureFinding]
-    {
-        guard let first = volumes.first else { return [] }
+    /// `report` is nil if the node did not respond, which other checks report. `first` is the
+    /// volume that carries the cluster-wide findings.
+    static func findings(
+        in report: DiskReport?, of node: String, _ volumes: [Volume], under first: Volume
+    ) -> [FeatureFinding] {
         guard let report else {
             let gap = CheckGap(hiding: ["DISK_FAILING"], isClusterWide: true)
             return volumes.map { FeatureFinding.skipped($0.name, gap: CheckGap()) }
@@ -70,6 +76,12 @@ enum DiskHealth {
         if volumes.allSatisfy({ $0.topology.layout == .distribute }) {
             found.next = "the disk has the only copy of its files; repair and remount it, then run"
             found.command = "glustercli volume status \(volume.name)"
+        } else if failure.mountPoint == "/" {
+            found.next =
+                "repair the system disk and reboot \(node), or reinstall the node, run glustercli "
+                + "peer pair there to get a code, then run"
+            found.command =
+                "glustercli peer replace \(node.shellWord) \(node.shellWord) --code CODE"
         }
         found.bricks = failure.bricks
         return found

@@ -6,7 +6,8 @@ package enum ReplacementCalls {
     /// Returns one result for each brick. Fails if a brick cannot be read.
     package static let examine = NodeQuery<[VolumeBrick], [BrickPresence]>("devices.presence")
     /// Returns the mount point of a directory's file system. Fails unless it is writable.
-    package static let mountPoint = NodeQuery<String, String>("devices.mount-point")
+    package static let mountPoint = NodeQuery<String, String>(
+        "devices.mount-point", timeout: .seconds(20))
     /// Creates the parent directories of bricks.
     package static let makeParents = NodeAction<[BrickPath], Bool>("devices.make-parents")
 }

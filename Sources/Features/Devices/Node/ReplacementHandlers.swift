@@ -20,6 +20,10 @@ enum ReplacementHandlers {
         },
         NodeHandler(ReplacementCalls.mountPoint) { path, node throws(GD2Error) in
             let _: Bool = try await onDisk(path) { access(path + "/.", W_OK) == 0 ? true : nil }
+            // access(2) succeeds on a dead disk that is still mounted.
+            let target = ProbeTarget(directory: path, mount: DiskMounts().containing(path))
+            let state = await DiskProbes.system.confirmedState(of: target)
+            if let problem = state.problem { throw unusable(path, problem) }
             return try await DirectoryFileSystem(of: path, node).mount
         },
         NodeHandler(ReplacementCalls.makeParents) { paths, node throws(GD2Error) in
@@ -65,7 +69,11 @@ enum ReplacementHandlers {
         let result: (Value?, Int32)? = await blocking(within: diskWait) { (body(), errno) }
         if let value = result?.0 { return value }
         let cause: String = result.map { String(cString: strerror($0.1)) } ?? "timed out"
-        throw GD2Error(
+        throw unusable(path, cause)
+    }
+
+    private static func unusable(_ path: String, _ cause: String) -> GD2Error {
+        GD2Error(
             .conflict,
             "\(path) is unusable (\(cause)); unmount the failed disk and mount the new disk first")
     }

@@ -83,6 +83,30 @@ import Testing
         #expect(await probes.state(of: newDisk) == .working)
     }
 
+    @Test func anEarlierWriteDoesNotConfirmADisk() async {
+        let (probes, target) = (disk.makeProbes(), ProbeTarget(directory: "/d"))
+        #expect(await probes.confirmedState(of: target) == .working)
+        disk.advance(15, to: nil)
+        #expect(await probes.confirmedState(of: target) == .hung)
+    }
+
+    @Test func aNewDiskEndsThePredictionOfTheOldOne() async throws {
+        let volume = try await DeviceSite(nodes: 3).create("v", gib)
+        try await TemporaryFolder.with { directory in
+            let node = HardwareNode(state: directory, volumes: [volume])
+            let monitor = DiskMonitor(probes: disk.makeProbes())
+            node.attach(#"{"name":"/dev/sdb","type":"disk","serial":"A"}"#)
+            node.reply(SmartResult.program, "{}", status: 8)
+            try await monitor.readSmart(isInstalled: true, on: node)
+            node.attach(#"{"name":"/dev/sdb","type":"disk"}"#)
+            try await monitor.check(on: node)
+            let memory = monitor.memory(on: node)
+            #expect(memory.smart.isEmpty)
+            // The mount point is saved even without a serial number.
+            #expect(memory.places.count == 1)
+        }
+    }
+
     @Test func aDeadDiskKeepsItsSerialNumberAfterARestartAndARename() async throws {
         var volume = try await DeviceSite(nodes: 3).create("v", gib)
         for index in volume.topology.bricks.indices { volume.topology.bricks[index].space = nil }
@@ -97,9 +121,12 @@ import Testing
             for _ in 1...2 { try await monitor.check(on: node) }
             let events = node.events.withLock { $0 }
             #expect(events.map { $0.data["disk"] } == ["M, serial A"])
-            let found = DiskHealth.findings(in: await monitor.report(on: node), of: "n1", [volume])
+            let found = DiskHealth.findings(
+                in: await monitor.report(on: node), of: "n1", [volume], under: volume)
             #expect(found.map(\.code) == ["DISK_FAILED"])
             #expect(found.first?.why.contains("serial A") == true)
+            // These bricks are on the root file system.
+            #expect(found.first?.command == "glustercli peer replace n1 n1 --code CODE")
         }
     }
 

@@ -54,22 +54,24 @@ struct DiskRebuilder: Sendable {
         }
     }
 
-    /// Does nothing if the brick has been rebuilt, or has left its volume.
+    /// Does nothing if the brick has been rebuilt, has left its volume, or its old disk is back.
     private static func rebuild(_ id: BrickID, _ order: RebuildOrder, _ core: any VolumeCore)
         async throws(GD2Error)
     {
         let call = RouteCall(caller: Device.feature, parameters: [:])
         for volume in try await core.volumes() {
             guard let brick = volume.topology.bricks.first(where: { $0.id == id }) else { continue }
+            if brick.space != nil || core.reportedOnline(of: volume).contains(id) {
+                let devices = try await Device.table.all(core)
+                let device: Device? = brick.deviceKey.flatMap { devices[$0] }
+                let states = try await core.presence(
+                    of: [VolumeBrick(brick, of: volume.id)], on: device,
+                    or: "cannot examine brick \(core.name(of: brick))")
+                if states == [.present] { return }
+            }
             if brick.space != nil {
                 let request = order.replacement(of: brick, volume)
                 return try await core.replaceBrick(request, of: volume, for: call)
-            }
-            if core.reportedOnline(of: volume).contains(id) {
-                let states = try await core.presence(
-                    of: [VolumeBrick(brick, of: volume.id)], on: nil,
-                    or: "cannot examine brick \(core.name(of: brick))")
-                if states == [.present] { return }
             }
             return try await core.resetBrick(order.reset(of: brick), of: volume, for: call)
         }

@@ -22,6 +22,8 @@ struct DiskReplacement {
     private var inventory: DeviceInventory
     private var isRunning = false
     private var needsSetup = false
+    /// True if the disk still has one of its bricks, and so is not new.
+    private var hasBricks = false
     private var changes: [PendingChange] = []
     private var effects = DryRunInfo(changes: [])
     /// The bricks to rebuild that gd2 did not create.
@@ -111,12 +113,17 @@ struct DiskReplacement {
                     + "see glustercli device list and glustercli volume info")
         }
         if let device { needsSetup = try await core.problem(of: device, or: refusal) != nil }
+        if found.contains(where: { $0.brick.space == nil }) {
+            let nested = try await bricksOfNestedDisks()
+            found.removeAll { nested.contains($0.brick.id) }
+        }
         let items: [VolumeBrick] = found.map { VolumeBrick($0.brick, of: $0.volume.id) }
         var states = [BrickPresence](repeating: .unprovisioned, count: items.count)
         if device?.kind != .lvm || !needsSetup {
             states = try await core.presence(of: items, on: device, or: refusal)
         }
-        let isBlank = !states.isEmpty && !states.contains(.present)
+        hasBricks = states.contains(.present)
+        let isBlank = !states.isEmpty && !hasBricks
         if device?.kind != .lvm {
             // An interrupted request may have marked the directory without storing its record.
             if device != nil, isBlank { needsSetup = true }
@@ -126,10 +133,20 @@ struct DiskReplacement {
         for (item, state) in zip(found, states) where state != .present {
             try await add(item.brick, of: item.volume, state)
         }
-        if needsSetup || device == nil && isBlank {
+        if needsSetup && !hasBricks || device == nil && isBlank {
             let use = DeviceUse(node: peer.id, path: path, bricks: [])
             effects = try await core.effects(of: .device(use, .replace))
         }
+    }
+
+    /// Returns the bricks of failed or unmounted disks whose mount points are inside this disk.
+    private func bricksOfNestedDisks() async throws(GD2Error) -> Set<BrickID> {
+        let report = try await core.send(DeviceCalls.health, true, to: peer.id, or: refusal)
+        var bricks: Set<BrickID> = []
+        for failure in report.failures where failure.mountPoint.hasPrefix(path + "/") {
+            bricks.formUnion(failure.bricks)
+        }
+        return bricks
     }
 
     /// Without its disk, the directory is empty too, and the heal would fill another file system.
@@ -152,7 +169,22 @@ struct DiskReplacement {
         request.overcommit = old.overcommit
         request.wipe = order.request.wipe
         let call = RouteCall(caller: Device.feature, parameters: ["peer": "\(peer.id)"])
-        return try await DeviceRoutes.setUp(request, isPlan: isPlan, call, core, replacing: old)
+        do throws(GD2Error) {
+            var result = try await DeviceRoutes.setUp(
+                request, isPlan: isPlan, call, core, replacing: old)
+            // A directory's size comes from its free space, which excludes its bricks.
+            if hasBricks { result.entry.device.bytes = old.bytes }
+            return result
+        } catch {
+            guard old.kind == .lvm, error.code == .conflict || error.code == .invalid else {
+                throw error
+            }
+            throw GD2Error(
+                error.code,
+                "\(error.message). Disk names can change, so check glustercli device scan "
+                    + "\(peer.name) first. If the new disk has another name, run glustercli device "
+                    + "replace \(peer.name) \(path) NEW-DISK --failed")
+        }
     }
 
     private mutating func planSetup(_ old: Device) async throws(GD2Error) {
@@ -160,9 +192,10 @@ struct DiskReplacement {
         let (key, new) = (self.key, entry.device.afterFormatting)
         inventory.entries[key]?.device = new
         let verb = new.kind == .lvm ? "be formatted and replace" : "replace"
-        let size = "\(new.kind.rawValue), \(ByteSize.text(new.bytes))"
+        let disk: String = new.disk.map { ", \($0)" } ?? ""
+        let facts = "\(new.kind.rawValue), \(ByteSize.text(new.bytes))\(disk)"
         changes.append(
-            PendingChange(.set, "device/\(name)", "the new disk (\(size)) would \(verb) \(name)"))
+            PendingChange(.set, "device/\(name)", "the new disk (\(facts)) would \(verb) \(name)"))
         if let content {
             changes.append(
                 .loss(of: "disk/\(name)", "the new disk's contents (\(content)) would be erased"))

@@ -4,6 +4,8 @@ enum DiskLimits {
     static let probeLifetime = Duration.seconds(10)
     /// How long a request waits for a probe before it uses the previous result.
     static let probeWait = Duration.milliseconds(500)
+    /// How many of those waits a new disk gets to complete a write.
+    static let confirmWaits = 20
     /// A disk hangs if it completes no write for this long: just under two periods.
     static let stall = Duration.seconds(28)
     /// The deadline of a probe while other writes complete, as on an array with one hung disk.

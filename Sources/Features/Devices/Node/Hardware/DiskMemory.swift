@@ -6,8 +6,8 @@ import HostSystem
 struct DiskMemory: Equatable, Sendable, Codable {
     struct Place: Equatable, Sendable, Codable {
         var mountPoint: String
-        /// The models and serial numbers.
-        var disk: String
+        /// The models and serial numbers. A virtual disk may have neither.
+        var disk: String?
     }
 
     /// See ``DiskSite/keys``.

@@ -153,7 +153,7 @@ final class DiskMonitor: Sendable {
     private func disk(of site: DiskSite, _ node: any NodeTools) -> String? {
         let places = memory(on: node).places
         let known = site.keys.compactMap { places[$0] }
-        return known.filter { site.isDevice || $0.mountPoint == site.name }.map(\.disk).min()
+        return known.filter { site.isDevice || $0.mountPoint == site.name }.compactMap(\.disk).min()
     }
 
     /// If the store is unavailable, the next check tries again.
@@ -187,12 +187,16 @@ final class DiskMonitor: Sendable {
         let keys = Set(bricks.map(DiskSite.key(of:)))
         var places = memory(on: node).places.filter { keys.contains($0.key) }
         for (mount, entries) in Dictionary(grouping: working, by: { $0.value }) {
-            let place = BlockDevice.identity(of: mount, among: disks).map {
-                DiskMemory.Place(mountPoint: mount.point, disk: $0)
-            }
+            let place = DiskMemory.Place(
+                mountPoint: mount.point, disk: BlockDevice.identity(of: mount, among: disks))
             for entry in entries { places[entry.key] = place }
         }
-        state.withLock { [places] in $0.memory?.places = places }
+        let attached = Set(disks.map(SmartResult.name(of:)))
+        state.withLock { [places] state in
+            state.memory?.places = places
+            // The warning about a replaced disk must not last until the next SMART check.
+            state.memory?.smart.removeAll { !attached.contains($0.disk) }
+        }
         try await save(on: node)
         state.withLock { $0.identified = working.mapValues { (time: now, mount: $0) } }
     }

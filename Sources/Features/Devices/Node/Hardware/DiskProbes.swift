@@ -115,6 +115,17 @@ final class DiskProbes: Sendable {
         }
     }
 
+    /// Like ``state(of:)``, but waits longer for a running probe, and ignores its last result.
+    func confirmedState(of target: ProbeTarget) async -> DiskState {
+        _ = await state(of: target)
+        for _ in 0..<DiskLimits.confirmWaits {
+            let probe: Probe? = probes.withLock { $0[target] }
+            if let probe, !probe.isRunning { return probe.result }
+            try? await clock.sleep(DiskLimits.probeWait)
+        }
+        return .hung
+    }
+
     private func begin(_ target: ProbeTarget) -> Bool {
         let now = clock.now()
         return probes.withLock { all -> Bool in

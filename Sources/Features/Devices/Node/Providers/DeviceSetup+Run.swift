@@ -45,13 +45,14 @@ extension DeviceSetup {
             throw GD2Error(.conflict, "the disk has already been added as \(other.path)")
         }
         let content = group == nil ? found : nil
-        if let content, !mayWipe {
-            throw GD2Error(
-                .conflict,
-                "the disk is not empty (found \(content)); to erase it, add --wipe \(path)")
-        }
         var device = Device(peer: node.peer, path: path, kind: .lvm, bytes: bytes)
         device.disk = (try? await BlockDevice.list(path, on: node))?.first?.identity
+        if let content, !mayWipe {
+            let disk: String = device.disk.map { " on \($0)" } ?? ""
+            throw GD2Error(
+                .conflict,
+                "the disk is not empty (found \(content)\(disk)); to erase it, add --wipe \(path)")
+        }
         if !isPlan {
             let pool = try await pools.prepare(path, bytes: bytes, group: group)
             (device.group, device.bytes) = (pool.group, pool.bytes)
