@@ -1,3 +1,4 @@
+import EventLoops
 import FeatureAPI
 import FeatureModel
 import Formats
@@ -5,6 +6,7 @@ import FoundationEssentials
 import GD2Error
 import Glibc
 import GlusterModel
+import Synchronization
 import TemporaryFolder
 import Testing
 
@@ -55,6 +57,25 @@ import Testing
         #expect(await values(at: 60, [plan.key: plan]) == [0, 0, 0, 60])
         #expect(await values(at: 9_000, nil) == [1, 1, 0, 9_000])
         #expect(await values(at: 9_000, [:]) == [])
+    }
+
+    @Test func aPollWaitsOnlyWhileTheReportIsUnchanged() async {
+        let elapsed = Mutex(Duration.zero)
+        let clock = ServiceClock(
+            now: { elapsed.withLock { $0 } }, unixMs: { 0 },
+            sleep: { pause in elapsed.withLock { $0 += pause } })
+        let reading = BackupReport(.running, "reading")
+        var request = reading
+        request.needsEvidence = true
+        for next in [reading, request, BackupReport(.running, "retrying"), BackupReport(.dead)] {
+            elapsed.withLock { $0 = .zero }
+            let found = await BackupWorkers.nextReport(clock: clock) {
+                clock.now() < .seconds(1) ? reading : next
+            }
+            let hasTimedOut: Bool = clock.now() >= BackupLimits.reportWait
+            #expect(found == next)
+            #expect(hasTimedOut == (next == reading))
+        }
     }
 
     @Test func aMissingResticIsNamed() throws {

@@ -12,7 +12,7 @@ package enum BackupCalls {
     /// Starts a worker, unless it exists or the store does not assign it to the node.
     package static let start = NodeAction<BackupSpec, Bool>("backups.start")
     /// Renews the lease of the named worker, or stops it, as the store requires. Returns nil if the
-    /// node has no such worker.
+    /// node has no such worker. May wait for ``BackupLimits/reportWait``.
     package static let poll = NodeAction<String, BackupReport?>("backups.poll")
     package static let tally = NodeQuery<BrickTally, BrickTally>("backups.tally")
     /// Returns the paths that are old enough on one of the node's bricks.

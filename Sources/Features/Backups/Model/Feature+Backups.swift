@@ -28,6 +28,10 @@ package enum BackupLimits {
     package static let calls = 8
     /// For a request that reads a target. A request may need two, and times out after 60 s.
     package static let callSeconds = 22
+    /// How long a poll waits for a backup's next report, and how often it reads the file. Each
+    /// poll costs several reads of the store, but a cancellation takes effect only at the next one.
+    package static let reportWait = Duration.milliseconds(5_500)
+    package static let reportPause = Duration.milliseconds(200)
     /// How long a node may be unreachable before its run is withdrawn.
     package static let unreachableWait = Duration.seconds(20)
     /// How long a withdrawn worker may go on: `LEASE_SECONDS` in job.py, and one store read.

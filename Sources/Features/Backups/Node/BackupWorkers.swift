@@ -1,5 +1,6 @@
 import Crypto
 import Disks
+import EventLoops
 import Feature
 import FeatureAPI
 import FeatureModel
@@ -105,9 +106,39 @@ struct BackupWorkers {
         }
     }
 
+    /// Returns nil if the worker does not exist. For a backup, waits for the next report. Other
+    /// runs return at once, because gd2-rest checks a restore's free space between polls.
+    func poll(_ name: String) async throws(GD2Error) -> BackupReport? {
+        let runs = try await follow()
+        guard names.contains(name) else { return nil }
+        let worker = directory(name)
+        guard let run = runs[name], run.operation == .backup, run.stop == nil else {
+            return worker.report()
+        }
+        return await Self.nextReport(clock: .system) { worker.report() }
+    }
+
+    /// Waits a few seconds for the report to change, unless it needs a response.
+    static func nextReport(
+        clock: ServiceClock, read: () -> BackupReport
+    ) async -> BackupReport {
+        let deadline = clock.now() + BackupLimits.reportWait
+        var report = read()
+        let text = report.text
+        // At 99%, the result follows shortly, and should not have to wait for another poll.
+        while report.state == .running, report.needsEvidence != true,
+            report.text == text || report.percent == 99, clock.now() < deadline
+        {
+            do { try await clock.sleep(BackupLimits.reportPause) } catch { break }
+            report = read()
+        }
+        return report
+    }
+
     /// Renews the leases that the store confirms, and stops or removes all other workers.
-    func follow() async throws(GD2Error) {
-        try await Self.lock.run(for: base) { () throws(GD2Error) in
+    /// Returns this node's runs by worker name.
+    func follow() async throws(GD2Error) -> [String: BackupRun] {
+        try await Self.lock.run(for: base) { () throws(GD2Error) -> [String: BackupRun] in
             let runs = try await assigned()
             try await names.tryEach { name in
                 let directory = directory(name)
@@ -122,6 +153,7 @@ struct BackupWorkers {
                     remove(name)
                 }
             }
+            return runs
         }
     }
 

@@ -21,9 +21,7 @@ extension NodePart {
                 return true
             },
             NodeHandler(BackupCalls.poll) { name, node throws(GD2Error) in
-                let workers = BackupWorkers(node: node)
-                try await workers.follow()
-                return workers.names.contains(name) ? workers.directory(name).report() : nil
+                try await BackupWorkers(node: node).poll(name)
             },
             NodeHandler(BackupCalls.tally) { tally, node throws(GD2Error) in
                 try await TallyWalk.handle(tally, node)
@@ -50,7 +48,7 @@ extension NodePart {
                 schedule: .every(.seconds(15)), deadline: .seconds(60)
             ) { node in
                 guard !BackupWorkers(node: node).names.isEmpty else { return [] }
-                return [ReconcilerRun { try await BackupWorkers(node: node).follow() }]
+                return [ReconcilerRun { _ = try await BackupWorkers(node: node).follow() }]
             }
         ],
         measureNode: { node in

@@ -54,7 +54,10 @@ struct WorkerDirectory: Sendable {
         switch (saved, isRunning) {
         case (let report?, _) where (report.state == .running) == isRunning: return report
         case (nil, true): return BackupReport(.running, "starting")
-        case (_?, true): return BackupReport(.running, "finishing")
+        case (_?, true):
+            var report = BackupReport(.running, "finishing")
+            report.percent = 99
+            return report
         case (_, false): return BackupReport(.dead)
         }
     }

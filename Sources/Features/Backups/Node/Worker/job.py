@@ -139,7 +139,7 @@ class Job:
 
     def progress(self, phase: str, percent: int = 0, detail: Optional[Callable[[], str]] = None) -> None:
         """Each new text costs a write to the store, so a long job reports less often."""
-        pause = 1 if now() - self._began < 60 else 15
+        pause = min(max(1, (now() - self._began) / 3), 15)
         if self.trouble:
             phase, detail = "retrying", lambda: self.trouble
         if phase != self._phase or now() - self._reported >= pause:
