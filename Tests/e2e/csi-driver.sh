@@ -97,6 +97,27 @@ left=$(find /run/bricks/pool/{claims,snapshots} /run/csi/node /run/pods -mindept
 [ -z "$left" ] && [ "$(cli volume quota k8s-pool list -o json | jq length)" = 0 ] || fail "left: $left"
 end_if_short
 
+say "with quota, df shows a whole volume's own size and usage"
+QUOTA='"quota": "true"'
+df_mib() { df -BM --output="$1" /run/pods/a | tr -dc 0-9; }
+has_size() { [ "$(df_mib size)" = "$1" ]; }
+has_file() { [[ $(df_mib used) = 2[01] ]]; }
+csi_fails INVALID_ARGUMENT CreateVolume "$(claim sized 300 "$QUOTA, $POOL")"
+handle=$(create sized 300 "$QUOTA"', "options": "features.shard=on,features.shard-block-size=4MB"') || fail "no claim with quota"
+publish "$handle" a
+has_size 300 || fail "new: $(df -m /run/pods/a)"
+dd if=/dev/urandom of=/run/pods/a/file bs=1M count=20 conv=fsync status=none && wait_for 20 usage has_file ||
+    fail "written: $(df -m /run/pods/a)"
+csi ControllerExpandVolume "{\"volume_id\": \"$handle\", \"capacity_range\": {\"required_bytes\": $((400 << 20))}}" >/dev/null &&
+    has_size 400 || fail "expanded: $(df -m /run/pods/a)"
+cli volume grow k8s-sized 100M && wait_for 40 "the limit" has_size 500 || fail "grown: $(df -m /run/pods/a)"
+unpublish "$handle" a
+copy() { create sized-copy 600 "$QUOTA" "\"volume\": {\"volume_id\": \"$handle\"}"; }
+wait_for 90 "the clone" copy && clone=$(copy) || fail "no clone with quota"
+publish "$clone" a
+has_size 600 && wait_for 20 usage has_file || fail "cloned: $(df -m /run/pods/a)"
+unpublish "$clone" a; delete "$clone"; delete "$handle"
+
 say "a mount survives the end of the plugin's cgroup"
 node_hold gd2-csi
 group=$(findmnt -rn -t cgroup2 -o TARGET | head -n 1)$(sed -n 's/^0:://p' /proc/self/cgroup)/gd2-csi-test.${E2E_DISK##*.}

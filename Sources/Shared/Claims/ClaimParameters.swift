@@ -7,12 +7,14 @@ package struct ClaimParameters: Hashable, Sendable {
     package private(set) var pool: String?
     private(set) var uid: UInt32?
     private(set) var gid: UInt32?
+    /// True if a whole volume gets a quota limit of its own size, which `df` then shows.
+    private(set) var hasQuota = false
     /// The layout, placement and options of a whole volume.
     private(set) var volume = VolCreateReq(name: "", subvols: [])
 
     package static let volumeKeys = [
         "replica", "arbiter", "disperse", "redundancy", "device-tags", "zones", "provisioner",
-        "snapshots", "options",
+        "snapshots", "quota", "options",
     ]
     private static let keys = ["pool", "uid", "gid"] + volumeKeys
 
@@ -84,12 +86,12 @@ package struct ClaimParameters: Hashable, Sendable {
         case "device-tags": volume.deviceTags = Self.list(value)
         case "zones": volume.limitZones = Self.list(value)
         case "provisioner": volume.provisioner = value.lowercased()
-        case "snapshots":
+        case "snapshots", "quota":
             let isOn = ["true", "yes", "on", "1"].contains(value.lowercased())
             guard isOn || ["false", "no", "off", "0"].contains(value.lowercased()) else {
                 throw invalid("true or false")
             }
-            volume.snapshot = isOn
+            if key == "quota" { hasQuota = isOn } else { volume.snapshot = isOn }
         default:
             var options: [String: String] = [:]
             for item in value.split(separator: ",") {

@@ -97,6 +97,11 @@ package final class RESTVolumes: VolumeAPI {
         return limits.map(\.path)
     }
 
+    package func quotaCrawls(ofVolume id: String) async throws -> [BrickCrawl] {
+        let status: QuotaStatus = try await call { try await $0.get(API.quotaStatus(id)) }
+        return status.bricks
+    }
+
     /// Older versions of gd2 deny this to a provisioner, and listings must keep working with them.
     package func migration(ofVolume id: String) async throws -> RebalanceStatus? {
         do {

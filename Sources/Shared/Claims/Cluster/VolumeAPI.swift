@@ -14,6 +14,7 @@ package protocol VolumeAPI: Sendable {
     func migration(ofVolume id: String) async throws -> RebalanceStatus?
     /// Returns the directories with a quota limit. Only older versions of gd2 need bricks for this.
     func limitedPaths(ofVolume id: String) async throws -> [String]
+    func quotaCrawls(ofVolume id: String) async throws -> [BrickCrawl]
     func exports(ofVolume id: String) async throws -> [ExportedPath]
     /// Returns nil if the snapshot does not exist.
     func snapshot(_ name: String) async throws -> SnapInfo?

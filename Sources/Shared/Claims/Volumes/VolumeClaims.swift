@@ -16,6 +16,8 @@ struct VolumeClaims: Sendable {
         static let origin = "claim.origin"
         /// The volume's name at its creation, because a clone keeps the other keys.
         static let volume = "claim.volume"
+        /// The same name, if the claim has the `quota` parameter.
+        static let quota = "claim.quota"
     }
 
     let api: any VolumeAPI
@@ -62,11 +64,14 @@ struct VolumeClaims: Sendable {
     }
 
     func expand(_ claim: Claim, to size: SizeRange) async throws -> UInt64 {
-        guard case .volume(let name, let id) = claim.handle, claim.bytes < size.least else {
-            return claim.bytes
+        guard case .volume(let name, let id) = claim.handle else { return claim.bytes }
+        if claim.bytes < size.least {
+            try await whileLocked { try await grow(id, to: size.choose()) }
         }
-        try await whileLocked { try await grow(id, to: size.choose()) }
-        return try await current(name).capacity ?? claim.bytes
+        // An earlier call may have been interrupted here.
+        let volume = try await current(name)
+        try await updateLimit(of: volume)
+        return volume.capacity ?? claim.bytes
     }
 
     func capacity(for parameters: ClaimParameters) async throws -> UInt64 {
@@ -144,6 +149,7 @@ struct VolumeClaims: Sendable {
             Key.phase: Claim.Phase.creating.rawValue,
         ]
         mark[Key.origin] = request.origin?.description
+        if request.parameters.hasQuota { mark[Key.quota] = key }
         do {
             if let origin = request.origin {
                 let snapshot = try await snapshotToClone(origin, for: key, request.size)
@@ -198,6 +204,7 @@ struct VolumeClaims: Sendable {
             if let parameters { try root.prepare(uid: parameters.uid, gid: parameters.gid) }
             try root.setAttribute(stamp, to: volume.id)
         }
+        try await setUpQuota(of: volume, isCopy: request.origin != nil)
         try await api.apply(.setMetadata(id: volume.id, [Key.phase: Claim.Phase.ready.rawValue]))
     }
 

@@ -36,6 +36,7 @@ final class FakeCluster: VolumeAPI, PoolBricks {
         var volumes: [String: VolumeInfo] = [:]
         var snapshots: [String: SnapInfo] = [:]
         var limits: [String: UInt64] = [:]
+        var crawl = BrickCrawl(brick: "h1:/b", state: .done)
         var creations: [VolCreateReq] = []
         var condition = "healthy"
         var reach: [String: PoolReach] = [:]
@@ -134,6 +135,8 @@ final class FakeCluster: VolumeAPI, PoolBricks {
     func migration(ofVolume id: String) throws -> RebalanceStatus? { try read().migration }
 
     func limitedPaths(ofVolume id: String) throws -> [String] { Array(try read().limits.keys) }
+
+    func quotaCrawls(ofVolume id: String) throws -> [BrickCrawl] { [try read().crawl] }
 
     func exports(ofVolume id: String) throws -> [ExportedPath] { try read().exports }
 
