@@ -39,6 +39,26 @@ import Testing
         }
     }
 
+    @Test func staleBindMountsAreReplacedAfterALookup() async throws {
+        try await Site.with { site in
+            let sources = [try await Self.source(site, "a"), try await Self.source(site, "b")]
+            let targets = [site.directory + "/a", site.directory + "/b"]
+            let mounter = try site.mounter()
+            for (source, target) in zip(sources, targets) {
+                try await mounter.publish(source, at: target, flags: ["ro"])
+            }
+            #expect(await mounter.repair(checksAll: true))
+            let before = site.host.current.entries
+            site.host.state.withLock { $0.stale = Set(targets) }
+
+            try await mounter.checkPublishable(sources[0], at: targets[0])
+            #expect(site.host.current.stale == [targets[1]])
+            #expect(await mounter.repair(checksAll: false))
+            #expect(site.host.current.stale == [])
+            #expect(site.host.current.entries == before)
+        }
+    }
+
     @Test func aKillAtAnyStepLeavesNoMountBehind() async throws {
         try await Site.killingAtEveryStep { site in
             try await Self.source(site, "a")

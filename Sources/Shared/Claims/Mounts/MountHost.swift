@@ -16,6 +16,8 @@ package protocol MountHost: Sendable {
     func bind(_ directory: Directory, at target: String, flags: Set<String>, scratch: String) throws
     /// Mounts the file system at `point` at `target` too, without a request to its client.
     func duplicate(_ point: String, at target: String) throws
+    /// Whether the mount at `point` can be the source of a bind mount.
+    func canBind(_ point: String, scratch: String) throws -> Bool
     /// Detaches the topmost mount at `point`. Does nothing if there is none.
     func unmount(_ point: String) throws
 }

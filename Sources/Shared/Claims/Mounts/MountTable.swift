@@ -13,10 +13,15 @@ package struct MountTable: Sendable {
 
         var isGluster: Bool { type == "fuse.glusterfs" }
 
+        /// The kernel adds this to the root of a mount whose directory entry it has dropped.
+        static let droppedSuffix = "//deleted"
+
+        /// The mounted directory, relative to the root of its file system.
+        var path: String { String(root.replacing(Self.droppedSuffix, with: "").dropFirst()) }
+
         /// Whether this is a mount of the directory, which may since have been deleted.
         func shows(_ handle: ClaimHandle) -> Bool {
-            source.hasSuffix(":" + handle.volume)
-                && ["/\(handle.path)", "/\(handle.path)//deleted"].contains(root)
+            source.hasSuffix(":" + handle.volume) && path == handle.path
         }
     }
 

@@ -15,7 +15,7 @@ extension Mounter {
     }
 
     /// Returns false if work remains. Without `checksAll`, the mount table is read only for clients
-    /// that have died or become idle.
+    /// that have died, become idle or looked up a claim.
     func repair(checksAll: Bool) async -> Bool {
         let idle = uses.withLock { uses in
             let lingering = uses.filter { $0.value.periodsLeft > 0 }.keys
@@ -30,8 +30,13 @@ extension Mounter {
         do { try await change("the logs") { try $0.limitLogs(current: current) } } catch {
             log.warning("cannot limit client logs", metadata: ["error": "\(error)"])
         }
-        let due = found.filter {
-            checksAll || !$0.isRunning || idle.contains($0.client.source.clientKey)
+        let suspects = suspectVolumes.withLock { volumes -> Set<String> in
+            defer { volumes = [] }
+            return volumes
+        }
+        let due = found.filter { (client: MountClient, isRunning: Bool) -> Bool in
+            checksAll || !isRunning || idle.contains(client.source.clientKey)
+                || suspects.contains(client.source.volume)
         }
         return await withTaskGroup(of: Bool.self) { group in
             for (client, isRunning) in due {
@@ -164,11 +169,17 @@ extension Mounter {
 
     private func repair(_ client: MountClient, isRunning: Bool) async -> Bool {
         do {
-            let binds = isRunning ? [] : try await table().binds(of: client)
+            let binds = try await table().binds(of: client)
             var failure: (any Error)?
             for bind in binds {
                 // A deleted claim must not keep the other claims of its pool from being repaired.
-                do { try await rebind(bind, of: client) } catch { failure = error }
+                do {
+                    if isRunning {
+                        try await replaceIfStale(bind.point)
+                    } else {
+                        try await rebind(bind, of: client)
+                    }
+                } catch { failure = error }
             }
             if let failure { throw failure }
             try await release(client.source.clientKey)
@@ -186,14 +197,11 @@ extension Mounter {
     private func rebind(_ entry: MountTable.Entry, of dead: MountClient) async throws {
         try await targets.run(entry.point) {
             guard try await table()[entry.point] == entry, try !host.isRunning(dead) else { return }
-            var source = dead.source
-            source.path = String(entry.root.dropFirst())
-            try await bind(
-                source, at: entry.point, flags: entry.flags.intersection(MountOptions.flagNames))
+            try await bindAgain(entry, of: dead)
             log.notice(
                 "dead mount replaced",
                 metadata: [
-                    "volume": "\(source.volume)", "path": "\(entry.point)",
+                    "volume": "\(dead.source.volume)", "path": "\(entry.point)",
                     "log": "\(dead.logFile)",
                 ])
         }

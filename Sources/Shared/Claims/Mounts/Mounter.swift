@@ -28,6 +28,8 @@ package final class Mounter: Sendable {
     let keys = KeyedGate()
     let targets = KeyedGate()
     let uses = Mutex<[String: Use]>([:])
+    /// The volumes whose bind mounts may have become stale since the last repair.
+    let suspectVolumes = Mutex<Set<String>>([])
 
     /// The attribute on the root of a claim's volume that holds the volume's ID. Clients do not
     /// reveal the ID, and the name may since have been given to another claim.
@@ -75,6 +77,7 @@ package final class Mounter: Sendable {
         _ = try await withConnectedClient(source) {
             try await open(source, $0, checksSets: true, checksFiles: true).label
         }
+        if let point = try Self.canonical(target) { try await replaceIfStale(point) }
     }
 
     /// Like ``withDirectory(of:_:)``, for a body that does not block.
@@ -92,10 +95,12 @@ package final class Mounter: Sendable {
             throw ClaimError(
                 .invalid, "cannot mount at \(target): the parent directory does not exist")
         }
-        try await targets.run(target) {
-            guard try await !isPublished(source, at: target, flags: flags) else { return }
+        let existed = try await targets.run(target) { () async throws -> Bool in
+            guard try await !isPublished(source, at: target, flags: flags) else { return true }
             try await bind(source, at: target, flags: flags)
+            return false
         }
+        if existed { try await replaceIfStale(target) }
     }
 
     /// Unmounts and removes `target`. Never removes files.
@@ -118,6 +123,10 @@ package final class Mounter: Sendable {
         else { throw ClaimError(.notFound, "no volume is mounted at \(target)") }
         if let handle, !entry.shows(handle) {
             throw ClaimError(.notFound, "volume \(handle) is not mounted at \(target)")
+        }
+        // A busy client also makes the kernel drop idle entries (`fuse_invalidate_entry`).
+        if let handle, entry.root.hasSuffix(MountTable.Entry.droppedSuffix) {
+            suspectVolumes.withLock { _ = $0.insert(handle.volume) }
         }
         return try await BlockingWork.run(
             on: target, within: Limits.statisticsTime, isExclusive: true
@@ -167,7 +176,7 @@ package final class Mounter: Sendable {
         guard let entry = table[target] else { return false }
         let client = try await change(target) { try $0.client(of: entry, table) }
         guard entry.isGluster, entry.source.hasSuffix(":" + source.volume),
-            entry.root == "/" + source.path, entry.flags.contains("ro") == flags.contains("ro"),
+            entry.path == source.path, entry.flags.contains("ro") == flags.contains("ro"),
             flags.isSubset(of: entry.flags),
             (client?.source ?? source).volumeID == source.volumeID,
             (client?.source ?? source).arguments == source.arguments
@@ -186,6 +195,9 @@ package final class Mounter: Sendable {
         async throws -> Directory
     {
         let bricks = PoolTesting.bricks
+        defer {
+            if !source.path.isEmpty { suspectVolumes.withLock { _ = $0.insert(source.volume) } }
+        }
         return try await BlockingWork.run(on: "volume \(source.volume)") { [host, stampName] in
             let root: Directory
             do { root = try host.open(client.point, label: "\(source.volume):") } catch {

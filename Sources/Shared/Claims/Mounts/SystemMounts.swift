@@ -93,11 +93,7 @@ package struct SystemMounts: MountHost {
         }
         let bits = flags.compactMap { Self.flagBits[$0] }.reduce(0, |)
         guard bits != 0 else { return try mount(directory.path, target, MS_BIND) }
-        guard mkdir(scratch, 0o700) == 0 || errno == EEXIST else {
-            throw FileError(scratch, "mkdir", errno)
-        }
-        // Mounting on top of a leftover would propagate to its peers.
-        try unmount(scratch)
+        try prepare(scratch)
         defer { try? unmount(scratch) }
         try mount(directory.path, scratch, MS_BIND)
         try mount("none", scratch, MS_BIND | MS_REMOUNT | bits)
@@ -108,6 +104,25 @@ package struct SystemMounts: MountHost {
         guard Glibc.mount(point, target, nil, UInt(MS_BIND), nil) == 0 else {
             throw FileError(target, "mount", errno)
         }
+    }
+
+    package func canBind(_ point: String, scratch: String) throws -> Bool {
+        try prepare(scratch)
+        do { try duplicate(point, at: scratch) } catch let error as FileError
+            where error.code == ENOENT
+        {
+            return false
+        }
+        try unmount(scratch)
+        return true
+    }
+
+    private func prepare(_ scratch: String) throws {
+        guard mkdir(scratch, 0o700) == 0 || errno == EEXIST else {
+            throw FileError(scratch, "mkdir", errno)
+        }
+        // Mounting on top of a leftover would propagate to its peers.
+        try unmount(scratch)
     }
 
     package func unmount(_ point: String) throws {

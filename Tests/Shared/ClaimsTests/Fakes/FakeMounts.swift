@@ -14,6 +14,7 @@ final class FakeMounts: MountHost {
         var running: [String: String] = [:]
         var started: [MountSource] = []
         var isReachable = true
+        var stale: Set<String> = []
         /// Whether a new client waits until its task is cancelled.
         var hangs = false
     }
@@ -90,11 +91,14 @@ final class FakeMounts: MountHost {
         state.withLock { $0.entries.append(entry) }
     }
 
+    func canBind(_ point: String, scratch: String) -> Bool { !current.stale.contains(point) }
+
     func unmount(_ point: String) throws {
         try cluster.faults.pass()
         state.withLock { state in
             state.entries.removeAll { $0.point == point }
             state.running[point] = nil
+            state.stale.remove(point)
         }
     }
 }
