@@ -108,6 +108,12 @@ import Testing
         #expect(lost.isEmpty)
     }
 
+    @Test func aSetWithoutSourcesIsSkipped() async throws {
+        site.state.withLock { $0.offline = [DeviceSite.id(2), DeviceSite.id(3)] }
+        let info = try await replace()
+        #expect(info.skipped.count == 2)
+    }
+
     @Test func aResetIsRefusedWithTheRightCommand() async throws {
         let volume = try await site.volume("a")
         let removal = BrickRemoval(.resetCommit, of: volume.bricks(of: node), from: volume)

@@ -251,9 +251,16 @@ struct DiskReplacement {
             }
             if order.request.discardData != true { return "\(cause) add --discard-data" }
         }
-        guard volume.head.state != .started else { return nil }
-        return "the volume is not started; run glustercli volume start \(volume.name) force, "
-            + "then repeat this command"
+        guard volume.head.state == .started else {
+            return "the volume is not started; run glustercli volume start \(volume.name) force, "
+                + "then repeat this command"
+        }
+        let (layout, online) = (volume.topology.layout, core.reportedOnline(of: volume))
+        let set = volume.topology.subvolumes.first { $0.contains(brick) } ?? []
+        let sources: Int = set.count { $0 != brick && !$0.isArbiter && online.contains($0.id) }
+        guard layout != .distribute, sources < Int(layout.sizeFactor) else { return nil }
+        return "too few bricks of its set are online to heal from; bring them back and repeat this "
+            + "command, or restore the volume from a backup"
     }
 
     private func requireSpace(for brick: Brick, of volume: Volume) throws(GD2Error) {
