@@ -16,11 +16,13 @@ lose_system_disk() {
     off 3
     on 3 bash -c "rm -rf $B/old && cp -a /var/lib/gd2 $B/old && rm -rf /var/lib/gd2/*" || fail "cannot erase h3"
 }
-replace() {
+pair() {
     boots 3
     wait_for 60 is_gone is_gone || fail is_gone
     wait_for 30 paired paired || fail paired
     settle 1 2
+}
+replace() {
     must peer replace h3 h3 --code "$code" --yes
     wait_for 60 all_vote all_vote || fail all_vote
 }
@@ -31,13 +33,25 @@ on 1 bash -c 'mount -t glusterfs h1:/gv0 /run/mnt && echo text >/run/mnt/file &&
 
 say "the data disks survive"
 subvolumes() { on 3 btrfs subvolume list -u /run/a | awk '{print $(NF - 2)}' | sort | xargs; }
-must volume create single h3:$B/single force --create-brick-dir
+must volume create single h3:$B/{single,second} force --create-brick-dir
 must volume start single
 must volume create deleted --size 300M replica 3
 must volume delete deleted --yes
 must snapshot create kept gv0
 before=$(subvolumes)
 lose_system_disk
+pair
+if ! short; then
+    say "another brick is in the place of the node's own"
+    on 3 bash -c "mv $B/single $B/own && cp -a $B/second $B/single" || fail "cannot swap the bricks"
+    must_not "mount the correct disk" peer replace h3 h3 --code "$code" --yes
+    is_reported() { cli_on 1 doctor | grep REPLACEMENT_UNFINISHED; }
+    wait_for 30 doctor is_reported || fail "$(cli_on 1 doctor)"
+    must_not "peer replace h3 h3" peer maintenance exit h3
+    on 3 bash -c "rm -r $B/single && mv $B/own $B/single" || fail "cannot restore the brick"
+    # The command is then repeated after its job has finished.
+    replace
+fi
 replace
 for volume in gv0 single; do must wait volume $volume --for online; done
 equal "the subvolumes of h3" "$before" "$(subvolumes)"
@@ -49,6 +63,7 @@ say "the device's disk is new"
 lose_system_disk
 on 3 bash -c "umount -l /run/a && rmdir /run/a && rm $B/a.disk" || fail "cannot remove the disk"
 btrfs_pool 3 /run/a
+pair
 replace
 wait_for 90 has_file has_file || fail has_file
 

@@ -39,6 +39,29 @@ import Testing
         #expect(again.keepsID && again.new?.id == node)
     }
 
+    @Test func onlyTheSameCodeRepeatsAFinishedReplacement() async throws {
+        let site = try await DeviceSite(nodes: 3)
+        var order = ReplacementOrder(old: node, new: node)
+        order.codeChecksum = ReplacementStart.checksum(of: "used")
+        order.end = .done
+        try await ReplacementOrder.table.set("\(node)", order, site)
+        #expect(try await start("n3", "n3", code: "used", site).new?.id == node)
+        await #expect(throws: GD2Error.self) { _ = try await start("n3", "n3", code: "c", site) }
+    }
+
+    @Test(arguments: [false, true])
+    func onlyAStoppedReplacementIsReported(hasStopped: Bool) async throws {
+        let site = try await DeviceSite(nodes: 3)
+        site.state.withLock { $0.peers[node]?.replacedName = "old" }
+        var order = ReplacementOrder(old: node, new: node)
+        order.job = "job"
+        if hasStopped { order.end = .cancelled }
+        try await ReplacementOrder.table.set("\(node)", order, site)
+        let commands: [String] = try await ReplacementHealth.examine(site).map(\.command)
+        let expected: [String] = hasStopped ? ["glustercli peer replace n3 n3"] : []
+        #expect(commands == expected)
+    }
+
     @Test func aRefusedTaskStopsOnlyLaterStages() async throws {
         let site = try await DeviceSite(nodes: 3)
         try await ReplacementOrder.table.set(

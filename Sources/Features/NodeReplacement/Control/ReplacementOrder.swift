@@ -7,7 +7,8 @@ import StoreSchema
 extension ControlPart {
     static let nodeReplacement = ControlPart(
         .nodeReplacement, dependents: nil, routes: [ReplacementStart.route],
-        reconcilers: [RestoredNode.reconciler], workflows: [ReplacementOrder.workflow])
+        reconcilers: [RestoredNode.reconciler], workflows: [ReplacementOrder.workflow],
+        checks: [ReplacementHealth.check])
 }
 
 /// One part of a node's replacement. It must be safe to repeat.
@@ -41,6 +42,8 @@ struct ReplacementOrder: Sendable, Codable {
     var discardData: Bool?
     /// Whether the user has confirmed that the old node is offline and stays offline.
     var isForced = false
+    /// Identifies the pairing code that the machine has used, to recognise a repeated command.
+    var codeChecksum: UInt32?
     var job: String?
     var finished: Set<String> = []
     var stalls = 0
@@ -122,6 +125,7 @@ struct ReplacementOrder: Sendable, Codable {
         }
         var lines: [String] = errors.prefix(3).map(\.message)
         if errors.count > lines.count { lines.append("and \(errors.count - lines.count) more") }
+        if try await core.peers()[new]?.restoration != nil { lines.append(RestoredNode.advice) }
         lines.append("to continue afterwards, repeat the glustercli peer replace command")
         // Clients keep waiting for a job after an `unavailable` error.
         let code: ErrorCode = isOutage ? .conflict : errors[0].code

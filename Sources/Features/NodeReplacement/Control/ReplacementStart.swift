@@ -20,6 +20,7 @@ struct ReplacementStart {
     let new: Peer?
     let keepsID: Bool
     private let isOffline: Bool
+    private let codeChecksum: UInt32?
     private let request: PeerReplaceReq
     private let core: any VolumeCore
 
@@ -39,6 +40,10 @@ struct ReplacementStart {
             throw GD2Error(.notFound, "node \(name) does not exist; see glustercli peer status")
         }
         let isOnline = try await core.isReachable(old)
+        let checksum = Self.checksum(of: request.code)
+        let known = try await ReplacementOrder.table.current(core)["\(old.id)"]
+        let isRepeated = checksum != nil && known?.codeChecksum == checksum
+        let hasJoined = old.replacedName != nil || (isRepeated && known?.new == old.id)
         if let other = new, other.id != old.id {
             guard try await core.isReachable(other) else {
                 let swap =
@@ -48,11 +53,15 @@ struct ReplacementStart {
                     "cannot replace node \(name) with \(newName): \(newName) is unreachable"
                         + (isOnline ? swap + name : ""))
             }
-        } else if new == nil || !isOnline || old.replacedName == nil {
+        } else if new == nil || !isOnline || !hasJoined {
             guard request.code?.isEmpty == false else {
+                let cause =
+                    new != nil && isOnline
+                    ? "is online and has no unfinished replacement; for a new machine,"
+                    : "is not in the cluster yet;"
                 throw GD2Error(
                     .invalid,
-                    "\(newName) is not in the cluster yet; run glustercli peer pair on \(newName), "
+                    "\(newName) \(cause) run glustercli peer pair on \(newName), "
                         + "and pass the pairing code with --code")
             }
             guard new == nil || !isOnline else {
@@ -68,6 +77,7 @@ struct ReplacementStart {
         self.request = request
         self.core = core
         isOffline = !isOnline
+        codeChecksum = checksum ?? known?.codeChecksum
         keepsID = new.map { $0.id == old.id } ?? !isOnline
     }
 
@@ -126,7 +136,16 @@ struct ReplacementStart {
         if keepsID || request.code != nil { order.flags["create-brick-dir"] = true }
         order.discardData = request.discardData
         order.isForced = isOffline
+        order.codeChecksum = codeChecksum
         return order
+    }
+
+    /// The result is too short to reveal the code's key.
+    static func checksum(of code: String?) -> UInt32? {
+        guard let code, !code.isEmpty else { return nil }
+        var sum: UInt32 = 0
+        for byte in code.utf8 { sum = sum &* 31 &+ UInt32(byte) }
+        return sum
     }
 
     private static func find(_ name: String, _ core: any VolumeCore) async throws(GD2Error) -> Peer?

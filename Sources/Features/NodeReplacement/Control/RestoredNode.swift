@@ -6,6 +6,12 @@ import GlusterModel
 
 /// Completes the nodes of a cluster that was restored after the loss of every system disk.
 enum RestoredNode {
+    /// A brick that was replaced or deleted after the snapshot looks like a lost brick.
+    static let advice: String =
+        "the restored store (etcd) may list former bricks, so do not erase or discard anything "
+        + "yet; first run glustercli peer replace for the other nodes, then glustercli volume "
+        + "recover, and stop and delete any volume that was deleted after the snapshot"
+
     /// The first node has taken its ID from the snapshot, so no `peer replace` starts its job.
     static let reconciler = ControlReconciler(
         "restored-node", summary: "Starts the bricks of the node that restored a lost cluster.",
