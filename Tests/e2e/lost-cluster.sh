@@ -51,12 +51,13 @@ wait_for 20 doctor is_found || fail "$(cli doctor)"
 must_not "volume recover" volume create gv0 $H/b --allow-root-dir
 must_not "/c was not found" volume recover renamed
 must_not "requires the name" volume recover --discard-data
-rm -r $B/c && mv $B/current $B/c
-exits 3 "/a is a former brick" cli volume recover --dry-run
+exits 3 "sized would be attached" cli volume recover --dry-run
 no_output cli volume list -o name || fail "the dry run has attached a volume"
 
 say "the volumes return"
-must volume recover sized
+exits 6 "sized attached" cli volume recover
+rm -r $B/c && mv $B/current $B/c
+exits 3 "/a is a former brick" cli volume recover --dry-run
 must volume recover
 exits 0 "found no volumes" cli volume recover
 equal "the volumes" "$before" "$(described)"

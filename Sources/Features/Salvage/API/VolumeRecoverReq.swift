@@ -19,11 +19,14 @@ public struct VolumeRecoverReq: Hashable, Sendable, Codable {
 public struct VolumeRecoverInfo: Hashable, Sendable, Codable {
     /// The names of the volumes that were attached.
     public var attached: [String]
+    /// The names of the volumes that could not be attached. The notes have the causes.
+    public var refused: [String]
     /// The volumes and disks that were skipped, and the steps that remain.
     public var notes: [String]
 
-    public init(attached: [String], notes: [String]) {
+    public init(attached: [String], refused: [String], notes: [String]) {
         self.attached = attached
+        self.refused = refused
         self.notes = notes
     }
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
 import FeatureAPI
+import GD2Error
 import RESTAPI
 
 struct VolumeRecover: AsyncParsableCommand {
@@ -35,6 +36,10 @@ struct VolumeRecover: AsyncParsableCommand {
                 lines.isEmpty ? "found no volumes to attach\n" : lines.joined()
             }
             for note in info.notes { writeError("note: \(note)") }
+            guard info.refused.isEmpty else {
+                let names = info.refused.joined(separator: ", ")
+                throw GD2Error(.conflict, "cannot attach \(names); see the notes above")
+            }
         }
     }
 }

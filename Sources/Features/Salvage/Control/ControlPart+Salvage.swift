@@ -43,7 +43,7 @@ enum SalvageHealth {
             why: "the disks of \(SalvageRun.list(nodes.sorted())) have bricks of volumes that "
                 + "are not in this cluster\(which)",
             next: "if their cluster is still running, run glustercli peer replace there; if its "
-                + "store (etcd) is lost and has no backup, join all nodes, then run",
+                + "store (etcd) was restored or has no backup, join all nodes, then run",
             command: "glustercli volume recover")
         finding.isClusterWide = true
         return [finding]

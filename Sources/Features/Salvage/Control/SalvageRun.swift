@@ -16,6 +16,8 @@ struct SalvageRun: Sendable {
     private let knownDevices: [Device]
     private var newDevices: [Device] = []
     private var volumes: [SalvagedVolume] = []
+    private var refused: [String] = []
+    private var visibleGroups: Set<String> = []
     private var notes: [String] = []
 
     init(_ request: VolumeRecoverReq, _ core: any VolumeCore) async throws(GD2Error) {
@@ -40,6 +42,7 @@ struct SalvageRun: Sendable {
                     newest, found[newest.volume] ?? [], stored.first { $0.id == newest.volume },
                     discardsData: request.discardData == true)
             } catch {
+                refused.append("\(newest.name)")
                 refusals.append(
                     GD2Error(error.code, "cannot attach volume \(newest.name): \(error.message)"))
             }
@@ -77,14 +80,16 @@ struct SalvageRun: Sendable {
     func execute(for call: RouteCall) async throws(GD2Error) -> VolumeRecoverInfo {
         for device in newDevices {
             try await core.changingDevices {
-                guard try await Device.table.all(core)[device.key] == nil else { return }
+                let stored = try await Device.table.all(core)[device.key]
+                if let stored, !isAbsent(stored) { return }
                 try await Device.table.set(device.key, device, core)
             }
         }
         for salvaged in volumes {
             try await core.attach(salvaged.volume, on: peers, fence: nil, for: call)
         }
-        return VolumeRecoverInfo(attached: volumes.map { "\($0.volume.name)" }, notes: notes)
+        return VolumeRecoverInfo(
+            attached: volumes.map { "\($0.volume.name)" }, refused: refused, notes: notes)
     }
 
     /// A witness need not run gd2-brickd.
@@ -122,6 +127,7 @@ struct SalvageRun: Sendable {
         for answer in visible.values {
             for group in try answer.get() { counts[group, default: 0] += 1 }
         }
+        visibleGroups = Set(counts.keys)
         // Two nodes that mount the same XFS would destroy it.
         let shared: [String] = counts.filter { $0.value > 1 }.keys.sorted()
         notes += shared.map { "volume group \($0) is skipped, because several nodes can access it" }
@@ -171,7 +177,10 @@ struct SalvageRun: Sendable {
                 + "\(SalvagedVolume.searchAdvice), or pass --directory"
             throw GD2Error(.notFound, ([text] + notes.prefix(10)).joined(separator: "\n"))
         }
-        return chosen.sorted { $0.name.description < $1.name.description }
+        chosen.sort { $0.name.description < $1.name.description }
+        // Stored volumes come first, because only their labels can prove that a disk was replaced.
+        let outdated: [LabelledBrick] = chosen.filter { known.contains($0.volume) }
+        return outdated + chosen.filter { !known.contains($0.volume) }
     }
 
     private mutating func add(
@@ -201,6 +210,11 @@ struct SalvageRun: Sendable {
         volumes.append(salvaged)
     }
 
+    /// Whether the device's volume group is on no node.
+    private func isAbsent(_ device: Device) -> Bool {
+        device.group.map { !visibleGroups.contains($0) } ?? false
+    }
+
     /// Returns ``newDevices`` with those that the volume needs.
     private func assignDevices(of salvaged: inout SalvagedVolume) throws(GD2Error) -> [Device] {
         var added = newDevices
@@ -213,17 +227,22 @@ struct SalvageRun: Sendable {
                 $0.group == found.group && ($0.group != nil || $0.path == space.device)
             }
             if same == nil {
-                guard !own.contains(where: { $0.path == space.device }) else {
+                // A restored store still lists a disk that was later replaced at the same path.
+                let former: Device? = own.last { $0.path == space.device }
+                if let former, salvaged.isNew || !isAbsent(former) {
                     throw GD2Error(
                         .conflict, "another disk has been added as device \(name); remove it first")
                 }
                 guard let kind = Device.Kind(rawValue: space.provisioner),
                     let bytes = found.deviceBytes
                 else { throw GD2Error(.unavailable, "cannot read the size of device \(name)") }
-                added.append(
-                    Device(
-                        peer: brick.peer, path: space.device, kind: kind, bytes: bytes,
-                        group: found.group))
+                var device = Device(
+                    peer: brick.peer, path: space.device, kind: kind, bytes: bytes,
+                    group: found.group)
+                if let former {
+                    (device.tags, device.overcommit) = (former.tags, former.overcommit)
+                }
+                added.append(device)
             }
             let path = same?.path ?? space.device
             salvaged.volume.topology.bricks[position].space?.device = path
