@@ -23,6 +23,8 @@ final class DeviceSite: QuietCore {
         /// Usage by device key. Devices without an entry are empty and healthy.
         var usages: [String: DeviceUsage] = [:]
         var requested: Set<PeerID> = []
+        /// Fixed responses, by the name of the call.
+        var responses: [String: any Sendable] = [:]
         /// What `replaceBrick` throws.
         var refusal: GD2Error?
         var fences: [[String]?] = []
@@ -183,6 +185,7 @@ final class DeviceSite: QuietCore {
 
     private func diskResponse(to name: String, _ argument: any Sendable) -> (any Sendable)? {
         let known = state.withLock { $0 }
+        if let response = known.responses[name] { return response }
         if name == ReplacementCalls.mountPoint.name { return known.mountPoint }
         if name == DeviceCalls.health.name { return known.disks }
         if name == ReplacementCalls.examine.name, let bricks = argument as? [VolumeBrick] {

@@ -4,5 +4,5 @@ import FeatureModel
 extension ControlPart {
     static let quota = ControlPart(
         .quota, dependents: QuotaDependents(), routes: QuotaRoutes.all + LimitRoutes.all,
-        reconcilers: [LimitRecovery.reconciler])
+        reconcilers: [LimitRecovery.reconciler, ClaimLimits().reconciler])
 }

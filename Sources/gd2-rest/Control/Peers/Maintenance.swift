@@ -68,6 +68,13 @@ struct Maintenance {
         let volumes = state.volumes.values.sorted { $0.name < $1.name }.filter {
             $0.head.state == .started && !$0.allBricks(of: peer.id).isEmpty
         }
+        // Starting a brick overwrites the ID that would reveal a wrong disk.
+        guard isEntering || peer.replacedName == nil else {
+            throw GD2Error(
+                .conflict,
+                "cannot start the bricks of \(peer.name): its replacement has not finished; run "
+                    + "glustercli peer replace \(peer.name) \(peer.name)")
+        }
         guard isEntering else { return (peer, volumes) }
         try await peers.cluster.gates.require(.resetBrick)
         guard !isForced else { return (peer, volumes) }
