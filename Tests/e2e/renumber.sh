@@ -34,6 +34,9 @@ case_late() {
     recovers
 }
 case_renumber() {
+    # etcd's URLs then come from the stored addresses, which are outdated at first.
+    must network create back --subnet 10.9.0.0/16
+    settle
     off 1; change 2 last; settle 2 3
     for i in 2 3; do off $i; done
     for i in 1 2 3; do readdress $i 10.9.1.$i; boots $i; done

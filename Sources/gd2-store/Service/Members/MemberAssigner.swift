@@ -49,7 +49,8 @@ final class MemberAssigner: Sendable {
                 ? await running(peer) : (member: seen.member, digest: seen.roleDigest)
             let times = times(of: member, running: has.digest, among: members)
             let url = listed.first { $0.id == member.id }?.peerUrls.first
-            let digest = try digest(of: member, hosts(known, url), times)
+            let move = Self.move(from: url, to: node.peers.backAddress(of: peer))
+            let digest = try digest(of: member, hosts(known, url), times) + move
             if has == (member.id, digest), !invalid.contains(member.id), try hasNextKeys(peer) {
                 continue
             }
@@ -137,6 +138,13 @@ final class MemberAssigner: Sendable {
             + (next ?? "")
     }
 
+    /// The part of the digest that shows a URL outside the server network. The list of hosts has both
+    /// addresses, so it does not change if they trade places after a node has been renumbered.
+    private static func move(from url: String?, to back: String?) -> String {
+        guard let back, url.flatMap({ PeerPort(memberURL: $0)?.host }) != back else { return "" }
+        return "/to \(back)"
+    }
+
     private func hosts(_ peer: Peer, _ url: String?) -> [String] {
         let hosts = Self.hosts(peer, url)
         guard let back = node.peers.backAddress(of: peer.id), !hosts.contains(back) else {
@@ -187,6 +195,10 @@ final class MemberAssigner: Sendable {
                     "member removed",
                     metadata: ["peer": "\(peer.name)", "reason": "address changed"])
                 return try await engine.remove(member.id)
+            }
+            // A learner has no name until it starts, and would keep dialling the old URL.
+            for waiting in listed where waiting.isLearner && waiting.name.isEmpty {
+                try await engine.remove(waiting.id)
             }
             try await engine.setURL(prepared.url, of: member.id)
         }
