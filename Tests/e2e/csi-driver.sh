@@ -99,7 +99,7 @@ end_if_short
 
 say "with quota, df shows a whole volume's own size and usage"
 QUOTA='"quota": "true"'
-df_mib() { df -BM --output="$1" /run/pods/a | tr -dc 0-9; }
+df_mib() { df -BM --output="$1" /run/pods/a | tail -n 1 | tr -dc 0-9; }
 has_size() { [ "$(df_mib size)" = "$1" ]; }
 has_file() { [[ $(df_mib used) = 2[01] ]]; }
 csi_fails INVALID_ARGUMENT CreateVolume "$(claim sized 300 "$QUOTA, $POOL")"
