@@ -36,6 +36,9 @@ case_late() {
 case_renumber() {
     # etcd's URLs then come from the stored addresses, which are outdated at first.
     must network create back --subnet 10.9.0.0/16
+    # The final write then needs quotad, which starts with the old addresses.
+    must volume quota gv0 enable
+    retry cli_on 1 volume quota gv0 limit-usage / 1GB || fail "cannot set a limit"
     settle
     off 1; change 2 last; settle 2 3
     for i in 2 3; do off $i; done

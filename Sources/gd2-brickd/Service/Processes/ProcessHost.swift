@@ -30,6 +30,8 @@ protocol ProcessHost: Sendable {
     func servesTLS(on port: Int) async -> Bool
     /// Prepares the brick's second listener for clients. Returns false if it is not ready yet.
     func signIn(to brick: BrickPath, of volume: Volume, on port: Int) async -> Bool
+    /// The client volfile that gd2-pmap serves now, or nil if it serves none.
+    func volfile(of volume: Volume) async -> String?
     /// Reserves a port for a brick. `taken` holds the ports of running processes.
     func reservePort(but taken: Set<Int>, key: String?) throws(ProcessError) -> any ReservedPort
     /// Whether the socket file exists. It may have outlived its process.
@@ -49,6 +51,7 @@ protocol ProcessHost: Sendable {
 
 extension ProcessHost {
     var pidLinks: PIDLinks? { nil }
+    func volfile(of volume: Volume) async -> String? { nil }
 
     /// Tries plaintext in either case, because a brick applies `server.ssl` only when it starts.
     func isReady(_ brick: BrickPath, on port: Int, isEncrypted: Bool) async -> Bool {
@@ -133,6 +136,10 @@ struct MachineHost: ProcessHost {
     var multiplexer: any Multiplexer {
         GlusterMultiplexer(
             pmap: PmapCall(socket: command.configuration.localSocket), launcher: launcher)
+    }
+    func volfile(of volume: Volume) async -> String? {
+        let pmap = PmapCall(socket: command.configuration.localSocket)
+        return await pmap.volfile("\(volume.head.volfileName)")
     }
     var now: Duration { ContinuousClock.now - began }
     func sleep(for duration: Duration) async throws { try await Task.sleep(for: duration) }

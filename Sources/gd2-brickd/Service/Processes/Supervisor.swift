@@ -59,6 +59,7 @@ actor Supervisor {
         case start(ProcessRole)
         case follow(ProcessRole, any AttachedProcess)
         case followShared(SharedProcess)
+        case restartMoved(ProcessRole, Volume, [String])
         case probe(ProcessRole, any AttachedProcess)
     }
 
@@ -97,6 +98,8 @@ actor Supervisor {
                     case .start(let role): await self.start(role)
                     case .follow(let role, let process): await self.follow(role, process)
                     case .followShared(let process): await self.follow(process)
+                    case .restartMoved(let role, let volume, let addresses):
+                        await self.restart(role, of: volume, without: addresses)
                     case .probe(let role, let process): await self.probe(role, process)
                     }
                 }
@@ -142,7 +145,9 @@ actor Supervisor {
             && state.networks.hasTLS == cluster.networks.hasTLS
         var touched = isSame ? changed : nil
         recordEarlierTasks(in: state)
+        let previous = cluster
         cluster = state
+        restartDaemons(ofNodesMovedSince: previous)
         if let outdated { self.namesakes = namesakes.subtracting(outdated) }
         if let outdated = outdated?.union(namesakes), outdated != self.outdated {
             (self.outdated, touched) = (outdated, nil)

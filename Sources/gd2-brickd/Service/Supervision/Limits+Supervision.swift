@@ -6,6 +6,8 @@ extension Limits {
         .milliseconds(100), .milliseconds(300), .seconds(1), .seconds(2), .seconds(5),
         .seconds(10), .seconds(30),
     ]
+    /// How long a daemon's restart waits for gd2-pmap to serve a node's new address.
+    static let newAddressSeconds = 60
     /// The number of consecutive exits after which a process is reported as failed.
     static let failuresReported = 4
     /// The failure count is reset after a process has been online for this time.
