@@ -127,7 +127,10 @@ struct DiskReplacement {
         if device?.kind != .lvm {
             // An interrupted request may have marked the directory without storing its record.
             if device != nil, isBlank { needsSetup = true }
-            if device == nil || needsSetup { try await requireMounted() }
+            // This also tests the disk, because a device's usage shows a hang only after a while.
+            let mount = try await core.send(
+                ReplacementCalls.mountPoint, path, to: peer.id, or: refusal)
+            if device == nil || needsSetup { try requireOwnDisk(mount) }
         }
         if needsSetup, let old = device { try await planSetup(old) }
         for (item, state) in zip(found, states) where state != .present {
@@ -150,8 +153,7 @@ struct DiskReplacement {
     }
 
     /// Without its disk, the directory is empty too, and the heal would fill another file system.
-    private func requireMounted() async throws(GD2Error) {
-        let mount = try await core.send(ReplacementCalls.mountPoint, path, to: peer.id, or: refusal)
+    private func requireOwnDisk(_ mount: String) throws(GD2Error) {
         guard mount != path, order.request.force != true else { return }
         throw GD2Error(
             .conflict,
