@@ -1,6 +1,7 @@
 # On a cluster that uses every feature, each change does what its dry run said, and loses no acknowledged write.
 # CASES selects the cases after the setup. With arguments, the script runs only that function (docs/internals/testing.md).
 # Runs alone, because the cluster keeps two cores busy.
+# Needs up to 6000 s.
 . Tests/hosts/library
 . Tests/hosts/everything
 . Tests/hosts/everything-cases
