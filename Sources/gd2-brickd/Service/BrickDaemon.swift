@@ -174,6 +174,7 @@ private struct Supervising: Service {
             cluster: ClusterClient(store), directory: context.configurationDirectory)
         handlers += host.all + LabelSearch(cluster: cluster, former: former).handlers
         handlers += BrickHandlers(supervisor: supervisor).all + [VitalsHandler(supervisor).handler]
+        handlers += CounterHandlers(supervisor: supervisor).all
         handlers += [
             ClientCertificates.handler(authority), NeededPorts.handler(supervisor),
             volfiles.handler,

@@ -1,4 +1,5 @@
 import CLinux
+import FeatureModel
 import FoundationEssentials
 import GD2Error
 import Glibc
@@ -25,6 +26,30 @@ struct ReplacementDirectoryTests {
 
     private func value(_ name: String, _ path: String) -> [UInt8]? {
         BrickDirectory.read(name, path)
+    }
+
+    @Test func onlyAHeldBrickHasItsFilesSetAside() throws {
+        try withFolder { directory, brick in
+            let (volume, id) = (Self.volume, BrickID(high: 0, low: 1))
+            try brick.mark(volume)
+            for name in ["data", ".glusterfs/ab"] { mkdir("\(directory)/\(name)", 0o700) }
+            let first = CounterCalls.Change(volume: volume, brick: id, found: nil, next: 7)
+            try brick.setCounter(first)
+            #expect(brick.counter(of: id, in: volume)?.value == 7)
+            #expect(brick.counter(of: BrickID(high: 0, low: 2), in: volume)?.value == nil)
+            #expect(throws: GD2Error.self) { try brick.setCounter(first, holds: true) }
+            #expect(throws: GD2Error.self) { try brick.setFilesAside(of: volume, releases: false) }
+            let hold = CounterCalls.Change(volume: volume, brick: id, found: 7, next: 7)
+            try brick.setCounter(hold, holds: true)
+            try brick.setFilesAside(of: volume, releases: false)
+            #expect(brick.problem(volume) != nil)
+            try brick.setFilesAside(of: volume, releases: true)
+            #expect(brick.problem(volume) == nil && brick.isEmptyReplacement(of: volume))
+            for name in ["data", ".glusterfs/ab"] {
+                #expect(!FileTree.exists("\(directory)/\(name)"))
+                #expect(FileTree.exists("\(brick.path.revertedFiles)/7/\(name)"))
+            }
+        }
     }
 
     @Test func aReplacementIsFlaggedAsEmptyUntilItIsSettled() throws {

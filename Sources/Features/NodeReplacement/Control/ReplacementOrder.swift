@@ -8,7 +8,7 @@ extension ControlPart {
     static let nodeReplacement = ControlPart(
         .nodeReplacement, dependents: nil, routes: [ReplacementStart.route],
         reconcilers: [RestoredNode.reconciler], workflows: [ReplacementOrder.workflow],
-        checks: [ReplacementHealth.check])
+        checks: [ReplacementHealth.check, ReversionHealth.check])
 }
 
 /// One part of a node's replacement. It must be safe to repeat.

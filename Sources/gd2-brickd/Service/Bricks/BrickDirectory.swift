@@ -307,7 +307,12 @@ struct BrickDirectory: Sendable {
     }
 
     /// Returns the reason a brick process of `volume` cannot run here, or nil if it can.
-    func problem(_ volume: VolumeID) -> String? { problem(volume, suggestsReset: true) }
+    func problem(_ volume: VolumeID) -> String? {
+        if isHeld, isMarked(volume) {
+            return "\(text) was reverted to an old image; see glustercli doctor"
+        }
+        return problem(volume, suggestsReset: true)
+    }
 
     func problem(_ volume: VolumeID, suggestsReset: Bool) -> String? {
         let advice =

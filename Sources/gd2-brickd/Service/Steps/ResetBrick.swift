@@ -6,7 +6,7 @@ import HostSystem
 import Transaction
 
 /// Prepares a brick directory that was wiped or is on a new disk, so that the other bricks of its
-/// set can heal it. A brick that still has its files is left unchanged.
+/// set can heal it. A brick that still has its files is left unchanged, unless it was reverted.
 struct ResetBrick: StepAction {
     let name = StepName.resetBrick
     let marksBricks = true
@@ -20,6 +20,13 @@ struct ResetBrick: StepAction {
             throw error as? GD2Error ?? GD2Error(.unavailable, "gd2-brickd is stopping")
         }
         for directory in arguments.directories {
+            if directory.isHeld {
+                try directory.setFilesAside(of: arguments.volume, releases: true)
+                continue
+            }
+            if directory.hasOldFiles, directory.isEmptyReplacement(of: arguments.volume) {
+                continue
+            }
             if try directory.hasFiles(of: arguments.volume) { continue }
             // An unused brick still has its xattrs, which proves that its disk is mounted.
             if !directory.clearIfUnused(arguments.volume) {
@@ -42,6 +49,8 @@ struct ResetBrick: StepAction {
     func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         let volume = step.arguments.volume
         for directory in step.arguments.directories where directory.isEmptyReplacement(of: volume) {
+            // Unmarking a reverted brick would delete the files that were set aside.
+            if directory.isHeld || directory.hasOldFiles { continue }
             directory.undoMark(volume)
             attempt("sync", directory.text) { try directory.sync() }
         }

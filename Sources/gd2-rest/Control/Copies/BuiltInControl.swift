@@ -9,7 +9,8 @@ enum BuiltInControl {
     static let parts = [
         ControlPart(
             .selfHeal, dependents: nil, routes: HealRoutes.all,
-            reconcilers: [FillWatcher().reconciler, DirectoryTimes().reconciler],
+            reconcilers: [FillWatcher().reconciler, DirectoryTimes().reconciler]
+                + CounterWatcher().reconcilers,
             roles: FullHeal.roles),
         ControlPart(
             .rebalance, dependents: nil, routes: RebalanceRoutes.all + ShrinkRoutes.all,

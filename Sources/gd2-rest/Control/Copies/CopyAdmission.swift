@@ -1,4 +1,5 @@
 import Feature
+import FeatureModel
 import GD2Error
 import GlusterModel
 import RESTAPI
@@ -15,6 +16,12 @@ struct CopyAdmission: Admission {
         }
         if removal.kind == .stop { try await Self.requireHealed(removal, core) }
         var survey = CopySurvey(of: removal.sets, in: removal.volume)
+        let records = try await RevertedBrick.table.all(core)
+        for brick in removal.sets.joined() where !removal.bricks.contains(brick) {
+            if records[RevertedBrick.key(of: brick)]?.isOutdated == true {
+                survey.reverted.insert(brick.index)
+            }
+        }
         await survey.run(core) { survey in
             removal.sets.allSatisfy { Self.verdict(on: $0, removal, survey) == .safe }
         }

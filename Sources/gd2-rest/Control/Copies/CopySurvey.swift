@@ -15,6 +15,8 @@ struct CopySurvey {
     /// The bricks whose fill mark is outdated.
     private(set) var newlyFilled: Set<Int> = []
     private var comparisons: [Pair: VersionComparison] = [:]
+    /// The bricks whose disks show an old image, so that their reports cannot be trusted.
+    var reverted: Set<Int> = []
 
     init(of sets: [[Brick]], in volume: Volume) {
         self.volume = volume
@@ -40,6 +42,9 @@ struct CopySurvey {
         let announced = Set(
             reports.filter { $0.value.failure == nil && $0.value.fill == .healing }.keys)
         reports = round
+        for index in reverted {
+            reports[index] = CopyReport(failure: "it was reverted to an old image")
+        }
         for set in sets {
             for one in set {
                 for other in set where one != other { compare(one.index, other.index) }

@@ -11,4 +11,10 @@ enum SurveyLimits {
     static let fillsAtOnce = 16
     /// How many runs must find the same number of pending entries before a full heal starts.
     static let fillIdleRuns = 20
+    /// Each round costs one sync per brick and one write to the store per node.
+    static let countEvery = Duration.seconds(300)
+    /// The number of counters that one call syncs.
+    static let countersAtOnce = 16
+    /// How long a reverted brick without a newer copy is reported.
+    static let reversionWarningMs: Int64 = 24 * 3_600_000
 }

@@ -20,9 +20,12 @@ struct PeerRemoval: Sendable {
             }
             // A copy of the node's disk would still contain its CA keys.
             let had = try await holders.removal(of: peer, name: node.peers.name(of: peer))
-            // The keys of `Device.table` and `MoveOrder.table` start with the peer ID.
+            // The keys of these tables start with the peer ID.
             var operations = had.operations
-            for table in ["devices", "device-orders", "disk-rebuilds"] {
+            let tables = [
+                "devices", "device-orders", "disk-rebuilds", "brick-counters", "reverted-bricks",
+            ]
+            for table in tables {
                 operations.append(.deletePrefix(keys.featureSettings(table) + "\(peer)/"))
             }
             let result = try await store.txn(

@@ -47,8 +47,23 @@ struct ExchangeBricks: StepAction {
         for brick in step.arguments.bricks where input.emptied?[brick.index] == nil {
             try await onDisk { () throws(GD2Error) in
                 if input.disks?[brick.index]?.copy != nil { try marks.put(on: "\(brick.path)") }
+                try Self.removeCounter(of: brick.path)
                 if input.setsRootLayout == true { try Self.setLayout(on: "\(brick.path)") }
             }
+        }
+    }
+
+    /// With the snapshot's counter, the brick would look as if it had been reverted by accident.
+    private static func removeCounter(of brick: BrickPath) throws(GD2Error) {
+        let descriptor = open("\(brick)/.glusterfs", O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        if descriptor < 0, errno == ENOENT { return }
+        defer { if descriptor >= 0 { close(descriptor) } }
+        guard descriptor >= 0,
+            Xattrs(descriptor: descriptor).remove(BrickPath.counterAttribute) || errno == ENODATA,
+            fsync(descriptor) == 0
+        else {
+            let cause = String(cString: strerror(errno))
+            throw GD2Error(.unavailable, "cannot write to \(brick): \(cause)")
         }
     }
 
