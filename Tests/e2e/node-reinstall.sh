@@ -48,6 +48,8 @@ if ! short; then
     is_reported() { cli_on 1 doctor | grep REPLACEMENT_UNFINISHED; }
     wait_for 30 doctor is_reported || fail "$(cli_on 1 doctor)"
     must_not "peer replace h3 h3" peer maintenance exit h3
+    on 3 setfattr -n trusted.gd2.brick -v 0123456789abcdef $B/single/.glusterfs || fail "cannot change the brick's ID"
+    must_not "not part of volume single" peer replace h3 h3 --code "$code" --yes
     on 3 bash -c "rm -r $B/single && mv $B/own $B/single" || fail "cannot restore the brick"
     # The command is then repeated after its job has finished.
     replace

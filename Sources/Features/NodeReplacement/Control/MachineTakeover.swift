@@ -92,12 +92,20 @@ struct MachineTakeover {
         let refusal = "cannot use brick \(core.name(of: brick))"
         let id = try await core.send(
             NodeReplacementCalls.identify, brick, to: brick.peer, or: refusal)
-        guard let found = volume.topology.bricks.first(where: { $0.id.bytes == id }),
-            found.id != brick.id
+        guard !id.isEmpty, id != brick.id.bytes else { return }
+        if let found = volume.topology.bricks.first(where: { $0.id.bytes == id }) {
+            throw GD2Error(
+                .conflict,
+                "\(refusal): the directory holds \(core.name(of: found)); mount the correct disk")
+        }
+        // A clone has its origin's IDs until it starts, and a restored store may not list a newer
+        // brick.
+        guard volume.head.state == .started, try await core.peers()[brick.peer]?.restoration == nil
         else { return }
         throw GD2Error(
             .conflict,
-            "\(refusal): the directory holds \(core.name(of: found)); mount the correct disk")
+            "\(refusal): the directory holds a brick that is not part of volume \(volume.name); "
+                + "mount the correct disk, or move the directory aside to rebuild the brick")
     }
 
     private func rebuild(_ brick: Brick, of volume: Volume) async throws {
