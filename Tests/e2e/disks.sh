@@ -10,6 +10,8 @@ for disk in a b; do
         mount -o loop /run/bricks/$disk.img /run/$disk || fail "no disk $disk"
     must device add "$node" /run/$disk --tags $disk
 done
+# mkfs.btrfs fails once an image on a dead disk is mounted.
+for image in /run/bricks/{outer,inner,spare}.img; do truncate -s 300M "$image" && mkfs.btrfs -q "$image" >/dev/null || fail "$image"; done
 
 say "scan"
 truncate -s 600M /run/bricks/new.img && new=$(losetup -f --show /run/bricks/new.img) || fail "no new disk"
@@ -56,7 +58,7 @@ shows '[.[] | select(.name == "disk.failed").data.path] | unique == ["/run/a", "
 must_not "unmount the failed disk" device replace "$node" /run/a --dry-run
 
 say "an unmounted disk without a serial number, inside another disk"
-btrfs_disk() { truncate -s 300M "/run/bricks/$1.img" && mkfs.btrfs -q "/run/bricks/$1.img" >/dev/null && mount -m -o loop "/run/bricks/$1.img" "$2"; }
+btrfs_disk() { mount -m -o loop "/run/bricks/$1.img" "$2"; }
 btrfs_disk outer /run/c && btrfs_disk inner /run/c/d || fail "no disks"
 must volume create inner "$node:/run/c/d/brick" force
 must volume start inner
