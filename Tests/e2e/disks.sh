@@ -47,7 +47,7 @@ if ! short; then
     refusal=$(cli device replace "$node" /run/b --yes 2>&1)
     for disk in a b; do fsfreeze -u /run/$disk; done
     [ "$(grep -c 'disk hang' <<<"$found")" = 2 ] || fail "hung disks were not reported within a minute: $found"
-    grep 'cannot replace disk' <<<"$refusal" || fail "a hung disk was accepted: $refusal"
+    grep 'disk hang' <<<"$refusal" || fail "a hung disk was accepted: $refusal"
     shows 'all(.findings[]; .code | test("(DEVICE|DISK)_FAILED") | not)' doctor
 fi
 for disk in a b; do xfs_io -x -c shutdown /run/$disk || fail shutdown; done

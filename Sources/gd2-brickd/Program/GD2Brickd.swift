@@ -22,6 +22,7 @@ struct GD2Brickd: AsyncParsableCommand {
         @OptionGroup var options: DaemonOptions
 
         func run() async throws {
+            BrickDaemon.sizeThreadPool()
             await runDaemon(
                 "gd2-brickd", options, BrickConfiguration.self,
                 capabilities: BrickDaemon.capabilities

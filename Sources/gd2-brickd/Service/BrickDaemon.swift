@@ -8,6 +8,7 @@ import Glibc
 import GlusterModel
 import LocalGRPC
 import Logging
+import NIOCore
 import Networks
 import Processes
 public import ServiceLifecycle
@@ -23,6 +24,11 @@ public enum BrickDaemon {
         "cap_chown", "cap_dac_override", "cap_dac_read_search", "cap_fowner", "cap_kill",
         "cap_sys_admin", "cap_sys_ptrace", "cap_sys_resource",
     ]
+
+    /// Must be called once, before any blocking call.
+    public static func sizeThreadPool() {
+        NIOSingletons.blockingPoolThreadCountSuggestion = Limits.diskThreads
+    }
 
     public static func services(
         _ context: DaemonContext<BrickConfiguration>, _ build: SuiteBuild

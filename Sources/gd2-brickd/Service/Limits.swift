@@ -2,6 +2,9 @@
 enum Limits {
     /// The time allowed for listing the root of a brick.
     static let directorySeconds: Int64 = 2
+    /// A call to a hung disk keeps its thread. With the default of one thread for each core, a few
+    /// such calls would block all calls to the other disks.
+    static let diskThreads = 64
     static let tickMs = 100
     /// The polling interval for processes while no state change is expected.
     static let checkEvery = Duration.seconds(5)
