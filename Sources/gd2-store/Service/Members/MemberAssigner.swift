@@ -138,8 +138,8 @@ final class MemberAssigner: Sendable {
             + (next ?? "")
     }
 
-    /// The part of the digest that shows a URL outside the server network. The list of hosts has both
-    /// addresses, so it does not change if they trade places after a node has been renumbered.
+    /// The part of the digest that shows a URL outside the server network. The list of hosts has
+    /// both addresses, so it does not change if they trade places when a node is renumbered.
     private static func move(from url: String?, to back: String?) -> String {
         guard let back, url.flatMap({ PeerPort(memberURL: $0)?.host }) != back else { return "" }
         return "/to \(back)"
