@@ -44,7 +44,8 @@ for kind in $(printf '%s\n' btrfs loop manual | grep -E "${CASES:-.}"); do
     wait_for 60 heal on 2 grep kept "$(brick)/file" || fail "the new brick has not healed"
     if [ "$kind" != manual ]; then
         equal "the provisioner" "$kind" "$(cli_on 1 device show h2 "$disk" -o json | jq -r .provisioner)"
-        on 2 fallocate -l 1300M "$(brick)/large" && fail "the new brick has no size limit"
+        path=$(brick) && [ -n "$path" ] || fail "h2 has no brick"
+        refused 'quota exceeded\|No space left' on 2 fallocate -l 1300M "$path/large"
         on 2 rm "$(brick)/large"
         must volume grow "$kind" 100M
         must trash empty --yes

@@ -63,7 +63,7 @@ exits 0 "found no volumes" cli volume recover
 equal "the volumes" "$before" "$(described)"
 equal "the devices" "$DEVICE" "$(cli device list -o json | jq -r '.[].device')"
 intact renamed; intact sized
-is_found && fail "doctor still reports the volumes"
+no_finding VOLUMES_FOUND || fail "doctor still reports the volumes"
 
 say "reused bricks keep their sharding"
 must volume stop renamed --yes; must volume delete renamed --yes

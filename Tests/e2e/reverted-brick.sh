@@ -6,7 +6,7 @@ export REST_FLAGS="--set convergence-seconds=40"
 cluster_start 2
 
 B=/run/pool
-in_volume() { on 2 bash -c "mkdir -p /run/mnt && mount -t glusterfs h2:/$1 /run/mnt && trap 'umount /run/mnt' EXIT && (cd /run/mnt && $2)" || fail "$1: $2"; }
+in_volume() { on 2 bash -c "mkdir -p /run/mnt && mount -t glusterfs h2:/$1 /run/mnt && (cd /run/mnt && $2) && umount /run/mnt" || fail "$1: $2"; }
 counter() { on "$1" getfattr --absolute-names --only-values -n trusted.gd2.counter "$B/$2/.glusterfs" 2>/dev/null | awk '{ print $2 }'; }
 reaches() { [ "$(counter "$1" "$2")" -ge "$3" ]; }
 # A run starts only after the previous one has published its counters.

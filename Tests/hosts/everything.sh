@@ -5,6 +5,7 @@
 . Tests/hosts/library
 . Tests/hosts/everything
 . Tests/hosts/everything-cases
+# shellcheck source=/dev/null
 for file in Tests/hosts/repairs/*; do . "$file"; done
 [ $# = 0 ] || { copy_clients; "$@"; exit; }
 

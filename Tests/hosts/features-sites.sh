@@ -1,5 +1,5 @@
 # The features that need a second host or glusterd work under the shipped units: import, geo-replication, roll-out,
-# GlusterFS's tools and shared storage. h2 is the second site, and h3 joins h1's cluster.
+# node replacement, GlusterFS's tools and shared storage. h2 is the second site, and h3 joins h1's cluster.
 . Tests/hosts/library
 . Tests/hosts/sandboxed
 
@@ -40,9 +40,25 @@ gd2 rollout start
 gd2 rollout status --wait
 check "the upgrade program cannot write to /usr" 'test -e /usr/upgraded'
 
-feature GlusterTools
+feature NodeReplacement
 cluster_join h3
 settle h1 h3
+gd2 volume create kept h3:/data/kept force
+gd2 volume start kept
+check write 'mount -t glusterfs h1:/kept /mnt && echo kept >/mnt/file && umount /mnt'
+nothing_denied
+boot kill h3
+rm -r "${LABDIR:?}/h3/keep/var/lib/gd2"
+await "h3 seems to run" 'glustercli peer show h3 -o json | jq -e "(.online or .reachable) | not"'
+boot start 3 >/dev/null && wait_for 60 rest_answers h3 || fail "gd2 does not start on h3"
+settle h3
+code=$(on h3 glustercli peer pair -o json | jq -re .code) || fail "no pairing code"
+gd2 peer replace h3 h3 --code "$code"
+settle h1 h3
+gd2 wait volume kept --for online
+check "the brick was not kept" 'mount -t glusterfs h1:/kept /mnt && grep kept /mnt/file && umount /mnt'
+
+feature GlusterTools
 keys=/geo-replication/common_secret.pem.pub
 check gsec_create '/usr/lib/gd2/gluster system:: execute gsec_create'
 check "copy file" "/usr/lib/gd2/gluster system:: copy file $keys"
