@@ -180,11 +180,12 @@ struct DeviceEvacuate: AsyncParsableCommand {
     @Argument(help: "The name, address or ID of the node.", completion: .peers) var node: String
     @Argument(help: "The path of the device (default: all devices of the node).") var device:
         String?
+    @Option(help: "The path of a device on the same node that receives the bricks.") var to: String?
 
     func run() async throws {
         try await running {
             var moving = Moving(common, node: node, device: device, isFailed: disk.failed)
-            moving.request.fence = fences.field
+            (moving.request.to, moving.request.fence) = (to, fences.field)
             if change.dryRun { return try await moving.plan() }
             let name = device.map { "\(node):\($0)" } ?? "the devices of \(node)"
             try await moving.confirm("Move all bricks off \(name)?")

@@ -132,7 +132,7 @@ export async function replaceDevice(old) {
             path: "device-moves",
             body: { peer: node, device: old.device, to: path },
             danger: old.device,
-            command: command("device replace", [...argumentsOf(old), path]),
+            command: command("device evacuate", argumentsOf(old), { to: path }),
             done: `The bricks are moving. When they have all moved, remove ${old.device} on this page.`,
           },
         ],
