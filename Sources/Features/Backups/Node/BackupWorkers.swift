@@ -125,7 +125,7 @@ struct BackupWorkers {
         let deadline = clock.now() + BackupLimits.reportWait
         var report = read()
         let text = report.text
-        // At 99%, the result follows shortly, and should not have to wait for another poll.
+        // At 99%, the result follows shortly, and should not wait for another poll.
         while report.state == .running, report.needsEvidence != true,
             report.text == text || report.percent == 99, clock.now() < deadline
         {

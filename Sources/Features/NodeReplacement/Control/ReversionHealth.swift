@@ -39,7 +39,7 @@ enum ReversionHealth {
                 + "docs/operators/nodes.md); to check the rest of its set, run"
             finding.command = "glustercli volume status \(volume.name)"
         case .full:
-            finding.why += "; it is stopped, because its old files leave no room to rebuild it"
+            finding.why += "; it is stopped, because its old files leave no space to rebuild it"
             finding.bricks = [brick.id]
         case .kept:
             finding.why += ", and no other brick has the later changes"

@@ -5,7 +5,7 @@ package import GlusterModel
 package struct RevertedBrick: Hashable, Sendable, Codable {
     package enum State: Hashable, Sendable, Codable {
         case waiting(cause: String)
-        /// Stopped, because its old files leave no room for the heal.
+        /// Stopped, because its old files leave no space for the heal.
         case full
         /// Still in use, because its set has no newer copy.
         case kept(sinceMs: Int64)
