@@ -95,23 +95,32 @@ import VolumeOptions
         #expect(site.state.withLock { $0.calls } == ["gateways.site", "exports.directory"])
     }
 
-    @Test func anExportShortensTheTimeoutsOfANewVolume() async throws {
+    @Test func anExportKeepsTheVolumesTimeouts() async throws {
         let site = try await ExportSite.withGateway()
         site.state.withLock {
             $0.volumes[0].options = CreateOptions.options(for: $0.volumes[0].topology.layout)
         }
-        try await site.add(ExportSite.share("/"))
-        #expect(FailoverOptions.slow(in: try await site.volume("gv0")).isEmpty)
+        var expected = try await site.volume("gv0").options
+        expected["features.uss"] = "on"
+        try await site.add(ExportSite.share("/") { $0.previousVersions = true })
+        #expect(try await site.volume("gv0").options == expected)
+        #expect(try await ExportHealth.examine(site).isEmpty)
+        site.state.withLock { $0.volumes[1].options["client.tcp-user-timeout"] = "30" }
+        #expect(try await ExportHealth.examine(site).map(\.code) == ["FAILOVER_SLOW"])
     }
 
-    @Test func anExportKeepsTheAdministratorsTimeouts() async throws {
+    @Test func doctorOffersToResetOnlyTheTimeoutsThatAnExportSet() async throws {
         let site = try await ExportSite.withGateway()
-        site.state.withLock { $0.volumes[0].options["client.tcp-user-timeout"] = "30" }
-        try await site.add(ExportSite.share("/") { $0.previousVersions = true })
-        let volume = try await site.volume("gv0")
-        #expect(FailoverOptions.slow(in: volume) == ["client.tcp-user-timeout"])
-        #expect(volume.options["features.uss"] == "on")
-        #expect(try await ExportHealth.examine(site).map(\.code) == ["FAILOVER_SLOW"])
+        site.state.withLock {
+            $0.volumes[0].options = FailoverOptions.timeouts
+            $0.volumes[0].options["server.tcp-user-timeout"] = "20"
+        }
+        let command =
+            "glustercli volume reset gv0 client.keepalive-count client.keepalive-interval "
+            + "client.keepalive-time client.tcp-user-timeout"
+        #expect(try await ExportHealth.examine(site).map(\.command) == [command])
+        site.state.withLock { $0.schema = 4 }
+        #expect(try await ExportHealth.examine(site).isEmpty)
     }
 
     @Test func exportIDsAreNotReusedAndRevisionsGrow() async throws {

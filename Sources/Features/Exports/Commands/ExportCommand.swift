@@ -73,8 +73,7 @@ struct ExportCreate: AsyncParsableCommand {
         commandName: "create", abstract: "Export a volume or a directory.",
         discussion: """
             Example: glustercli export create gv0 --gateway office --nfs --clients 192.168.7.0/24
-            If you export a directory that does not exist, gd2 creates it. For faster failover, \
-            the volume's TCP timeouts are shortened to 5 s, unless you have set them yourself.
+            If you export a directory that does not exist, gd2 creates it.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

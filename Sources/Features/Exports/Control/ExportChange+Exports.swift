@@ -291,7 +291,7 @@ extension ExportChange {
     private mutating func tune(
         _ volume: Volume, for export: Export, on gateway: ExportGateway, or refusal: String
     ) throws(GD2Error) {
-        var defaults = FailoverOptions.timeouts
+        var defaults: [String: String] = [:]
         // Lets Ganesha see other clients' changes. glusterd sets it with ganesha.enable
         // (glusterd-ganesha.c, `ganesha_manage_export`).
         if export.nfs { defaults["features.cache-invalidation"] = "on" }

@@ -7,7 +7,10 @@ import GlusterModel
 /// Reports a gateway's problems on each volume that it exports, or else on shared storage.
 enum ExportHealth {
     static let healthCheck = HealthCheck(
-        "exports", codes: ["EXPORT_FAILED", "FAILOVER_SLOW", "GATEWAY_DEGRADED", "GATEWAY_DOWN"],
+        "exports",
+        codes: [
+            "EXPORT_FAILED", "FAILOVER_SLOW", "GATEWAY_DEGRADED", "GATEWAY_DOWN", "TIMEOUTS_SHORT",
+        ],
         examine: ExportHealth.examine)
 
     @Sendable static func examine(_ core: any VolumeCore) async throws(GD2Error) -> [FeatureFinding]
@@ -25,18 +28,15 @@ enum ExportHealth {
                 ).with(CheckGap(isClusterWide: true))
             ]
         }
-        guard !stored.gateways.isEmpty else { return [] }
+        let short = try await shortTimeouts(core)
+        guard !stored.gateways.isEmpty else { return short }
         let known = try await ExportedVolumes(of: stored, core)
         var records = known.withCurrentNames(stored)
         records.exports = records.exports.filter { !known.isPaused($0.value) }
         var all = await GatewayState.all(records.sortedGateways, core).flatMap { state in
             findings(of: state, records.exports(of: state.gateway), storage.name, core)
         }
-        let exported = Set(records.exports.values.map(\.volume) + [storage.name])
-        let volumes = try await core.volumes()
-        for volume in volumes where exported.contains(volume.name) {
-            all += slowFailover(of: volume)
-        }
+        all += short + slowFailover(of: storage)
         // A finding is identified by its code and volume.
         return Dictionary(grouping: all) { "\($0.code) \($0.volume)" }.values.map { same in
             var merged = same[0]
@@ -94,6 +94,24 @@ enum ExportHealth {
                 finding.gap = CheckGap(hiding: ["EXPORT_FAILED", "GATEWAY_DOWN"])
             }
             return finding
+        }
+    }
+
+    /// Older nodes still depend on the short timeouts, so the advice waits for the upgrade's end.
+    private static func shortTimeouts(_ core: any VolumeCore) async throws(GD2Error)
+        -> [FeatureFinding]
+    {
+        let volumes = try await core.volumes().filter { !FailoverOptions.shortened(in: $0).isEmpty }
+        guard !volumes.isEmpty, try await ExportDependents.isGateOpen(core) else { return [] }
+        return volumes.map { volume -> FeatureFinding in
+            let keys = FailoverOptions.shortened(in: volume).joined(separator: " ")
+            return FeatureFinding(
+                code: "TIMEOUTS_SHORT", isError: false, volume: volume.name,
+                why: "the volume's TCP timeouts are 5 s, "
+                    + "so a brick that pauses under load can cause write errors",
+                next: "exports no longer need these timeouts. To restore the defaults "
+                    + "for new connections, run",
+                command: "glustercli volume reset \(volume.name) \(keys)")
         }
     }
 

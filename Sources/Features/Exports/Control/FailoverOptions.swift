@@ -5,8 +5,8 @@ import VolumeOptions
 
 /// The volume options that a failover depends on.
 enum FailoverOptions {
-    /// With GlusterFS's defaults, clients wait for a dead brick, and bricks keep a dead client's
-    /// locks, for 42 s or more. These values end both before the gateway's lease expires.
+    /// For shared storage only: its bricks must release a dead node's locks before the gateway's
+    /// lease expires. These values also disconnect a busy brick or client that merely pauses.
     static let timeouts = ["client", "server"].reduce(into: [String: String]()) { options, side in
         options["\(side).tcp-user-timeout"] = "5"
         options["\(side).keepalive-time"] = "2"
@@ -20,6 +20,16 @@ enum FailoverOptions {
             let value = volume.options[key].flatMap { Int($0.prefix(while: \.isNumber)) } ?? 0
             return value == 0 || value > Int(wanted) ?? 0
         }.keys.sorted()
+    }
+
+    /// Returns the timeouts that an export of an older release has left on the volume. Nothing
+    /// records who set an option, so all four values of a side must match.
+    static func shortened(in volume: Volume) -> [String] {
+        guard !volume.isSharedStorage, volume.head.snapshot == nil else { return [] }
+        return ["client.", "server."].flatMap { (side: String) -> [String] in
+            let keys = timeouts.keys.filter { $0.hasPrefix(side) }.sorted()
+            return keys.allSatisfy({ volume.options[$0] == timeouts[$0] }) ? keys : []
+        }
     }
 
     /// Whether two nodes that cannot reach each other can never both write to the volume.
