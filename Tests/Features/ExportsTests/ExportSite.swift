@@ -10,6 +10,7 @@ import StoreSchema
 import Synchronization
 
 @testable import FeatureControl
+@testable import FeatureNode
 
 /// Nodes h1 to h4, with the volumes gv0 and shared storage on the first three. A gateway is active
 /// on its first node as soon as it is stored.
@@ -98,6 +99,14 @@ final class ExportSite: QuietCore {
 
     func add(_ request: ExportCreateReq) async throws {
         try await apply { try await $0.createExport(request) }
+    }
+
+    /// Returns one of the files that h1 generates for a gateway.
+    func file(_ name: String, of gateway: String = "office") throws -> String {
+        let records = try self.records
+        let bundle = GatewayBundle(try records.gateway(gateway), in: records, on: Self.id(1))
+        guard let text = bundle?.files[name] else { throw GD2Error(.notFound, "no file \(name)") }
+        return text
     }
 
     /// Renames gv0.

@@ -57,6 +57,8 @@ public struct ExportOptions: Hashable, Sendable, Codable {
     public var readOnly: Bool?
     /// NFS: treat root as an anonymous user. Default false.
     public var rootSquash: Bool?
+    /// NFS: admit only source ports below 1024. Default true from store schema 5.
+    public var reservedPort: Bool?
     /// SMB: admit clients without a password. Default false.
     public var guest: Bool?
     /// SMB: admit only these users. If empty, all SMB users are admitted.
@@ -74,6 +76,7 @@ public struct ExportOptions: Hashable, Sendable, Codable {
         case clients, guest, users, nfs, smb
         case readOnly = "read-only"
         case rootSquash = "root-squash"
+        case reservedPort = "reserved-port"
         case previousVersions = "previous-versions"
     }
 }

@@ -16,7 +16,7 @@ struct ExportCommand: AsyncParsableCommand {
 
     fileprivate static func apply(
         _ request: APIRequest<ExportInfo>, _ verb: String, _ common: CommonOptions,
-        _ change: ChangeOptions, edit: ExportOptions? = nil
+        _ change: ChangeOptions, _ flags: ExportFlags, edit: ExportOptions? = nil
     ) async throws {
         let operation = ChangeOperation(request).confirmingLosses(if: edit != nil)
         guard let info = try await common.apply(operation, change)?.value else { return }
@@ -25,6 +25,12 @@ struct ExportCommand: AsyncParsableCommand {
                 .conflict,
                 "cannot change the protocols of export \(info.name): gd2-rest is too old, and "
                     + "applied only the other options; upgrade it and try again")
+        }
+        guard flags.reservedPort != true || info.options.reservedPort == true else {
+            throw GD2Error(
+                .conflict,
+                "export \(info.name) was \(verb) without --reserved-port, because gd2-rest is too "
+                    + "old; upgrade all nodes, then set the option with glustercli export set")
         }
         let state =
             info.paused == true
@@ -43,6 +49,10 @@ struct ExportFlags: ParsableArguments {
     @Flag(inversion: .prefixedNo, help: "Make the export read-only.") var readOnly: Bool?
     @Flag(inversion: .prefixedNo, help: "NFS: treat root as an anonymous user.")
     var rootSquash: Bool?
+    @Flag(
+        inversion: .prefixedNo,
+        help: "NFS: require a source port below 1024 (the default for new exports).")
+    var reservedPort: Bool?
     @Flag(inversion: .prefixedNo, help: "SMB: allow access without a password.") var guest: Bool?
     @Option(help: "SMB: allow only these users, separated by commas (default: all SMB users).")
     var users: [String] = []
@@ -57,6 +67,7 @@ struct ExportFlags: ParsableArguments {
         options.users = users.isEmpty ? nil : GatewayCommand.items(users)
         (options.readOnly, options.rootSquash) = (readOnly, rootSquash)
         (options.guest, options.previousVersions) = (guest, previousVersions)
+        options.reservedPort = reservedPort
         return options
     }
 
@@ -99,7 +110,7 @@ struct ExportCreate: AsyncParsableCommand {
     func run() async throws {
         try await running {
             try await ExportCommand.apply(
-                API.exportCreate(body: request), "created", common, change)
+                API.exportCreate(body: request), "created", common, change, flags)
         }
     }
 }
@@ -155,7 +166,8 @@ struct ExportSet: AsyncParsableCommand {
                 throw GD2Error(.invalid, "nothing to change; specify an option such as --read-only")
             }
             try await ExportCommand.apply(
-                API.exportEdit(name, body: options), "changed", common, change, edit: options)
+                API.exportEdit(name, body: options), "changed", common, change, flags, edit: options
+            )
         }
     }
 }
@@ -189,6 +201,7 @@ extension ExportInfo {
         let settings: [(String, Bool?)] = [
             ("paused", paused),
             ("read-only", options.readOnly), ("root-squash", options.rootSquash),
+            ("reserved-port", options.reservedPort),
             ("guest", options.guest), ("previous-versions", options.previousVersions),
             ("users=" + users.joined(separator: ","), !users.isEmpty),
         ]

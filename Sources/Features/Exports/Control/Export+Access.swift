@@ -22,7 +22,7 @@ extension Export {
         let coversUsers = !nfs && !users.isEmpty && users.allSatisfy(other.users.contains)
         return (other.readOnly && !readOnly) || (!other.clients.isEmpty && !coversClients)
             || (!other.users.isEmpty && !coversUsers) || (guest && !other.guest)
-            || (nfs && (!other.nfs || other.rootSquash && !rootSquash))
+            || (nfs && (!other.nfs || liftsNFSRestriction(of: other)))
     }
 
     /// Whether this version of an export permits more than the previous one.
@@ -32,7 +32,11 @@ extension Export {
         // NFS ignores the list of users in both versions, so that is not a change.
         withoutNFS.nfs = false
         remaining.setProtocols(nfs: nfs, smb: smb)
-        return withoutNFS.permitsMore(than: remaining) || (remaining.rootSquash && !rootSquash)
+        return withoutNFS.permitsMore(than: remaining) || liftsNFSRestriction(of: remaining)
+    }
+
+    private func liftsNFSRestriction(of other: Export) -> Bool {
+        (other.rootSquash && !rootSquash) || (other.requiresReservedPort && !requiresReservedPort)
     }
 
     func addsProtocol(to other: Export) -> Bool { (nfs && !other.nfs) || (smb && !other.smb) }
@@ -40,7 +44,10 @@ extension Export {
     /// Also resets the options of a protocol that is off.
     mutating func setProtocols(nfs: Bool, smb: Bool) {
         (self.nfs, self.smb) = (nfs, smb)
-        if !nfs { rootSquash = false }
+        if !nfs {
+            rootSquash = false
+            requiresReservedPort = false
+        }
         if !smb { (guest, users, previousVersions) = (false, [], false) }
     }
 
@@ -58,6 +65,7 @@ extension Export {
         (options.clients, options.users) = (clients.map(\.description), users.map(\.description))
         (options.readOnly, options.rootSquash) = (readOnly, rootSquash)
         (options.guest, options.previousVersions) = (guest, previousVersions)
+        options.reservedPort = requiresReservedPort
         var info = ExportInfo(
             name: "\(name)", gateway: "\(gateway)",
             address: "\(try records.gateway(gateway.key).address.host)", volume: "\(volume)",

@@ -5,6 +5,7 @@ import GD2Error
 import GlusterModel
 import Networks
 import RESTAPI
+import StoreSchema
 
 extension ExportChange {
     mutating func createExport(_ request: ExportCreateReq) async throws {
@@ -27,6 +28,7 @@ extension ExportChange {
         }
         try requireCapacity(for: export, of: volume, or: refusal)
         try set(request.options ?? ExportOptions(), of: &export, or: refusal)
+        try await setReservedPort(request.options?.reservedPort, of: &export, or: refusal)
         let sites = try await sites(
             on: gateway.peers, of: gateway, nfs: export.nfs, smb: export.smb, or: refusal)
         guard let node = sites.keys.min() else {
@@ -62,6 +64,7 @@ extension ExportChange {
                     + "glustercli export delete \(export.name)")
         }
         try set(options, of: &export, or: refusal)
+        try await setReservedPort(options.reservedPort, of: &export, or: refusal)
         // A repeated request waits for the gateway again.
         gateways = [export.gateway.key]
         guard export != before else { return }
@@ -260,6 +263,29 @@ extension ExportChange {
             export.clients.isEmpty || export.clients.contains { $0.address.isIPv4 == host.isIPv4 },
             "--clients must include an address of the same IP version (IPv4 or IPv6) "
                 + "as the gateway address \(host)")
+    }
+
+    /// An export that already serves NFS keeps its setting unless `requested` changes it.
+    private mutating func setReservedPort(
+        _ requested: Bool?, of export: inout Export, or refusal: String
+    ) async throws(GD2Error) {
+        guard export.nfs || requested != true else {
+            throw GD2Error(.invalid, "\(refusal): --reserved-port applies only to NFS")
+        }
+        let servedNFS = old.exports[export.name.key]?.nfs == true
+        if let requested {
+            if requested { try await core.require(.dependents) }
+            if requested, servedNFS, !export.requiresReservedPort {
+                plan.notes.append("NFS clients that connect from a port above 1023 lose access")
+            }
+            export.requiresReservedPort = requested
+        } else if export.nfs, !servedNFS {
+            export.requiresReservedPort = try await ExportDependents.isGateOpen(core)
+            guard !export.requiresReservedPort else { return }
+            plan.notes.append(
+                "any user of an allowed NFS client can claim any user ID; after upgrading all "
+                    + "nodes, run glustercli export set \(export.name) --reserved-port")
+        }
     }
 
     private mutating func requireDirectory(of export: Export, on node: PeerID, or refusal: String)

@@ -66,6 +66,8 @@ package struct Export: Hashable, Sendable, Codable {
     package var guest = false
     package var users: [ExportName] = []
     package var previousVersions = false
+    /// True or absent. It needs schema 5, because an older node would ignore it.
+    private var reservedPort: Bool?
 
     package init(
         id: Int, name: ExportName, gateway: ExportName, volume: VolumeName, path: VolumePath
@@ -75,6 +77,12 @@ package struct Export: Hashable, Sendable, Codable {
         self.gateway = gateway
         self.volume = volume
         self.path = path
+    }
+
+    /// Whether NFS clients must connect from a port below 1024, which only root can bind.
+    package var requiresReservedPort: Bool {
+        get { reservedPort == true }
+        set { reservedPort = newValue ? true : nil }
     }
 
     /// For example `gv0/projects`.

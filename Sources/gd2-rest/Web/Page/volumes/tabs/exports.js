@@ -91,13 +91,20 @@ function createExport(volume, gateways) {
         when: values => values.protocol !== "smb",
       },
       {
+        name: "any-port",
+        label: "Allow NFS from ports above 1023",
+        type: "check",
+        hint: "Any user of an allowed client can then claim any user ID.",
+        when: values => values.protocol !== "smb",
+      },
+      {
         name: "guest",
         label: "Allow SMB without a password",
         type: "check",
         when: values => values.protocol !== "nfs",
       },
     ],
-    request: ({ protocol, gateway, directory, name, clients, ...given }) => {
+    request: ({ protocol, gateway, directory, name, clients, "any-port": anyPort, ...given }) => {
       const path = directory.replace(/^\/*/, "/"),
         served = { nfs: protocol !== "smb", smb: protocol !== "nfs" };
       const flags = Object.fromEntries(Object.entries(given).filter(([, isSet]) => isSet));
@@ -110,7 +117,7 @@ function createExport(volume, gateways) {
           path,
           name: name || undefined,
           ...served,
-          options: { ...flags, clients: parseList(clients) },
+          options: { ...flags, clients: parseList(clients), "reserved-port": anyPort ? false : undefined },
         },
         command: command("export create", [volume + (path === "/" ? "" : path)], {
           gateway,
@@ -118,6 +125,7 @@ function createExport(volume, gateways) {
           name,
           clients: parseList(clients).join(","),
           ...flags,
+          "no-reserved-port": anyPort,
         }),
         done: made => (made ? ["The export was created. Connect to:", ...addresses(made)] : "The export was created."),
       };
