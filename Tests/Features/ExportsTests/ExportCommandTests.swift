@@ -13,6 +13,15 @@ import Testing
         #expect(request.options?.clients == ["a", "b", "c"] && request.options?.readOnly == nil)
     }
 
+    @Test func groupsAreNumbersOrNone() async throws {
+        let cases: [(String, [Int]?)] = [("7, 8", [7, 8]), ("none", []), ("", nil), ("7,x", nil)]
+        for (text, expected) in cases {
+            let command = try await SMBUserSet.asyncParse(["ann", "--groups", text])
+            let request = try? command.request()
+            #expect(request?.groups == expected)
+        }
+    }
+
     @Test(arguments: ["--clients", "--users"])
     func anEmptyListDoesNotOpenAnExport(option: String) async {
         await #expect(throws: (any Error).self) {

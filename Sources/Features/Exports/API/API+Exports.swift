@@ -44,6 +44,9 @@ extension API {
     public static let smbUserEdit = APIRoute<String, SMBPasswordReq, SMBUserInfo>(
         "SMBUserEdit", .post, "/v1/smb-users/{name}",
         "Change an SMB user's password, and disconnect the user.", traits: [.refusesKey])
+    public static let smbUserGroups = APIRoute<String, SMBGroupsReq, SMBUserInfo>(
+        "SMBUserGroups", .post, "/v1/smb-users/{name}/groups",
+        "Replace an SMB user's supplementary groups, and disconnect the user.")
     public static let smbUserDelete = APIRoute<String, Void, Void>(
         "SMBUserDelete", .delete, "/v1/smb-users/{name}", "Delete and disconnect an SMB user.",
         status: [204])

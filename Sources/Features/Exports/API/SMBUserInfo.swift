@@ -6,6 +6,8 @@ public struct SMBUserInfo: Hashable, Sendable, Codable {
     public var uid: Int
     /// The user's group.
     public var gid: Int
+    /// IDs of the user's supplementary groups. Absent if there are none.
+    public var groups: [Int]?
 
     public init(name: String, uid: Int, gid: Int) {
         self.name = name
@@ -28,6 +30,16 @@ public struct SMBUserCreateReq: Hashable, Sendable, Codable {
     public init(name: String, password: String) {
         self.name = name
         self.password = password
+    }
+}
+
+/// A request to replace an SMB user's supplementary groups.
+public struct SMBGroupsReq: Hashable, Sendable, Codable {
+    /// Up to 64 numeric group IDs. An empty list leaves only the user's primary group.
+    public var groups: [Int]
+
+    public init(groups: [Int]) {
+        self.groups = groups
     }
 }
 

@@ -13,7 +13,8 @@ struct SMBUserCommand: AsyncParsableCommand {
             Passwords are read from the terminal, or from the first line of standard input.
             """,
         subcommands: [
-            SMBUserCreate.self, SMBUserList.self, SMBUserPassword.self, SMBUserDelete.self,
+            SMBUserCreate.self, SMBUserList.self, SMBUserSet.self, SMBUserPassword.self,
+            SMBUserDelete.self,
         ])
 
     fileprivate static func apply(
@@ -81,10 +82,44 @@ struct SMBUserList: AsyncParsableCommand {
         try await running {
             let all = try await common.client.get(API.smbUserList())
             try render(all, as: common.output, names: all.map(\.name)) {
-                Table(
-                    headers: ["NAME", "UID", "GID"],
-                    rows: all.map { [$0.name, "\($0.uid)", "\($0.gid)"] }
-                ).text
+                let rows = all.map { user -> [String] in
+                    let groups = user.groups?.map { "\($0)" }.joined(separator: ",")
+                    return [user.name, "\(user.uid)", "\(user.gid)", groups ?? "-"]
+                }
+                return Table(headers: ["NAME", "UID", "GID", "GROUPS"], rows: rows).text
+            }
+        }
+    }
+}
+
+struct SMBUserSet: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "set", abstract: "Change an SMB user's groups, and disconnect the user.",
+        discussion: "Example: glustercli smb-user set ann --groups 3001,3002")
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "The login name.", completion: .names(in: API.smbUserList())) var name: String
+    @Option(help: "All supplementary group IDs, separated by commas, or \"none\".")
+    var groups: String
+
+    func request() throws(GD2Error) -> SMBGroupsReq {
+        let items = GatewayCommand.items([groups])
+        let ids: [Int] = items.compactMap { Int($0) }
+        guard groups == "none" || (!ids.isEmpty && ids.count == items.count) else {
+            throw GD2Error(
+                .invalid,
+                "invalid groups \(groups.debugDescription): expected numeric group IDs, such as "
+                    + "3001,3002, or none")
+        }
+        return SMBGroupsReq(groups: ids)
+    }
+
+    func run() async throws {
+        try await running {
+            let call = try API.smbUserGroups(name, body: request())
+            guard let info = try await common.apply(call, change)?.value else { return }
+            try render(info, as: common.output, names: [info.name]) {
+                "SMB user \(info.name) changed\n"
             }
         }
     }

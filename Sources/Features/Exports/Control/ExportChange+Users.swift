@@ -3,11 +3,9 @@ import FeatureAPI
 import FeatureModel
 import GD2Error
 import RESTAPI
+import StoreSchema
 
 extension ExportChange {
-    /// 0 is root, and the largest 32-bit value means "no ID" in system calls.
-    private static let ids = 1...4_294_967_294
-
     mutating func createUser(_ request: SMBUserCreateReq) throws {
         let name = try ExportName(request.name, of: .user)
         let refusal = "cannot create SMB user \(name)"
@@ -23,10 +21,11 @@ extension ExportChange {
             repeat { new.counters.lastUID += 1 } while used.contains(new.counters.lastUID)
         }
         let (uid, gid) = (request.uid ?? new.counters.lastUID, request.gid ?? SMBUser.sharedID)
-        guard Self.ids.contains(uid), Self.ids.contains(gid) else {
+        guard SMBUser.ids.contains(uid), SMBUser.ids.contains(gid) else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): the user ID and group ID must be between 1 and \(Self.ids.upperBound)")
+                "\(refusal): the user ID and group ID must be between 1 and "
+                    + "\(SMBUser.ids.upperBound)")
         }
         guard !used.contains(uid) else {
             throw GD2Error(.conflict, "\(refusal): another SMB user has the user ID \(uid)")
@@ -44,6 +43,28 @@ extension ExportChange {
         // Report a change even for the same password, or a dry run could be used to guess it.
         describe(.set, "smb-user/\(name)", "the password of SMB user \(name) would be set")
         updateUser(name, event: "changed")
+    }
+
+    mutating func setGroups(_ name: String, _ request: SMBGroupsReq) async throws {
+        var user = try old.user(name)
+        let (before, groups) = (user.groups ?? [], Set(request.groups).sorted())
+        user.groups = groups.isEmpty ? nil : groups
+        guard user.hasValidGroups else {
+            throw GD2Error(
+                .invalid,
+                "cannot change SMB user \(user.name): expected up to \(ExportLimits.groups) "
+                    + "group IDs between 1 and \(SMBUser.ids.upperBound)")
+        }
+        try await core.require(.dependents)
+        // A repeated request waits for the gateways again.
+        gateways = smbGateways
+        guard groups != before else { return }
+        new.users[user.name.key] = user
+        describe(
+            .set, "smb-user/\(user.name)",
+            "SMB user \(user.name) would be disconnected, and have the supplementary groups "
+                + "\(groups) instead of \(before)")
+        updateUser(user.name, event: "changed")
     }
 
     mutating func deleteUser(_ name: String) throws {
@@ -74,12 +95,20 @@ extension ExportChange {
         return NTHash.hexadecimal(of: password)
     }
 
+    private var smbGateways: Set<String> {
+        Set(old.exports.values.filter(\.smb).map(\.gateway.key))
+    }
+
     private mutating func updateUser(_ name: ExportName, event verb: String) {
-        gateways = Set(old.exports.values.filter(\.smb).map(\.gateway.key))
+        gateways = smbGateways
         events = [FeatureEvent("smb-user.\(verb)", gluster: nil, data: ["user.name": "\(name)"])]
     }
 }
 
 extension SMBUser {
-    var info: SMBUserInfo { SMBUserInfo(name: "\(name)", uid: uid, gid: gid) }
+    var info: SMBUserInfo {
+        var info = SMBUserInfo(name: "\(name)", uid: uid, gid: gid)
+        info.groups = groups
+        return info
+    }
 }

@@ -63,6 +63,8 @@ enum ExportRoutes {
         API.smbUserCreate.changing(
             { change, request, _ in try change.createUser(request) }, result: { try user($0, $1) }),
         API.smbUserEdit.changing({ try $0.editUser($2.name, $1) }, result: { try user($0, $1) }),
+        API.smbUserGroups.changing(
+            { try await $0.setGroups($2.name, $1) }, result: { try user($0, $1) }),
         API.smbUserDelete.deleting { try $0.deleteUser($1) },
     ]
 

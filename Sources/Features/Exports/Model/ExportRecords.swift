@@ -101,10 +101,14 @@ package struct SMBUser: Hashable, Sendable, Codable, CustomStringConvertible {
     /// (https://systemd.io/UIDS-GIDS).
     package static let sharedID = 200_000
     package static let guestName = "gd2-guest"
+    /// 0 is root, and the largest 32-bit value means "no ID" in system calls.
+    package static let ids = 1...4_294_967_294
 
     package var name: ExportName
     package var uid: Int
     package var gid: Int
+    /// The supplementary group IDs in ascending order, or nil if there are none. Needs schema 5.
+    package var groups: [Int]?
     /// In hexadecimal. It is as good as the password for logging in.
     package var ntHash: String
 
@@ -119,6 +123,12 @@ package struct SMBUser: Hashable, Sendable, Codable, CustomStringConvertible {
 
     var isValid: Bool {
         uid > 0 && gid > 0 && ntHash.utf8.count == 32 && ExportName.isPlain(ntHash, marks: "")
+            && hasValidGroups
+    }
+
+    package var hasValidGroups: Bool {
+        let all = groups ?? []
+        return all.count <= ExportLimits.groups && all.allSatisfy { Self.ids.contains($0) }
     }
 }
 

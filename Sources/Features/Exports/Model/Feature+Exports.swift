@@ -26,6 +26,8 @@ package enum ExportLimits {
     package static let exports = 1_000
     package static let clients = 256
     package static let users = 2_000
+    /// For each user. A request to a brick holds about 90 (`GF_AUTH_GLUSTERFS_MAX_GROUPS`).
+    package static let groups = 64
     package static let passwordBytes = 256
     package static let pathBytes = 1_024
     /// How long a change waits for the gateway, which includes one failover. A request times out

@@ -37,6 +37,7 @@ struct GatewayBundle: Hashable, Sendable, Codable {
         exports = records.exports(of: gateway)
         let users = records.users.values.sorted { $0.name < $1.name }
         files = exports.contains(where: \.smb) ? SambaConfig.accounts(users) : [:]
+        if exports.contains(where: \.smb) { files["sid"] = SambaConfig.sid(gateway.id) }
         files["keepalived.conf"] = Self.keepalived(gateway, rank: rank)
         pause(volumes: [])
     }
