@@ -15,7 +15,7 @@ STANDARD_HEADERS = algorithm array atomic iterator memory optional string_view t
 CLANG = $$(swiftc -print-target-info | sed -n 's|.*"runtimeResourcePath": "\(.*\)/lib/swift".*|\1|p')/bin/clang
 TESTS = NO_COLOR=1 $(BIN)/gd2PackageTests.xctest --testing-library swift-testing
 BIN = $(CURDIR)/.build/$(CONFIGURATION)
-PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd
+PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd gd2-links
 BUILD_PACKAGES = g++ libc6-dev libcap-dev libjs-dygraphs libssl-dev libsystemd-dev pkg-config zlib1g-dev
 DEMO_PACKAGES = $(BUILD_PACKAGES) curl etcd-client etcd-server glusterfs-client glusterfs-server iproute2 jq openssl procps util-linux
 PACKAGES = $(DEMO_PACKAGES) acl attr btrfs-progs chrpath dbus kmod lvm2 openssh-server pyflakes3 python3 rsync shellcheck systemd \
@@ -44,7 +44,7 @@ export SWIFT_BACKTRACE = enable=no
 # puts --as-needed before the libraries from swiftc. The prefix map keeps the build directory out of compiled C code.
 RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-prefix-map=$(CURDIR)/='
 
-.PHONY: help setup setup-all suites build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults conformance bench scale check fix openapi proto man install install-docker install-csi uninstall deb rpm packages
+.PHONY: help setup setup-all suites build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults conformance bench scale check fix openapi proto man install install-docker install-csi install-links uninstall deb rpm packages
 
 help:
 	@echo 'setup      install the Debian packages for building and for make test; setup-all: for every test (root)'
@@ -67,9 +67,10 @@ help:
 	@echo 'man        generate the man pages from the built programs, in .build/man'
 	@echo 'install    install programs, units, man pages and docs under DESTDIR (root)'
 	@echo 'install-docker, install-csi  install the volume plugin for Docker and Podman, or the CSI driver (root)'
+	@echo 'install-links  install only gd2-links, on a machine that mounts volumes (root)'
 	@echo 'uninstall  remove the installed files'
-	@echo 'deb        build the Debian packages gd2, glustercli, gd2-docker and gd2-csi, in .build/deb'
-	@echo 'rpm        build the RPM packages gd2 and gd2-docker, in .build/rpm'
+	@echo 'deb        build the Debian packages gd2, glustercli, gd2-links, gd2-docker and gd2-csi, in .build/deb'
+	@echo 'rpm        build the RPM packages gd2, gd2-links and gd2-docker, in .build/rpm'
 
 # Keep the distribution's glusterd, etcd and firewalld from starting during installation, because they would
 # bind or block gd2's ports. Newly installed units are disabled; existing units are left unchanged.
@@ -164,6 +165,7 @@ bench: setup build
 	BIN=$(CURDIR)/.build/release Tests/bench/run
 	BIN=$(CURDIR)/.build/release Tests/bench/stalls
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/e2e/run Tests/bench/failover/stalls.sh Tests/bench/failover/heal.sh
+	BIN=$(CURDIR)/.build/release VERBOSE=1 PROFILES=links Tests/e2e/run Tests/bench/failover/stalls.sh
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/hosts/run Tests/bench/failover/reboot.sh
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/hosts/run Tests/bench/gateway.sh
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/$(if $(KUBERNETES),kubernetes,e2e)/run Tests/bench/claims.sh
@@ -257,6 +259,14 @@ install-docker:
 install-csi:
 	install -d $(DESTDIR)$(PREFIX)/sbin
 	packaging/install-program $(BIN)/gd2-csi $(PREFIX)/sbin $(PREFIX)/lib/gd2-csi "$(DESTDIR)"
+	# /usr/sbin/gd2-links belongs to other packages.
+	packaging/install-program $(BIN)/gd2-links "" $(PREFIX)/lib/gd2-csi "$(DESTDIR)"
+
+install-links:
+	install -d $(DESTDIR)$(PREFIX)/sbin $(DESTDIR)/etc/gd2
+	packaging/install-program $(BIN)/gd2-links $(PREFIX)/sbin $(PREFIX)/lib/gd2-links "$(DESTDIR)"
+	install -D -m 644 -t $(DESTDIR)$(PREFIX)/lib/systemd/system units/gd2-links.service
+	install -D -m 644 -t $(DESTDIR)$(DOC)-links docs/operators/gd2-links.md
 
 deb: CONFIGURATION = release
 deb: LINT_PACKAGES =
@@ -275,8 +285,8 @@ uninstall:
 		echo "    systemctl disable gd2.target gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest; systemctl stop 'gd2-*' 'gluster-gateway@*'" >&2; exit 1; fi
 	[ -n "$(DESTDIR)" ] || packaging/glusterd-unit release
 	for p in $(PROGRAMS); do rm -f $(DESTDIR)$(PREFIX)/sbin/$$p; done
-	rm -rf $(DESTDIR)$(PREFIX)/{sbin,lib}/gd2-{csi,docker} $(DESTDIR)$(PREFIX)/lib/systemd/system/gd2-docker* \
-		$(DESTDIR)/etc/containers/containers.conf.d/gd2.conf $(DESTDIR)$(DOC)-docker
+	rm -rf $(DESTDIR)$(PREFIX)/{sbin,lib}/gd2-{csi,docker,links} $(DESTDIR)$(PREFIX)/lib/systemd/system/gd2-docker* \
+		$(DESTDIR)/etc/containers/containers.conf.d/gd2.conf $(DESTDIR)$(DOC)-{docker,links}
 	rm -rf $(DESTDIR)$(PREFIX)/bin/glustercli $(DESTDIR)$(LIBRARIES) $(DESTDIR)$(PREFIX)/share/gd2
 	for u in units/*.service units/*.socket units/*.path units/*.target units/*.slice; do rm -f $(DESTDIR)$(PREFIX)/lib/systemd/system/$${u##*/}; done
 	for d in $(DESTDIR)$(PREFIX)/lib/systemd/system/{etcd,glustereventsd}.service.d; do \

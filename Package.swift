@@ -202,6 +202,7 @@ let package = Package(
         .executable(name: "glustercli", targets: ["glustercli"]),
         .executable(name: "gd2-csi", targets: ["gd2-csi"]),
         .executable(name: "gd2-docker", targets: ["gd2-docker"]),
+        .executable(name: "gd2-links", targets: ["gd2-links"]),
     ],
     dependencies: [
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
@@ -340,12 +341,17 @@ let package = Package(
             "CSIService", at: "gd2-csi/Service",
             ["Claims", "Daemon", "LocalGRPC", grpcProtobuf, protobuf], exclude: ["Wire/csi.proto"]),
         service("DockerService", at: "gd2-docker/Service", ["Claims", "Daemon"]),
+        .target(name: "CLinks", path: "Sources/gd2-links/CLinks"),
+        service(
+            "LinkService", at: "gd2-links/Service",
+            ["CLinks", "Daemon", "GlusterRPC", "Networks", "Processes", "Volgen"]),
         service("VolumeData", at: "Shared/VolumeData", ["Feature"]),
 
         // 5 programs
         program("gd2-brickd", ["BrickService"]),
         program("gd2-csi", ["CSIService"]),
         program("gd2-docker", ["DockerService"]),
+        program("gd2-links", ["LinkService"]),
         program("gd2-pmap", ["FeatureModel", "PmapService"]),
         program("gd2-rest", ["RESTGateway"]),
         program("gd2-store", ["FeatureModel", "StoreService"]),
@@ -428,6 +434,7 @@ let package = Package(
         tests(
             "StoreServiceTests", in: "gd2-store",
             ["Seeded", "StoreService", "StoreTesting", "TemporaryFolder", "TestTiming"]),
+        tests("LinkServiceTests", in: "gd2-links", ["LinkService"]),
         tests("CLIClientTests", in: "glustercli", ["CLIClient"]),
         tests("CLICommandsTests", in: "glustercli", ["CLICommands"]),
         tests("GlusterFrontTests", in: "glustercli", ["GlusterFront", "Seeded"]),

@@ -3,7 +3,7 @@
 %global _build_id_links none
 %global __os_install_post %{nil}
 # The Swift runtime and libgd2 are private to the package.
-%global __provides_exclude_from ^/usr/lib/gd2(-docker)?/
+%global __provides_exclude_from ^/usr/lib/gd2(-docker|-links)?/
 %global __requires_exclude ^lib(gd2-|swift|_?Foundation|dispatch|BlocksRuntime)
 
 Name: gd2
@@ -13,6 +13,7 @@ Summary: Management plane for GlusterFS
 License: Apache-2.0
 Requires: glusterfs-server >= 10, glusterfs-fuse, etcd >= 3.4, openssl >= 3, procps-ng, systemd
 Requires(post): systemd
+Provides: gd2-links = %{version}-%{release}
 Recommends: curl, libcurl-full, python3, restic >= 0.14
 Suggests: acl, glusterfs-geo-replication, lvm2, openssh-clients, openssh-server, rsync, smartmontools, xfsprogs
 Suggests: dbus-daemon, keepalived, nfs-ganesha-gluster, samba
@@ -26,15 +27,27 @@ Installing the package does not start any services. Run "systemctl enable --now 
 %package docker
 Summary: GlusterFS volume plugin for Docker, Swarm and Podman
 Requires: glusterfs-fuse, systemd, util-linux
+Recommends: gd2-links
 
 %description docker
 gd2-docker creates and mounts volumes of a GlusterFS cluster that runs gd2.
 
 Installing the package does not start any services. Run "systemctl enable --now gd2-docker.socket".
 
+%package links
+Summary: Fast failover for GlusterFS clients
+Requires: systemd
+Conflicts: gd2
+
+%description links
+gd2-links closes the connections of GlusterFS mounts to a dead server.
+Install it on machines that only mount volumes, and run
+"systemctl enable --now gd2-links". The gd2 package already includes it.
+
 %install
-make -s -C '%{checkout}' install-docker BIN='%{programs}' DESTDIR='%{buildroot}'
+make -s -C '%{checkout}' install-docker install-links BIN='%{programs}' DESTDIR='%{buildroot}'
 '%{checkout}/packaging/strip-runtime' '%{buildroot}/usr/lib/gd2-docker'
+'%{checkout}/packaging/strip-runtime' '%{buildroot}/usr/lib/gd2-links'
 make -s -C '%{checkout}' install BIN='%{programs}' DESTDIR='%{buildroot}' SSL_DIRECTORY=/etc/pki/tls >/dev/null
 '%{checkout}/packaging/strip-runtime' '%{buildroot}/usr/lib/gd2'
 mv '%{buildroot}'/usr/share/zsh/vendor-completions '%{buildroot}'/usr/share/zsh/site-functions
@@ -53,7 +66,7 @@ systemd-tmpfiles --create gd2.conf || true
 if [ -d /run/systemd/system ]; then
     systemctl daemon-reload
     # etcd and the bricks keep running.
-    for unit in gd2-store gd2-brickd gd2-pmap gd2-rest gd2-sender; do
+    for unit in gd2-store gd2-brickd gd2-pmap gd2-rest gd2-sender gd2-links; do
         systemctl try-restart $unit.service || true
     done
 fi
@@ -97,6 +110,24 @@ if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
     systemctl stop gd2-docker.socket gd2-docker.service || true
     rm -f /run/docker/plugins/gd2.sock
 fi
+
+%post links
+ln -sfn /usr/lib/gd2-links/gd2-links /usr/sbin/gd2-links
+if [ -d /run/systemd/system ]; then
+    systemctl daemon-reload
+    systemctl try-restart gd2-links.service || true
+fi
+
+%preun links
+if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then systemctl disable --quiet --now gd2-links.service || true; fi
+
+%files links
+%dir /etc/gd2
+# In the build root, this link points to the gd2 package's copy.
+%ghost /usr/sbin/gd2-links
+/usr/lib/gd2-links
+/usr/lib/systemd/system/gd2-links.service
+%doc /usr/share/doc/gd2-links
 
 %files docker
 %dir /etc/gd2

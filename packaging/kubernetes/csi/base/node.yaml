@@ -48,6 +48,16 @@ spec:
             # These two must have the same path as on the host.
             - { name: pods, mountPath: /var/lib/kubelet/pods, mountPropagation: Bidirectional }
             - { name: state, mountPath: /var/lib/gd2-csi, mountPropagation: Bidirectional }
+        - name: gd2-links
+          image: gd2-csi
+          imagePullPolicy: IfNotPresent
+          command: [/usr/lib/gd2-csi/gd2-links]
+          securityContext:
+            # AppArmor and SELinux deny other containers access to the clients, which are privileged.
+            privileged: true
+            readOnlyRootFilesystem: true
+          resources:
+            requests: { cpu: 10m, memory: 16Mi }
         - name: registrar
           image: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.17.0
           args:

@@ -4,7 +4,7 @@ import FoundationEssentials
 public struct ConfigurationDirectory: Sendable {
     public static let fileNames = [
         "gd2-store.toml", "gd2-rest.toml", "gd2-pmap.toml", "gd2-brickd.toml", "gd2-sender.toml",
-        "gd2-csi.toml", "gd2-docker.toml",
+        "gd2-csi.toml", "gd2-docker.toml", "gd2-links.toml",
     ]
 
     let path: String
