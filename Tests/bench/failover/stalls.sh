@@ -1,5 +1,5 @@
 # Measures how long clients stall when a server or client fails, and whether a pause or a bad network disconnects them.
-# Runs alone. CASES selects among maintenance, pause, network, load and power. See also Tests/bench/failover/library.
+# Runs alone. CASES selects among maintenance, pause, network, cable, load and power. See also Tests/bench/failover/library.
 # Each row has the longest operation, the failed operations, and the brick connections that the client lost.
 . Tests/bench/failover/library
 LAYOUTS=${LAYOUTS:-replica disperse}
@@ -97,6 +97,16 @@ case_network() {
     row "loss and delay, idle client" network-replica quiet quiet
 }
 
+case_cable() {
+    place unplugged 106
+    prepare() { volume "$1"; attach "$1" unplugged; load "$1.unplugged" hold-busy own; }
+    each prepare cable
+    loads_ready
+    ip link set unplugged down; sleep 15; ip link set unplugged up
+    loads_finish
+    rows "client with locks unplugged for 15 s" cable unplugged own
+}
+
 case_load() {
     prepare() { volume "$1"; attach "$1" here; }
     writer() { load "$1.here" stream-nonstop own; }
@@ -107,4 +117,4 @@ case_load() {
     rows "16 writers on each volume at full speed" load here own
 }
 
-run_cases maintenance pause network load power
+run_cases maintenance pause network cable load power
