@@ -6,6 +6,8 @@ import Networks
 enum NFSBackEnd {
     static let package = "nfs-ganesha-gluster"
     static let library = "ganesha/libfsalgluster.so"
+    /// Has a wrapper of ``library``, without which Ganesha 6.5 crashes (packaging/ganesha).
+    static let directory = "/usr/lib/gd2/ganesha"
 
     /// ganesha-gluster-config(8). Its file handles contain the volume's ID and the file's GFID, so
     /// they are valid on every node.
@@ -20,17 +22,25 @@ enum NFSBackEnd {
 
 /// Generates ganesha.conf (ganesha-core-config(8), ganesha-export-config(8)).
 enum GaneshaConfig {
+    /// How long a silent client keeps its locks. After an outage of 40 s, TCP's backoff keeps a
+    /// client silent for about 52 s. A longer lease would delay new opens after a failover, because
+    /// the grace period must be as long (RFC 8881, 8.4.2.1).
+    private static let leaseSeconds = 90
+
     static func text(_ gateway: GatewayIdentity, _ exports: [Export]) -> String {
         // Version 3 needs rpcbind and rpc.statd, which gateways on one node cannot share.
         let core = [
             "Bind_Addr = \(gateway.address.host);", "Protocols = 4;", "Enable_UDP = false;",
             "Enable_NLM = false;", "Enable_RQUOTA = false;", "Clustered = false;",
+            "Plugins_Dir = \(quoted(NFSBackEnd.directory));",
+            // Ganesha 6 otherwise exits without CAP_SYS_RESOURCE. Ganesha 4.3 logs a warning.
+            "Allow_Set_Io_Flusher_Fail = true;",
         ]
         // A client reclaims its state only from a server with the same scope (RFC 8881, 2.10.4).
         let version4 = [
             #"Server_Owner = "gd2-\#(gateway.id)";"#, #"Server_Scope = "gd2-\#(gateway.id)";"#,
-            "Lease_Lifetime = 20;", "Grace_Period = 30;", "Only_Numeric_Owners = true;",
-            "RecoveryBackend = fs;",
+            "Lease_Lifetime = \(leaseSeconds);", "Grace_Period = \(leaseSeconds);",
+            "Only_Numeric_Owners = true;", "RecoveryBackend = fs;",
             #"RecoveryRoot = "\#(GatewayFiles.run(gateway.name))/private/recovery";"#,
         ]
         let lines =
@@ -56,6 +66,7 @@ enum GaneshaConfig {
             "Protocols = 4;", "Transports = TCP;", "SecType = sys;", "Access_Type = None;",
             "Squash = \(export.rootSquash ? "Root_Squash" : "No_Root_Squash");",
         ]
+        if export.requiresReservedPort { lines.append("PrivilegedPort = true;") }
         if !export.clients.isEmpty {
             let clients = export.clients.flatMap(\.forServers).joined(separator: ", ")
             lines += block(
