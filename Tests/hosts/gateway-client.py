@@ -5,9 +5,11 @@ libnfs 4 speaks only NFS 4.0 and does not reclaim locks, so `Session` is a minim
 import collections
 import contextlib
 import ctypes
+import errno
 import hashlib
 import itertools
 import os
+import random
 import socket
 import struct
 import subprocess
@@ -125,13 +127,23 @@ def opaque(data):
     return numbers(len(data)) + data + bytes(-len(data) % 4)
 
 
+def connect(address):
+    """Connects from a reserved port, which exports require by default."""
+    while True:
+        try:
+            return socket.create_connection((address, 2049), 3, ("", random.randrange(665, 1024)))
+        except OSError as error:
+            if error.errno != errno.EADDRINUSE:
+                raise
+
+
 class Refused(Exception):
     pass
 
 
 class Session:
     def __init__(self, address, owner, minor):
-        self.socket, self.minor, self.sequence = socket.create_connection((address, 2049), 3), minor, 0
+        self.socket, self.minor, self.sequence = connect(address), minor, 0
         self.socket.settimeout(10)
         reply = self.call(numbers(42) + BOOT + opaque(owner) + numbers(0, 0, 0))[8:]  # EXCHANGE_ID
         self.client = reply[:8]
@@ -245,6 +257,23 @@ def brief_session(address):
     finally:
         session.call(numbers(44) + session.id)  # DESTROY_SESSION
         session.call(numbers(57) + session.client)  # DESTROY_CLIENTID
+
+
+def test_lock(address, export, name):
+    """Like `is_locked`, but leaves no client record."""
+    with brief_session(address) as session:
+        try:
+            session.run(session.handle(export, name), numbers(13, 2, 0, 0, 0, 100) + session.client + opaque(b"test"))  # LOCKT
+        except Refused as error:
+            if error.args[0] != 10010:  # NFS4ERR_DENIED
+                raise
+        else:
+            sys.exit(f"{name} is not locked")
+
+
+def remove(address, export, name):
+    with brief_session(address) as session:
+        session.run(session.handle(export), numbers(28) + opaque(name.encode()))  # REMOVE
 
 
 def print_handle(address, export, name):

@@ -47,6 +47,9 @@ feature Exports
 gateway_cluster
 # The gate runs on busy machines, where the default lease can expire without a fault.
 ! short || each sh -c 'd=/etc/systemd/system/gluster-gateway@.service.d; mkdir $d && printf "[Service]\nEnvironment=LEASE_SECONDS=14\n" >$d/lease.conf'
+# libnfs never reclaims, so every grace period lasts to its end. kernel-clients.sh runs with the shipped times.
+each sh -c 'd=/etc/systemd/system/gluster-gateway-nfs@.service.d; mkdir $d && printf "%s\n" [Service] "$0" >$d/grace.conf' \
+    'ExecStartPre=sed -i -e /Lease_Lifetime/s/90/20/ -e /Grace_Period/s/90/30/ /run/gluster-gateway/%i/private/ganesha.conf'
 create=(gateway create office --address "$VIP/24" --nodes "h1,h2,h3")
 if long refusals; then
     HOST=h3 check hide 'mv /usr/sbin/keepalived{,.away}'
@@ -73,6 +76,12 @@ if wanted clients; then
     not on h2 nfs-ls "$(url private)" || fail "NFS admits a client outside the list"
     cp "$DATA/ann" "$LABDIR/h2/data"
     not on h2 smbclient -A /data/ann "//$VIP/private" -c ls || fail "SMB admits a client outside the list"
+    # Ganesha 6.5 crashes here without packaging/ganesha.
+    nfs_put private/old && client remove "$VIP" private old || fail "cannot delete a file"
+    unprivileged() { on h4 setpriv --reuid 65534 nfs-ls "$(url private)&uid=0"; }
+    not unprivileged || fail "NFS admits a client without a reserved port"
+    gd2 export set private --no-reserved-port
+    unprivileged >/dev/null || fail "--no-reserved-port has no effect"
     gd2 export delete private
     not on h4 nfs-ls "$(url private)" && not smb private ls || fail "a deleted export is reachable"
 fi
@@ -85,7 +94,9 @@ if wanted pause-one; then
     smb docs 'put /etc/hostname file' || fail put
     gd2 snapshot create before gv1
     smb docs 'put /etc/passwd file' && handle=$(client print-handle "$VIP" docs file) || fail "the added protocol does not work"
-    pids=$(server_pids)
+    # Ganesha restarts when an export resumes.
+    steady_pids() { on "$(active)" systemctl show -P MainPID gluster-gateway{,-smb}@office; }
+    pids=$(steady_pids)
     connect bystander projects
     gd2 volume rename gv1 gv2
     client read-handle "$VIP" "$handle" | grep ^root: || fail "a rename breaks the export"
@@ -106,7 +117,7 @@ if wanted pause-one; then
     gd2 export delete docs
     gd2 volume delete gv2
     progress bystander
-    ! grep NT_STATUS "$DATA/bystander" && [ "$pids" = "$(server_pids)" ] || fail "a pause interrupted another volume's export"
+    ! grep NT_STATUS "$DATA/bystander" && [ "$pids" = "$(steady_pids)" ] || fail "a pause interrupted another volume's export"
     on h4 systemctl stop client-bystander
 fi
 
@@ -290,16 +301,21 @@ if long freeze; then
 fi
 
 if long crash; then
-    for unit in gluster-gateway{-nfs,-smb,}@office; do
-        all_ready; old=$(active)
-        term=$(on "$old" jq .term /run/gluster-gateway/office/status.json)
-        on "$old" systemctl kill -s KILL --kill-whom=main "$unit"
-        HOST=$old await "no takeover follows the crash of $unit" "jq -e '.term > $term' /run/gluster-gateway/office/status.json"
-    done
+    all_ready; old=$(active)
+    term=$(on "$old" jq .term /run/gluster-gateway/office/status.json)
+    crash() { on "$old" systemctl kill -s KILL --kill-whom=main "$1@office" || fail "cannot kill $1"; }
+    crash gluster-gateway-nfs
+    smb projects ls >/dev/null && wait_for 30 on h4 nfs-ls "$(url gv0)" || fail "a protocol is down after a crash of Ganesha"
+    all_ready
+    crash gluster-gateway-smb
+    on h4 nfs-ls "$(url gv0)" >/dev/null && wait_for 30 smb projects ls || fail "a protocol is down after a crash of Samba"
+    HOST=$old check "a server's crash has ended the term" "jq -e '.term == $term' /run/gluster-gateway/office/status.json"
+    crash gluster-gateway
+    HOST=$old await "no takeover follows the agent's crash" "jq -e '.term > $term' /run/gluster-gateway/office/status.json"
     # A node whose server cannot start does not get the address.
     all_ready; old=$(active); broken=$(other "$old")
     HOST=$broken check break 'mv /usr/sbin/smbd{,.away} && systemctl kill -s KILL gluster-gateway-smb@office'
-    await "doctor misses the broken node" "glustercli doctor | grep -A 2 GATEWAY_DEGRADED | grep '$broken is unready'"
+    await "doctor misses the broken node" "glustercli doctor | grep -A 2 -E 'GATEWAY_DEGRADED|EXPORT_FAILED' | grep -w $broken"
     on "$old" systemctl stop gluster-gateway@office
     moves_from "$old"
     [ "$(holders)" != "$broken" ] || fail "the address went to a node without Samba"
