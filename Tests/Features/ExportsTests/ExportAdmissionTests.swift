@@ -41,6 +41,27 @@ import Testing
         #expect(await !isRefused(.maintenance(ExportSite.id(2)), site))
     }
 
+    @Test(arguments: [true, false])
+    func maintenanceKeepsEveryWorkingExport(failsEverywhere: Bool) async throws {
+        let site = try await ExportSite.withGateway()
+        var (active, standby) = (GatewayReport(.active), GatewayReport(.standby))
+        standby.failedExports = ["a": "Samba failed"]
+        if failsEverywhere { active.failedExports = standby.failedExports }
+        site.state.withLock { [active, standby] in $0.reports = [1: active, 2: standby, 3: standby]
+        }
+        #expect(await isRefused(.maintenance(ExportSite.id(1)), site) != failsEverywhere)
+    }
+
+    @Test func theStatusNamesEachFailedServerOnce() async throws {
+        let site = try await ExportSite.withGateway()
+        var report = GatewayReport(.unready, problem: "export a: Samba failed")
+        report.failedExports = ["a": "Samba failed", "b": "Samba failed", "c": "Ganesha failed"]
+        let state = GatewayState(
+            gateway: try site.records.gateway("office"), reports: [ExportSite.id(1): report])
+        let problem = try #require(state.nodes(site)[0].problem)
+        #expect(problem.hasPrefix("export a: Samba failed; export c: Ganesha failed; 3 exports"))
+    }
+
     @Test func aDamagedRecordIsNotTakenForAbsent() async throws {
         let site = try await ExportSite.withGateway()
         try await site.setSettings(["export/a": "{"], "exports")

@@ -66,7 +66,7 @@ struct ExportAdmission: Admission {
         let gateways = try await ExportRecords.ifAny(core)?.gateways(on: peer) ?? []
         guard !gateways.isEmpty else { return }
         for state in await GatewayState.all(gateways, core) where state.active ?? peer == peer {
-            guard !state.reports.contains(where: { $0.key != peer && $0.value.state == .standby })
+            guard !state.reports.keys.contains(where: { $0 != peer && state.canTakeOver($0) })
             else { continue }
             throw GD2Error(
                 .conflict,

@@ -67,12 +67,9 @@ extension ExportChange {
         for state in await GatewayState.all([gateway], core) {
             if state.active == peer.id { return }
             let node = state.nodes(core)[index]
-            // An export that also fails on the active node is no reason to stay there.
             let report = state.reports[peer.id] ?? GatewayReport(.unknown)
-            let failing = state.active.flatMap { state.reports[$0]?.failedExports } ?? [:]
-            guard node.state == .standby, report.problem == nil,
-                report.revision <= state.gateway.revision,
-                report.failedExports.keys.allSatisfy(failing.keys.contains)
+            guard state.canTakeOver(peer.id), report.problem == nil,
+                report.revision <= state.gateway.revision
             else {
                 throw GD2Error(.conflict, "\(refusal): \(node.summary)")
             }

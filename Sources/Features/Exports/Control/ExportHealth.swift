@@ -71,7 +71,7 @@ enum ExportHealth {
             failed["\(export.name)"].map {
                 FeatureFinding(
                     code: "EXPORT_FAILED", isError: true, volume: export.volume,
-                    why: "export \(export.name) is unavailable: \($0)",
+                    why: "export \(export.name) is failing: \($0)",
                     next: "check why the export failed, then fix the problem or delete the export",
                     command: show)
             }

@@ -34,14 +34,19 @@ struct GatewayState {
 
     var hasStandby: Bool { reports.values.contains { $0.state == .standby } }
 
+    /// Whether `peer` is a standby that serves every export that works on the active node. A node
+    /// with one failed server is still a standby, for when no better node is left.
+    func canTakeOver(_ peer: PeerID) -> Bool {
+        guard let report = reports[peer], report.state == .standby else { return false }
+        let failing = active.flatMap { reports[$0]?.failedExports } ?? [:]
+        return report.failedExports.keys.allSatisfy { failing[$0] != nil }
+    }
+
     func nodes(_ core: any VolumeCore) -> [GatewayNodeInfo] {
         gateway.members.map { member in
             let report = reports[member.peer] ?? GatewayReport(.unknown)
             var info = GatewayNodeInfo(name: core.peerName(member.peer), state: report.state)
-            let count = report.failedExports.count
-            let more = count > 1 ? "; \(count) exports have failed (see glustercli doctor)" : ""
-            let failed = report.failedExports.min { $0.key < $1.key }
-            info.problem = report.problem ?? failed.map { "export \($0): \($1)\(more)" }
+            info.problem = report.problems
             if report.revision > gateway.revision, info.problem == nil {
                 info.problem =
                     "the node's gateway configuration is newer than the one in the store (etcd)"
@@ -68,6 +73,23 @@ struct GatewayState {
         info.paused = paused.isEmpty ? nil : paused.map(\.name.description)
         info.active = active.map(core.peerName)
         return info
+    }
+}
+
+extension GatewayReport {
+    /// Lists the first export for each cause, so that one server's failure does not hide another's.
+    fileprivate var problems: String? {
+        var texts: [String] = problem.map { [$0] } ?? []
+        for (name, cause) in failedExports.sorted(by: { $0.key < $1.key })
+        where texts.count < ExportLimits.problemsListed {
+            if !texts.contains(where: { $0.hasSuffix(cause) }) {
+                texts.append("export \(name): \(cause)")
+            }
+        }
+        if failedExports.count > 1 {
+            texts.append("\(failedExports.count) exports have failed (see glustercli doctor)")
+        }
+        return texts.isEmpty ? nil : texts.joined(separator: "; ")
     }
 }
 

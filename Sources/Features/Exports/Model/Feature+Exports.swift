@@ -30,6 +30,8 @@ package enum ExportLimits {
     package static let groups = 64
     package static let passwordBytes = 256
     package static let pathBytes = 1_024
+    /// The causes that a node's status shows.
+    package static let problemsListed = 3
     /// How long a change waits for the gateway, which includes one failover. A request times out
     /// after 60 s.
     package static let applyWait = Duration.seconds(45)
