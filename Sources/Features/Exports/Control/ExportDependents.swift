@@ -36,7 +36,10 @@ struct ExportDependents: Dependents {
                         "\(name) would serve the restored files once the volume is started; "
                             + "first stop the programs that have its files open")
                 case (.rename, true): return .follows("\(name) would keep its name and clients")
-                case (.newGraph, _): return .follows("\(name) would use the new set of bricks")
+                case (.newGraph, _):
+                    let restart = "; the gateway's NFS clients may pause to reclaim their locks"
+                    return .follows(
+                        "\(name) would use the new set of bricks" + (export.nfs ? restart : ""))
                 }
             }
         }
@@ -96,8 +99,8 @@ struct ExportDependents: Dependents {
         }
     }
 
-    /// Ganesha cannot delay the requests for one export, so clients wait only while it is stopped
-    /// (Protocols/NFS/nfs4_op_putfh.c, `nfs4_mds_putfh`).
+    /// The agent restarts Ganesha when an export resumes, so that clients reclaim their state
+    /// (Agent/holds.py).
     private static func pausedClients(
         of export: Export, on volume: Volume, _ records: ExportRecords
     ) -> String {
@@ -106,8 +109,8 @@ struct ExportDependents: Dependents {
             $0.nfs && $0.gateway == export.gateway && !volume.allNames.contains($0.volume)
         }
         guard sharesServer else { return "; hard NFS mounts would wait" }
-        return "; its NFS clients would get errors and lose their locks while gateway "
-            + "\(export.gateway) serves another volume over NFS"
+        return "; hard NFS mounts would wait, and at the start, all NFS clients of gateway "
+            + "\(export.gateway) would pause to reclaim their locks"
     }
 }
 
