@@ -47,7 +47,8 @@ import Testing
         var (active, standby) = (GatewayReport(.active), GatewayReport(.standby))
         standby.failedExports = ["a": "Samba failed"]
         if failsEverywhere { active.failedExports = standby.failedExports }
-        site.state.withLock { [active, standby] in $0.reports = [1: active, 2: standby, 3: standby]
+        site.state.withLock { [active, standby] in
+            $0.reports = [1: active, 2: standby, 3: standby]
         }
         #expect(await isRefused(.maintenance(ExportSite.id(1)), site) != failsEverywhere)
     }

@@ -57,6 +57,29 @@ function addresses({ name, address, nfs, smb }) {
   return [nfs && copyable(`${host}:/${name}`, "NFS address"), smb && copyable(`//${host}/${name}`, "SMB address")];
 }
 
+const accessFields = [
+  { name: "read-only", label: "Read-only", type: "check" },
+  {
+    name: "root-squash",
+    label: "Treat root as anonymous",
+    type: "check",
+    when: values => values.protocol !== "smb",
+  },
+  {
+    name: "any-port",
+    label: "Allow NFS from ports above 1023",
+    type: "check",
+    hint: "Any user of an allowed client can then claim any user ID.",
+    when: values => values.protocol !== "smb",
+  },
+  {
+    name: "guest",
+    label: "Allow SMB without a password",
+    type: "check",
+    when: values => values.protocol !== "nfs",
+  },
+];
+
 function createExport(volume, gateways) {
   open({
     title: `Export ${volume}`,
@@ -83,26 +106,7 @@ function createExport(volume, gateways) {
         placeholder: "192.168.7.0/24",
         hint: "The addresses or subnets that may connect. Required for NFS.",
       },
-      { name: "read-only", label: "Read-only", type: "check" },
-      {
-        name: "root-squash",
-        label: "Treat root as anonymous",
-        type: "check",
-        when: values => values.protocol !== "smb",
-      },
-      {
-        name: "any-port",
-        label: "Allow NFS from ports above 1023",
-        type: "check",
-        hint: "Any user of an allowed client can then claim any user ID.",
-        when: values => values.protocol !== "smb",
-      },
-      {
-        name: "guest",
-        label: "Allow SMB without a password",
-        type: "check",
-        when: values => values.protocol !== "nfs",
-      },
+      ...accessFields,
     ],
     request: ({ protocol, gateway, directory, name, clients, "any-port": anyPort, ...given }) => {
       const path = directory.replace(/^\/*/, "/"),
