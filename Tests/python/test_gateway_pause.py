@@ -26,7 +26,7 @@ class FakeVolume:
         return "" if self.is_connected else "starting"
 
 
-class PauseTests(unittest.TestCase):
+class AgentCase(unittest.TestCase):
     def setUp(self):
         directory = tempfile.TemporaryDirectory()
         self.addCleanup(directory.cleanup)
@@ -34,7 +34,7 @@ class PauseTests(unittest.TestCase):
         election = mock.Mock(problem="", state="MASTER")
         for patch in (
             mock.patch.multiple(host, RUN=directory.name, BRICKD_STATE=directory.name, now=lambda: self.time,
-                                log=mock.Mock(), notify_systemd=mock.Mock()),
+                                log=mock.Mock(), notify_systemd=mock.Mock(), background=mock.Mock()),
             mock.patch.multiple(agent, clean=mock.Mock(), Fence=lambda: mock.Mock(has_fired=False), network=mock.Mock(),
                                 Election=lambda _: election, Volume=FakeVolume),
         ):
@@ -75,6 +75,8 @@ class PauseTests(unittest.TestCase):
         self.assertEqual(self.apply(), {1})
         self.assertEqual(self.tick(), ("standby", [], []))
 
+
+class PauseTests(AgentCase):
     def test_a_paused_node_takes_over_and_stays_active(self):
         self.assertEqual(self.tick(), ("standby", [], [1]))
         self.agent.deadline = 1000

@@ -1,9 +1,9 @@
 """Decides when this node serves the gateway.
 
-    standby --(elected by VRRP, and the lease is free)--> active --(any failure, or a move)--> exit
+    standby --(elected by VRRP, and the lease is free)--> active --(a lost lease, or a move)--> exit
 
 A process is active at most once. systemd then starts a new one with new servers, so no cache or lock
-survives from an earlier term.
+survives from an earlier term. A server that fails is restarted alone, which spares the other protocol.
 """
 import errno
 import json
@@ -15,27 +15,26 @@ import signal
 import threading
 import time
 import traceback
-from typing import Callable, NoReturn, Optional
+from typing import NoReturn, Optional
 
+import clients
 import host
 import network
+import timeouts
 from config import Config
-from fence import Fence
-from lease import LEASE_SECONDS, Directory, Lease
+from election import COMPLETE_BONUS, FAULT, HOLDER_BONUS, PAUSED_BONUS, Election
+from fence import Fence, discard_unsent_at_exit
+from lease import Directory, Lease
 from mounts import LEASE_OPTIONS, Mount, Volume
 from resumption import Resumption
-from servers import Ganesha, Samba
+from servers import Ganesha
+from smb import Samba
 
-TICK_SECONDS = 0.5
-# How long a lease that was handed over is reserved for the successor.
-HANDOVER_SECONDS = 10
+TICK_SECONDS = 1
 # How long a node waits for a missing export or a newer configuration, before it acts without it.
 GRACE_SECONDS = 20
 # When the address is announced, in seconds after the takeover.
 ANNOUNCEMENTS = (0, 1, 2, 5, 10, 30)
-# keepalived adds these to the node's priority, which is below 50. Less than -253 is the fault state.
-# Pauses rank between failed and complete, so a node that has missed a volume's stop or start is outranked.
-FAULT, HOLDER_BONUS, PAUSED_BONUS, COMPLETE_BONUS = -254, 20, 60, 100
 
 
 def clean(name: str) -> None:
@@ -71,48 +70,6 @@ class Timer:
         return host.now() - self._since if self._since else 0
 
 
-class Election:
-    """keepalived, which chooses the node that may take a free lease."""
-
-    def __init__(self, name: str) -> None:
-        self._unit, self._directory = f"gluster-gateway-vrrp@{name}", f"{host.RUN}/{name}/private"
-        self._text, self._bonus, self._pid = "", 0, 0
-        self.state = "STOP"
-        self.problem = "keepalived is starting"
-        os.mkfifo(self._directory + "/vrrp", 0o600)
-        self.fifo = os.open(self._directory + "/vrrp", os.O_RDWR | os.O_NONBLOCK)
-        self.set_bonus(FAULT)
-
-    def set_bonus(self, bonus: int) -> None:
-        if bonus != self._bonus:
-            host.write(self._directory + "/priority", f"{bonus}\n")
-            self._bonus = bonus
-
-    def read(self) -> None:
-        """Each line is like `INSTANCE "name" MASTER 100` (keepalived.conf(5), notify_fifo)."""
-        for line in os.read(self.fifo, 65536).decode().splitlines():
-            fields = line.split()
-            # Other lines report events that are not states, such as MASTER_RX_LOWER_PRI.
-            if len(fields) > 2 and fields[0] == "INSTANCE" and fields[2] in ("MASTER", "BACKUP", "FAULT", "STOP"):
-                self.state = fields[2]
-
-    def run(self, config: Callable[[], Config]) -> None:
-        while True:
-            text = config().files["keepalived.conf"]
-            if text != self._text or not host.is_alive(self._pid):
-                self.state, self.problem = "STOP", f"keepalived is not running; see journalctl -u {self._unit}"
-                host.write(self._directory + "/keepalived.conf", text)
-                self._text = text
-                try:
-                    host.run("systemctl", "restart", self._unit, timeout=30)
-                    self._pid = int(host.run("systemctl", "show", "--property=MainPID", "--value", self._unit))
-                except host.Failure:
-                    time.sleep(3)
-            else:
-                self.problem = ""
-            time.sleep(1)
-
-
 class Agent:
     def __init__(self, name: str) -> None:
         clean(name)
@@ -127,7 +84,7 @@ class Agent:
         self.fence = Fence()
         self.election = Election(name)
         self.resumption = Resumption(self.config, host.now)
-        self.ganesha = Ganesha(name, lambda: self.resumption.config, self.fence)
+        self.ganesha = Ganesha(name, lambda: self.resumption.config, self.fence, self._has_quorum)
         self.samba = Samba(name, lambda: self.resumption.config, self.fence)
         self.servers = [self.ganesha, self.samba]
         self.volumes: dict[str, Volume] = {}
@@ -146,6 +103,8 @@ class Agent:
         self.exit_reason = ""
         self.successor = ""
         self._may_release = threading.Event()
+        self._wake_lease = threading.Event()
+        self._alert_until = 0.0
         self.released = threading.Event()
 
         # Set at the takeover.
@@ -167,6 +126,7 @@ class Agent:
                 ready = select.select([self.election.fifo, self._wake[0]], [], [], TICK_SECONDS)[0]
                 if self.election.fifo in ready:
                     self.election.read()
+                    self._alert()
                 if self._wake[0] in ready:
                     os.read(self._wake[0], 64)
         except (host.Failure, OSError) as error:
@@ -176,6 +136,11 @@ class Agent:
     def request_exit(self, reason: str) -> None:
         self.exit_reason = self.exit_reason or reason
         os.write(self._wake[1], b".")
+
+    def _alert(self) -> None:
+        """Makes a standby read the lease often for a while, because a handover may follow."""
+        self._alert_until = host.now() + timeouts.STANDBY_READ
+        self._wake_lease.set()
 
     def _crashed(self, thread: "threading.ExceptHookArgs") -> None:
         traceback.print_exception(thread.exc_type, thread.exc_value, thread.exc_traceback)
@@ -196,7 +161,7 @@ class Agent:
                 del failed[export["name"]]
         incomplete = self._timers["incomplete"].seconds(failed)
         state, problem = self._condition(config)
-        if state == "standby" and failed and (incomplete < GRACE_SECONDS or len(failed) == len(config.exports)):
+        if state == "standby" and failed and (incomplete < GRACE_SECONDS or not (resuming or self._serves_any(config))):
             # A client that finds its export missing gets errors, whereas it waits for a missing address.
             state, problem = "unready", "export {}: {}".format(*next(iter(failed.items())))
         self.is_eligible = state == "standby"
@@ -205,10 +170,12 @@ class Agent:
                 self._take_over(config)
             self._check_holder(config, state, bool(failed or config.paused))
             self._hold_address()
+            problem = self._follow_volumes(config) or problem
             state = "active"
         bonus = 0 if failed else PAUSED_BONUS if config.paused or resuming else COMPLETE_BONUS
         bonus += HOLDER_BONUS if state == "active" else 0
         self.election.set_bonus(bonus if state in ("active", "standby") else FAULT)
+        problem = problem or self.samba.warning
         self._report({"state": state, "problem": problem or None, "failedExports": failed, "term": self.term,
                       "revision": config.revision if self._is_applied(config) else 0, "vrrp": self.election.state,
                       "paused": sorted(config.paused | resuming)})
@@ -224,6 +191,7 @@ class Agent:
                 server.applied and server.applied.resumed_since(self.config) for server in self.servers)
             if is_unloaded or not config.resumed_since(self.config):
                 self._stamp, self.config = stamp, config
+                self._alert()
         self.volumes = {name: volume for name, volume in self.volumes.items() if not volume.is_finished}
         for name in self.config.volumes - set(self.volumes):
             self.volumes[name] = Volume(self.name, name, lambda: self.config, self.fence, self.samba.uses)
@@ -233,11 +201,40 @@ class Agent:
         for export in config.exports:
             problem = self.volumes[export["volume"]].problem(export)
             for server in self.servers:
-                if not problem and export[server.protocol] and export["id"] not in server.served:
-                    problem = server.problem or f"{server.title} has not loaded the export"
+                if not problem and export[server.protocol]:
+                    problem = server.problem_of(export["id"])
             if problem:
                 failed[export["name"]] = problem
         return failed
+
+    def _serves_any(self, config: Config) -> bool:
+        return any(not self.volumes[export["volume"]].problem(export) and not server.problem_of(number)
+                   for server in self.servers for number, export in config.exports_for(server.protocol).items())
+
+    def _has_quorum(self, name: str) -> bool:
+        volume = self.volumes.get(name)
+        return volume is not None and volume.has_quorum
+
+    def _follow_volumes(self, config: Config) -> str:
+        """Returns the active node's problem, if NFS clients are waiting for a volume."""
+        broken = self.ganesha.holds.broken
+        awaited = {export["volume"] for export in config.exports if export["id"] in broken}
+        for name, volume in self.volumes.items():
+            volume.is_active, volume.is_awaited = True, name in awaited
+        failures, self._failures = self._failures, self._count_failures()
+        if self._failures > failures:
+            self.samba.restart_reason = "a volume mount failed"
+        return f"NFS clients are waiting for the bricks of volume {min(awaited)}" if awaited else ""
+
+    def _guard_connections(self) -> None:
+        """Covers each new connection to a brick before the fence can fire."""
+        try:
+            while True:
+                for pid in filter(None, [self.ganesha.pid, *(each.mount.pid for each in list(self.volumes.values()))]):
+                    discard_unsent_at_exit(pid)
+                time.sleep(timeouts.LEASE_PING)
+        except OSError as error:
+            host.log("failed to guard the connections to the bricks", error=error)
 
     def _is_applied(self, config: Config) -> bool:
         return self.newest_revision >= config.revision and all(
@@ -252,8 +249,8 @@ class Agent:
         checked, storage = self.storage_state
         problems = [
             "" if self.address.has_link() else f"interface {config.interface} is down",
-            storage or ("shared storage is not responding" if host.now() - checked > LEASE_SECONDS else ""),
-            *(server.problem for server in self.servers if server.has_failed or not self.resumption.pending),
+            storage,
+            "shared storage is not responding" if host.now() - checked > timeouts.STORAGE_UNRESPONSIVE else "",
             self.election.problem,
             "" if self._is_applied(config) else "the gateway configuration is still being applied"]
         return next((("unready", problem) for problem in problems if problem), ("standby", ""))
@@ -262,6 +259,10 @@ class Agent:
         self._moves, self._failures = config.moves, self._count_failures()
         self.ganesha.take_over(self.shared + "/nfs")
         self.active_since = host.now()
+        self._hold_address()
+        for body in (lambda: clients.run(self.address.ip, self.shared + "/connections"), self._guard_connections,
+                     *(server.watch for server in self.servers)):
+            host.background(body)
         host.log("gateway active", address=config.address, term=self.term)
 
     def _check_holder(self, config: Config, state: str, is_incomplete: bool) -> None:
@@ -275,7 +276,6 @@ class Agent:
         for is_met, reason in (
             (state == "maintenance", "the node is in maintenance"),
             (not self.address.has_link(), f"interface {config.interface} is down"),
-            (self._count_failures() > self._failures, "NFS-Ganesha, Samba or a volume mount failed"),
             (timers["outdated"].seconds(state == "outdated") > GRACE_SECONDS,
              "this node has not received the latest gateway configuration"),
             (timers["outranked"].seconds(is_outranked) > GRACE_SECONDS,
@@ -285,7 +285,7 @@ class Agent:
                 raise host.Failure(reason)
 
     def _count_failures(self) -> int:
-        return sum(part.failures for part in (*self.servers, *self.volumes.values()))
+        return sum(volume.failures for volume in self.volumes.values())
 
     def _hold_address(self) -> None:
         assert self.deadline is not None and self.active_since is not None
@@ -325,6 +325,7 @@ class Agent:
             self.address.drop()
             if is_stopped and self.deadline is not None and not self.fence.has_fired:
                 self._may_release.set()
+                self._wake_lease.set()
                 self.released.wait(2)
         finally:
             self.storage.kill()
@@ -333,12 +334,14 @@ class Agent:
     def _keep_lease(self) -> None:
         lease: Optional[Lease] = None
         while True:
+            began = host.now()
+            self._wake_lease.clear()
             try:
                 if lease is None or (lease.deadline is None and not self.storage.is_running):
                     lease = None
                     self.storage.start()
                     records = Directory(self.shared + "/lease", lambda: self.config.nodes)
-                    lease = Lease(self.config.node, records, LEASE_SECONDS, host.now)
+                    lease = Lease(self.config.node, records, timeouts.LEASE, host.now)
                 if lease.deadline is None:
                     self._stand_by(lease)
                 elif self._may_release.is_set():
@@ -355,13 +358,19 @@ class Agent:
                 elif getattr(error, "errno", None) == errno.ENOTCONN:
                     # The bricks have dropped this node. If it was paused, its clock may not show that.
                     return self.request_exit("shared storage is unreachable")
-            self._may_release.wait(TICK_SECONDS)
+            self._wake_lease.wait(max(0, began + self._lease_interval(lease) - host.now()))
+
+    def _lease_interval(self, lease: Optional[Lease]) -> float:
+        if lease is None or lease.deadline is not None:
+            return timeouts.RENEW
+        is_candidate = self.election.state == "MASTER" or lease.is_free() or host.now() < self._alert_until
+        return timeouts.CANDIDATE_READ if self.is_eligible and is_candidate else timeouts.STANDBY_READ
 
     def _stand_by(self, lease: Lease) -> None:
         config = self.config
         lease.observe()
         lease.publish(config.revision)
-        successor = lease.successor(config.nodes[0], HANDOVER_SECONDS)
+        successor = lease.successor(config.nodes[0], timeouts.HANDOVER)
         is_chosen = successor == config.node if successor else self.election.state == "MASTER"
         # The elected node may be unable to take the lease.
         is_chosen |= self._timers["free"].seconds(lease.is_free() and not successor) > GRACE_SECONDS
@@ -377,7 +386,7 @@ class Agent:
 
     def _renew(self, lease: Lease) -> None:
         # If the main thread hangs, the address expires, so the lease must expire too.
-        if host.now() - self.ticked > 2 * LEASE_SECONDS:
+        if host.now() - self.ticked > 2 * timeouts.LEASE:
             return
         lease.observe()
         if lease.is_superseded:
@@ -386,3 +395,4 @@ class Agent:
         assert lease.deadline is not None
         self.fence.extend(lease.deadline)
         self.deadline = lease.deadline
+        os.write(self._wake[1], b".")

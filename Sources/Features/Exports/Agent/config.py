@@ -22,6 +22,8 @@ class Config:
     exports: list[Export]
     # The IDs of the exports whose volumes are stopped. They are in neither `exports` nor `files`.
     paused: set[int]
+    # The IDs of all NFS exports, paused or not.
+    nfs: set[int]
     files: dict[str, str] = field(repr=False)
 
     @staticmethod
@@ -34,6 +36,7 @@ class Config:
         for export in fields["exports"]:
             # The JSON form of a VolumePath.
             export["path"] = export["path"]["description"]
+        fields["nfs"] = {export["id"] for export in fields["exports"] + fields.get("paused", []) if export["nfs"]}
         fields["paused"] = {export["id"] for export in fields.get("paused", [])}
         return Config(**{key: fields[key] for key in Config.__dataclass_fields__})
 

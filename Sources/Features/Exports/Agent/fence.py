@@ -4,14 +4,19 @@ The guard is a process of its own, because a process that is blocked in a FUSE c
 sends it SIGKILL at the deadline (timer_create(2)). For each server it holds both ends of a pipe, set up so
 that closing either end sends SIGKILL to the server's process group (fcntl(2), F_SETSIG).
 """
+import contextlib
 import ctypes
+import errno
 import fcntl
 import os
 import signal
+import socket
 import subprocess
 import sys
 import threading
 import time
+
+SYS_PIDFD_GETFD = 438
 
 
 class Fence:
@@ -40,6 +45,29 @@ class Fence:
             self._guard.stdin.write(line.encode() + b"\n")
             if not self._guard.stdout.read(1):
                 raise BrokenPipeError("this node did not renew its lease on the gateway address in time")
+
+
+def discard_unsent_at_exit(pid: int) -> None:
+    """Makes the kernel reset the process's current connections when it dies (socket(7), SO_LINGER).
+
+    The kernel would otherwise keep retransmitting a killed server's writes. After a partition, those could reach
+    a brick later than the next active node's writes.
+    """
+    libc = ctypes.CDLL(None, use_errno=True)
+    linger = (ctypes.c_int * 2)(1, 0)
+    with contextlib.suppress(ProcessLookupError, FileNotFoundError), contextlib.ExitStack() as stack:
+        process = os.pidfd_open(pid)
+        stack.callback(os.close, process)
+        for name in os.listdir(f"/proc/{pid}/fd"):
+            with contextlib.suppress(FileNotFoundError):
+                if not os.readlink(f"/proc/{pid}/fd/{name}").startswith("socket:"):
+                    continue
+                copy = libc.syscall(SYS_PIDFD_GETFD, process, int(name), 0)
+                if copy >= 0:
+                    libc.setsockopt(copy, socket.SOL_SOCKET, socket.SO_LINGER, linger, ctypes.sizeof(linger))
+                    os.close(copy)
+                elif ctypes.get_errno() != errno.EBADF:
+                    raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
 
 
 def guard() -> None:

@@ -11,6 +11,8 @@ from typing import Callable, Optional
 
 BRICKD_STATE = os.environ.get("BRICKD_STATE", "/var/lib/gd2/brickd")
 RUN = "/run/gluster-gateway"
+SAMBA_STATE = "/var/lib/gluster-gateway"
+SETTINGS = "/etc/gd2/gateways"
 LOGS = "/var/log/glusterfs"
 
 libc = ctypes.CDLL(None, use_errno=True)

@@ -10,10 +10,9 @@ import os
 from dataclasses import asdict, dataclass, replace
 from typing import Callable, NamedTuple, Optional, Protocol
 
-LEASE_SECONDS = max(7, int(os.environ.get("LEASE_SECONDS", 0)))
+import timeouts
+
 IDLE, CLAIM, HOLD = "idle", "claim", "hold"
-# The holder stops this long before the lease expires, because the kernel removes the address up to 1 s late.
-MARGIN_SECONDS = 1.5
 RECORD_BYTES = 512
 
 
@@ -184,7 +183,7 @@ class Lease:
         self._write()
 
     def _end(self, began: float) -> float:
-        return began + self._seconds - MARGIN_SECONDS
+        return began + self._seconds - timeouts.MARGIN
 
     def _write(self) -> float:
         self._own = replace(self._own, seconds=self._seconds, time=self._now(), clock=self._clock)

@@ -2,14 +2,15 @@
 import errno
 import glob
 import os
+import re
 import subprocess
 import time
 from typing import Callable, Optional
 
 import host
+import timeouts
 from config import Config, Export
 from fence import Fence
-from lease import LEASE_SECONDS
 
 # An SMB client never repeats a write that was acknowledged, so the write must have reached the bricks.
 # By default, a client looks for snapd at the address of its volfile server, which is a Unix socket here.
@@ -23,11 +24,10 @@ LEASE_OPTIONS = ["--entry-timeout=0", "--attribute-timeout=0", "--direct-io-mode
         "*-io-cache.pass-through=true", "*-read-ahead.pass-through=true", "*-nl-cache.pass-through=true",
         "*-quick-read.max-file-size=0", "*-replicate-*.eager-lock=off", "*-replicate-*.ensure-durability=off",
         "*-client-*.transport.socket.keepalive-time=1", "*-client-*.transport.socket.keepalive-interval=1",
-        f"*-client-*.transport.tcp-user-timeout={LEASE_SECONDS * 3 // 7}",
-        f"*-client-*.ping-timeout={LEASE_SECONDS * 2 // 7}")]
+        f"*-client-*.transport.tcp-user-timeout={timeouts.LEASE_BRICK}",
+        f"*-client-*.ping-timeout={timeouts.LEASE_PING}")]
+# How often a volume is checked while it has a problem, or while Samba may need a share to be mounted again.
 PROBE_SECONDS = 2
-# Longer than a client waits for a dead brick.
-STALE_SECONDS = 15
 # How long a new mount waits for its last bricks, and an unused mount for Samba.
 SETTLE_SECONDS = 10
 
@@ -43,13 +43,17 @@ class Mount:
     def is_running(self) -> bool:
         return self._process is not None and self._process.poll() is None
 
+    @property
+    def pid(self) -> int:
+        return self._process.pid if self._process and self.is_running else 0
+
     def start(self) -> None:
         self.stop()
         os.makedirs(self.path, exist_ok=True)
         self._process = subprocess.Popen(
             ["/usr/sbin/glusterfs", "--no-daemon", "-s", "/run/glusterd.socket", "--volfile-server-transport=unix",
              "--volfile-id=" + self._volume, "--log-file=" + self.log, "--log-level=WARNING", *self._options,
-             self.path],
+             "--fuse-mountopts=nosuid,nodev", self.path],
             stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True, env={})
         self._fence.protect("mount/" + self._volume, self._process.pid)
         try:
@@ -65,6 +69,14 @@ class Mount:
         """xlators/protocol/client/src/client.c, `client_priv_dump`."""
         clients = glob.glob(self.path + "/.meta/graphs/active/*-client-*/private")
         return bool(clients) and all("connected = 1" in host.read(client) for client in clients)
+
+    def has_quorum(self) -> bool:
+        """Whether every set of bricks accepts writes (`afr_priv_dump`, `ec_dump_private`)."""
+        graph = self.path + "/.meta/graphs/active"
+        sets = [name for name in os.listdir(graph) if re.search(r"-(replicate|disperse)-\d+$", name)]
+        if not sets:
+            return self.has_all_bricks()
+        return all(is_writable(host.read(f"{graph}/{name}/private")) for name in sets)
 
     def kill(self) -> None:
         if self._process:
@@ -95,18 +107,21 @@ class Volume:
         self.is_finished = False
         # Counts the times that the mount has died under Samba.
         self.failures = 0
+        self.is_active = False
+        # Set while NFS clients wait for the volume. Only then is `has_quorum` checked.
+        self.is_awaited = self.has_quorum = False
         host.background(self._run)
 
     def problem(self, export: Export) -> str:
         """Returns why the export's directory is unavailable, or an empty string."""
         checked, problems = self._results
-        if host.now() - checked > STALE_SECONDS:
+        if host.now() - checked > timeouts.UNRESPONSIVE:
             return f"volume {self._name} is not responding"
         return problems.get(export["id"], "starting")
 
     def _run(self) -> None:
         while True:
-            config = self._config()
+            config, role = self._config(), (self.is_active, self.is_awaited)
             exports = [export for export in config.exports if export["volume"] == self._name]
             if not exports:
                 # Samba closes the shares first, because smbd can abort when a share's mount disappears.
@@ -127,14 +142,21 @@ class Volume:
                 # No cache answers this call.
                 os.statvfs(self.mount.path)
                 problems = {export["id"]: self._check(export) for export in exports}
+                self.has_quorum = self.is_awaited and self.mount.has_quorum()
                 if not self.is_connected:
                     self.is_connected = host.now() - self._mounted > SETTLE_SECONDS or self.mount.has_all_bricks()
             except (host.Failure, OSError) as error:
                 cause = f"volume {self._name}: {error.strerror}" if isinstance(error, OSError) else str(error)
                 problems = {export["id"]: cause for export in exports}
+                self.has_quorum = False
                 time.sleep(1)
             self._results = (host.now(), problems)
-            host.wait_until(lambda: self._config() is not config, PROBE_SECONDS, pause=0.5)
+            is_urgent = (any(problems.values()) or not self.is_connected or self.is_awaited
+                         or (self.is_active and self._bound))
+            was_running = self.mount.is_running
+            host.wait_until(
+                lambda: self._config() is not config or role != (self.is_active, self.is_awaited)
+                or was_running != self.mount.is_running, PROBE_SECONDS if is_urgent else timeouts.PROBE, pause=0.5)
 
     def _check(self, export: Export) -> str:
         try:
@@ -177,6 +199,13 @@ class Volume:
         self._bound.discard(number)
         if os.path.isdir(share):
             os.rmdir(share)
+
+
+def is_writable(dump: str) -> bool:
+    """`up` is always 1 for a replica set whose quorum is turned off."""
+    lines = dump.splitlines()
+    bricks = [line for line in lines if line.startswith("child_up[")]
+    return "up = 1" in lines and (not bricks or any(line.endswith("= 1") for line in bricks))
 
 
 def open_directory(root: str, path: str) -> int:

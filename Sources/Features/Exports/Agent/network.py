@@ -4,12 +4,16 @@ import json
 import os
 import socket
 import struct
-from typing import Any
+from typing import Any, Iterator, Union
 
 import host
 
 # gd2-store does not publish the addresses that are named here as the node's own (NodeAddresses.swift).
 FLOATING = "/run/gd2/floating"
+# The states in /proc/net/tcp.
+ESTABLISHED, LISTEN = "01", "0A"
+
+IP = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
 
 
 class Address:
@@ -27,9 +31,19 @@ class Address:
     def hold(self, seconds: int) -> None:
         """Adds the address. The kernel removes it unless this is called again in time."""
         # A deprecated IPv6 address is not chosen as the source of the node's own connections (RFC 6724, 5).
-        flags = ["preferred_lft", str(seconds)] if self.ip.version == 4 else ["preferred_lft", "0", "nodad"]
-        host.run("ip", "address", "replace", self.text, "dev", self.interface, "noprefixroute",
-                 "valid_lft", str(seconds), *flags)
+        family, preferred = (socket.AF_INET, seconds) if self.ip.version == 4 else (socket.AF_INET6, 0)
+        # `ip address replace ... noprefixroute nodad`, without starting a process every second (rtnetlink(7)).
+        body = struct.pack("=2B2xI", family, int(self.text.partition("/")[2]), socket.if_nametoindex(self.interface))
+        # IFA_LOCAL, IFA_CACHEINFO and IFA_FLAGS.
+        for kind, value in ((2, self.ip.packed), (6, struct.pack("=2I8x", preferred, seconds)),
+                            (8, struct.pack("=I", 0x202))):
+            body += struct.pack("=2H", 4 + len(value), kind) + value
+        with socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, socket.NETLINK_ROUTE) as kernel:
+            # RTM_NEWADDR, with NLM_F_REQUEST, NLM_F_ACK, NLM_F_REPLACE and NLM_F_CREATE.
+            kernel.send(struct.pack("=I2H8x", 16 + len(body), 20, 0x505) + body)
+            error = -struct.unpack_from("=i", kernel.recv(4096), 16)[0]
+        if error:
+            raise host.Failure(f"cannot add {self.text} to {self.interface}: {os.strerror(error)}")
 
     def drop(self) -> None:
         """Removes only an address with a lifetime, because the administrator added any other."""
@@ -63,16 +77,21 @@ class Address:
 
 def listeners(port: int) -> set[str]:
     """Returns the addresses on which a TCP port is open. A wildcard is "*"."""
-    found = set()
+    return {"*" if address.is_unspecified else str(address) for (address, _), _ in sockets(LISTEN, (port,))}
+
+
+def sockets(state: str, ports: tuple[int, ...]) -> Iterator[tuple[tuple[IP, int], tuple[IP, int]]]:
+    """Yields the local and the remote end of the TCP sockets on these local ports."""
+    def end(text: str) -> tuple[IP, int]:
+        parts = [int(text[start:start + 8], 16) for start in range(0, len(text) - 5, 8)]
+        address = ipaddress.ip_address(struct.pack(f"={len(parts)}I", *parts))
+        return getattr(address, "ipv4_mapped", None) or address, int(text[-4:], 16)
+
     for table in ("/proc/net/tcp", "/proc/net/tcp6"):
         for line in host.read(table).splitlines()[1:] if os.path.exists(table) else []:
-            _, local, _, state = line.split()[:4]
-            if state == "0A" and int(local[-4:], 16) == port:
-                parts = [int(local[start:start + 8], 16) for start in range(0, len(local) - 5, 8)]
-                address = ipaddress.ip_address(struct.pack(f"={len(parts)}I", *parts))
-                address = getattr(address, "ipv4_mapped", None) or address
-                found.add("*" if address.is_unspecified else str(address))
-    return found
+            _, local, remote, found, _ = line.split(maxsplit=4)
+            if found == state and int(local[-4:], 16) in ports:
+                yield end(local), end(remote)
 
 
 def survey(text: str) -> dict[str, Any]:

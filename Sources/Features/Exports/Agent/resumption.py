@@ -12,7 +12,7 @@ LOAD_SECONDS = 20
 class Resumption:
     """gd2-brickd resumes an export before the bricks run.
 
-    Ganesha would fail to load the export then, and return NFS4ERR_STALE to the clients that have been waiting.
+    Ganesha would fail to load the export then, and the export would count as failed.
     """
 
     def __init__(self, config: Config, now: Callable[[], float]) -> None:

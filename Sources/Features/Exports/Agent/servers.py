@@ -1,6 +1,7 @@
-"""NFS-Ganesha and Samba. They run on standby nodes too, where no client can reach them."""
+"""Supervises servers, and NFS-Ganesha in particular. They run on standby nodes too, where no client can reach them."""
 import json
 import os
+import re
 import secrets
 import shutil
 import signal
@@ -11,10 +12,14 @@ from typing import Callable, Optional
 
 import host
 import network
+import probes
+import timeouts
 from config import Config
 from fence import Fence
+from holds import Holds
 
-PROBE_SECONDS = 5
+# How often a server is queried through its control socket, which takes a new process.
+PROBE_SECONDS = 60
 START_SECONDS = 60
 RELOAD_SECONDS = 40
 # Ganesha disconnects from one volume at a time, which takes about 10 s (`glfs_fini`).
@@ -36,10 +41,10 @@ class Server:
         self.applied: Optional[Config] = None
         self.served: set[int] = set()
         self.problem = ""
-        # False if the only problem is that the server is starting.
-        self.has_failed = False
-        # Counts the failures of a server that had been working.
-        self.failures = 0
+        # The exports for which the last request failed, with the cause.
+        self.errors: dict[int, str] = {}
+        # Set by other threads, to have the process replaced.
+        self.restart_reason = ""
         # Held while the server starts or stops.
         self.lock = threading.Lock()
         self.is_retired = False
@@ -53,8 +58,11 @@ class Server:
                 if not exports:
                     with self.lock:
                         self._stop()
-                elif not self.pid:
+                elif not self.pid or self.restart_reason:
                     with self.lock:
+                        if self.pid:
+                            host.log("server restarting", unit=self.unit, reason=self.restart_reason)
+                        self._stop()
                         self._start(config)
                     probed = reloaded = host.now()
                 elif not host.is_alive(self.pid):
@@ -64,10 +72,36 @@ class Server:
                     self.served, reloaded = self.probe(config), host.now()
                 elif host.now() - probed > PROBE_SECONDS:
                     self.served, probed = self.probe(config), host.now()
-                self.applied, self.problem, self.has_failed = config, "", False
+                self.applied, self.problem = config, ""
+                if self.pid and not self.restart_reason:
+                    self.supervise(config)
             except (host.Failure, OSError) as error:
                 self._fail(config, error)
             time.sleep(0.5)
+
+    def watch(self) -> None:
+        """Sends requests as a client does. That needs the address, so only the active node can."""
+        while not self.is_retired:
+            time.sleep(2 if self.errors else timeouts.PROBE)
+            self.check()
+
+    def check(self) -> None:
+        pid, config = self.pid, self.applied
+        if not config or not self.served:
+            return
+        try:
+            errors = self.request(config.address.partition("/")[0], config)
+        except (host.Failure, OSError) as error:
+            errors = dict.fromkeys(self.served, f"{self.title} does not respond to requests: {error}")
+            if pid == self.pid and errors == self.errors:
+                self.restart_reason = f"two requests failed: {error}"
+        if pid == self.pid:
+            self.errors = errors
+
+    def problem_of(self, number: int) -> str:
+        if number not in self.served:
+            return self.problem or f"{self.title} has not loaded the export"
+        return self.errors.get(number, "")
 
     def _needs_reload(self, config: Config, age: float) -> bool:
         assert self.applied
@@ -78,9 +112,7 @@ class Server:
         problem = f"{self.title} failed ({error}); see journalctl -u {self.unit}"
         if problem != self.problem and not self.is_retired:
             host.log("server failed", unit=self.unit, error=error)
-        self.problem, self.has_failed = problem, True
-        if self.served:
-            self.failures += 1
+        self.problem = problem
         with self.lock:
             self._stop()
         self.applied = config
@@ -96,6 +128,8 @@ class Server:
         if not self.pid:
             raise host.Failure("the process exited")
         self._fence.protect(self.protocol, self.pid)
+        if self.is_retired:
+            raise host.Failure("the gateway is stopping")
         address = str(network.Address(config.address, config.interface).ip)
         host.wait_until(
             lambda: address in network.listeners(self.port) or not host.is_alive(self.pid), START_SECONDS, 0.2)
@@ -106,7 +140,7 @@ class Server:
     def _stop(self) -> None:
         if self.pid:
             host.kill_group(self.pid)
-        self.pid, self.served = 0, set()
+        self.pid, self.served, self.restart_reason = 0, set(), ""
 
     def files(self, config: Config) -> list[Optional[str]]:
         """The parts of the configuration that this server reads."""
@@ -123,6 +157,14 @@ class Server:
         """Returns the IDs of the exports that are served. Raises Failure if the server does not respond."""
         raise NotImplementedError
 
+    def request(self, address: str, config: Config) -> dict[int, str]:
+        """Returns the errors by export ID. Raises Failure or OSError if the server does not respond."""
+        raise NotImplementedError
+
+    def supervise(self, config: Config) -> None:
+        """Runs twice a second while `config` is in effect."""
+        raise NotImplementedError
+
 
 class Ganesha(Server):
     protocol, title, port = "nfs", "NFS-Ganesha", 2049
@@ -130,8 +172,11 @@ class Ganesha(Server):
     BUS = """<busconfig><listen>unix:path={}/private/bus</listen><auth>EXTERNAL</auth><policy context="default">
         <allow own="*"/><allow send_destination="*"/><allow receive_sender="*"/></policy></busconfig>"""
 
-    def __init__(self, gateway: str, config: Callable[[], Config], fence: Fence) -> None:
+    def __init__(self, gateway: str, config: Callable[[], Config], fence: Fence,
+                 has_quorum: Callable[[str], bool]) -> None:
         super().__init__(gateway, config, fence)
+        self._has_quorum = has_quorum
+        self.holds = Holds(self.directory + "/private/holds")
         self._bus: Optional[subprocess.Popen[bytes]] = None
         self._log = f"{host.LOGS}/gateway-{gateway}.ganesha.log"
         self._recovery = f"{self.directory}/private/recovery"
@@ -143,10 +188,15 @@ class Ganesha(Server):
 
     def prepare(self, config: Config) -> None:
         private = self.directory + "/private"
-        host.write(private + "/ganesha.conf", config.files["ganesha.conf"])
+        self._write(config)
+        self.holds.reset(config.nfs)
         # The epoch is the write verifier, which must differ between nodes, or clients would not resend
         # uncommitted writes. The default is the start time in seconds (nfs_init.c, `nfs_start`).
-        host.write(private + "/ganesha.env", f"EPOCH={1 + secrets.randbelow(2**31 - 1)}\n")
+        environment = f"EPOCH={1 + secrets.randbelow(2**31 - 1)}\nGD2_HOLDS={self.holds.path}\n"
+        # A file from an older gd2-brickd has no such line.
+        for plugins in re.findall(r'(?m)^ *Plugins_Dir = "(.*)";', config.files["ganesha.conf"]):
+            environment += f"LD_PRELOAD={plugins}/libgd2-hold.so\n"
+        host.write(private + "/ganesha.env", environment)
         shutil.rmtree(self._recovery, ignore_errors=True)
         os.mkdir(self._recovery)
         if self._shared:
@@ -161,7 +211,8 @@ class Ganesha(Server):
                 ready.readline()
 
     def reload(self, config: Config) -> None:
-        host.write(self.directory + "/private/ganesha.conf", config.files["ganesha.conf"])
+        self.holds.hold(config.nfs & config.paused)
+        self._write(config)
         start = os.path.getsize(self._log) if os.path.exists(self._log) else 0
 
         def is_complete() -> bool:
@@ -185,10 +236,36 @@ class Ganesha(Server):
             raise host.Failure("the NFS server is still serving a deleted export")
         return served
 
+    def request(self, address: str, config: Config) -> dict[int, str]:
+        statuses = {number: probes.nfs(address, self.port, export["name"])
+                    for number, export in config.exports_for("nfs").items() if number in self.served}
+        return {number: f"an NFS request failed with status {status}; see {self._log}"
+                for number, status in statuses.items() if status not in (0, probes.NFS4ERR_DELAY)}
+
+    def supervise(self, config: Config) -> None:
+        exports = config.exports_for("nfs")
+        self.holds.update(config.nfs, self.served, bool(self._shared))
+        for number in self.holds.recover(self.served, lambda number: self._has_quorum(exports[number]["volume"])):
+            self.restart_reason = f"the clients of export {exports[number]['name']} must reclaim their files"
+
+    def problem_of(self, number: int) -> str:
+        return super().problem_of(number) or (f"{self.title} is starting" if number in self.holds.missed else "")
+
+    def _write(self, config: Config) -> None:
+        """Adds the rule that lets `request` read attributes."""
+        rule = (f"    CLIENT {{ Clients = {config.address.partition('/')[0]}; Protocols = 4; "
+                "Access_Type = MDONLY_RO; PrivilegedPort = true; }\n")
+        text = re.sub(r"(?m)^(?= *FSAL \{$)", rule, config.files["ganesha.conf"])
+        host.write(self.directory + "/private/ganesha.conf", text)
+
     def take_over(self, shared: str) -> None:
         """Lets the clients of the last active node reclaim their state. Call it before adding the address."""
-        with self.lock:
-            self._shared = shared
+        self._shared = shared
+        if not self.lock.acquire(timeout=0.5):
+            # SMB must not wait for a slow start. The exports stay held until the next process has read the records.
+            self.restart_reason = "this node became active"
+            return
+        try:
             if not self.pid:
                 return
             # `grace NAME` reads RecoveryRoot/NAME/v4recov, and copies its records to v4old, which is emptied
@@ -207,6 +284,8 @@ class Ganesha(Server):
             # A client that does not return now must not reclaim after a later failover (RFC 8881, 8.4.3).
             for client in os.listdir(f"{shared}/v4recov"):
                 shutil.rmtree(f"{shared}/v4recov/{client}")
+        finally:
+            self.lock.release()
 
     def _link(self) -> None:
         for name in ("v4old", "v4recov"):
@@ -219,73 +298,3 @@ class Ganesha(Server):
             "busctl", f"--address=unix:path={self.directory}/private/bus", "--json=short", "call",
             "org.ganesha.nfsd", "/org/ganesha/nfsd/" + path, "org.ganesha.nfsd." + interface, *arguments,
             timeout=15))["data"]
-
-
-class Samba(Server):
-    protocol, title, port = "smb", "Samba", 445
-
-    def files(self, config: Config) -> list[Optional[str]]:
-        return [config.files.get(name) for name in ("smb.conf", "smbpasswd", "passwd", "group")]
-
-    def prepare(self, config: Config) -> None:
-        # The unit mounts these two files over those in /etc, so the accounts exist only for smbd.
-        for name in ("passwd", "group"):
-            own = config.files[name].splitlines()
-            names = {line.split(":")[0] for line in own}
-            others = [line for line in host.read("/etc/" + name).splitlines() if line.split(":")[0] not in names]
-            host.write(f"{self.directory}/{name}", "\n".join(own + others) + "\n", 0o644, in_place=True)
-        host.write(self.directory + "/private/smbpasswd", config.files["smbpasswd"])
-        host.write(self.directory + "/smb.conf", config.files["smb.conf"], 0o644)
-
-    def reload(self, config: Config) -> None:
-        assert self.applied
-        self.prepare(config)
-        self._tool("smbcontrol", "smbd", "reload-config")
-        self.probe(config)
-        self._close({old["name"] for number, old in self.applied.exports_for("smb").items() if number in config.paused})
-        # smbd checks access only when a client connects, so disconnect those whose share or user has changed.
-        new = config.exports_for("smb")
-        shares = {old["name"] for number, old in self.applied.exports_for("smb").items() if new.get(number) != old}
-        uids = set()
-        for name, column in (("smbpasswd", 1), ("passwd", 2)):
-            changed = set(self.applied.files[name].splitlines()) - set(config.files[name].splitlines())
-            uids |= {int(line.split(":")[column]) for line in changed}
-        if not shares and not uids:
-            return
-        status = self._status()
-        connections = [tree for tree in status["tcons"].values() if tree["service"] in shares]
-        connections += [session for session in status["sessions"].values() if session["uid"] in uids]
-        for pid in {int(connection["server_id"]["pid"]) for connection in connections}:
-            try:
-                if os.getpgid(pid) == self.pid:
-                    os.kill(pid, signal.SIGTERM)
-                    if not host.wait_until(lambda: not host.is_alive(pid), 5):
-                        os.kill(pid, signal.SIGKILL)
-            except ProcessLookupError:
-                pass
-
-    def probe(self, config: Config) -> set[int]:
-        self._tool("smbcontrol", str(self.pid), "ping")
-        return set(config.exports_for("smb"))
-
-    def uses(self, volume: str) -> bool:
-        return self.applied is not None and volume in self.applied.volumes
-
-    def _close(self, shares: set[str]) -> None:
-        """Closes the shares but not their clients' connections, which may carry other shares."""
-        def in_use() -> set[str]:
-            return shares & {tree["service"] for tree in self._status()["tcons"].values()}
-
-        if not shares:
-            return
-        for share in in_use():
-            self._tool("smbcontrol", "smbd", "close-share", share)
-        host.wait_until(lambda: not in_use(), 3, 0.2)
-        # A process keeps the definition of a share that was in use during the last reload.
-        self._tool("smbcontrol", "smbd", "reload-config")
-
-    def _status(self) -> dict:
-        return json.loads(self._tool("smbstatus", "--json", "--numeric"))
-
-    def _tool(self, program: str, *arguments: str) -> str:
-        return host.run(program, f"--configfile={self.directory}/smb.conf", *arguments, timeout=15)

@@ -1,0 +1,125 @@
+"""Tests the gateway agent's holds, health checks and connections, with fakes and on loopback. Needs no root."""
+import dataclasses
+import errno
+import os
+import socket
+import struct
+import sys
+import unittest
+from unittest import mock
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+from test_gateway_pause import AgentCase, agent, host  # noqa: E402
+import fence  # noqa: E402
+import holds  # noqa: E402
+import mounts  # noqa: E402
+import probes  # noqa: E402
+import timeouts  # noqa: E402
+
+
+class HoldTests(AgentCase):
+    def start(self, loaded=(1, 2), is_active=True):
+        self.holds = self.agent.ganesha.holds
+        self.holds.reset({1, 2})
+        self.assertEqual(self.modes(), [holds.HOLD] * 2)
+        self.holds.update({1, 2}, set(loaded), is_active)
+
+    def modes(self):
+        return [ord(mode) for mode in host.read(self.holds.path)[2:6:2]]
+
+    def lose_bricks(self):
+        with open(self.holds.path, "r+b") as file:
+            os.pwrite(file.fileno(), bytes([errno.ENOTCONN]), 3)
+
+    def test_a_missing_export_is_held_until_a_restart_if_clients_could_reach_it(self):
+        for is_active, mode, recovered in ((True, holds.HOLD, {1}), (False, holds.SERVE, set())):
+            self.start([2], is_active)
+            self.assertEqual((self.modes(), self.holds.recover({2}, bool)), ([holds.HOLD, holds.SERVE], set()))
+            self.holds.update({1, 2}, {1, 2}, is_active)
+            self.assertEqual((self.modes()[0], self.holds.recover({1, 2}, bool)), (mode, recovered))
+
+    def test_a_deleted_export_is_not_held(self):
+        self.start([2])
+        self.holds.update({2}, {2}, True)
+        self.assertEqual(self.modes(), [holds.SERVE] * 2)
+
+    def test_restarts_wait_for_quorum_and_end_if_they_do_not_help(self):
+        for seconds, mode in ((holds.RELAPSE_SECONDS, holds.SERVE), (1, holds.PASS_ERRORS)):
+            for _ in range(holds.RELAPSES):
+                self.start()
+                self.lose_bricks()
+                self.assertEqual(self.holds.recover({1, 2}, lambda _: False), set())
+                self.time += seconds
+                self.assertEqual(self.holds.recover({1, 2}, lambda _: True), {1})
+            self.start()
+            self.assertEqual(self.modes(), [mode, holds.SERVE])
+
+
+class HealthTests(AgentCase):
+    def test_a_node_without_samba_serves_nfs_until_it_is_outranked(self):
+        self.resume()
+        self.agent.samba.served, self.agent.samba.problem = set(), "Samba failed"
+        self.assertEqual(self.tick(), ("unready", ["a"], []))
+        self.assertEqual(self.tick(agent.GRACE_SECONDS), ("standby", ["a"], []))
+        self.agent.deadline = 1000
+        self.assertEqual(self.tick(60), ("active", ["a"], []))
+        self.agent.election.state = "BACKUP"
+        self.tick()
+        self.assertRaises(host.Failure, self.tick, agent.GRACE_SECONDS + 1)
+
+    def test_failed_requests_are_reported_and_restart_only_their_server(self):
+        self.resume()
+        for status, failed in ((10006, ["a"]), (probes.NFS4ERR_DELAY, []), (0, [])):
+            with mock.patch.object(probes, "nfs", return_value=status):
+                self.agent.ganesha.check()
+            self.assertEqual(self.tick()[1], failed)
+        with mock.patch.object(probes, "smb", side_effect=TimeoutError()):
+            for restarts in (False, True):
+                self.agent.samba.check()
+                self.assertEqual([bool(server.restart_reason) for server in self.agent.servers], [False, restarts])
+
+    def test_samba_gets_the_sid_and_keeps_the_administrators_modules(self):
+        files = {"passwd": "", "group": "", "smbpasswd": "", "sid": "S-1", "smb.conf": "vfs objects = shadow_copy2"}
+        with mock.patch.multiple(host, SAMBA_STATE=host.RUN, run=mock.Mock(return_value="catia fruit\n")):
+            self.agent.samba.prepare(dataclasses.replace(self.agent.config, files=files))
+            self.assertEqual(host.run.call_args.args[2:], ("setlocalsid", "S-1"))
+        self.assertEqual(host.read(self.agent.directory + "/smb.conf"), "vfs objects = catia fruit shadow_copy2")
+
+    def test_only_a_candidate_reads_the_lease_often(self):
+        self.tick()
+        lease = mock.Mock(deadline=None, is_free=lambda: False)
+        for self.agent.election.state, seconds in (("BACKUP", timeouts.STANDBY_READ), ("MASTER", timeouts.CANDIDATE_READ)):
+            self.assertEqual(self.agent._lease_interval(lease), seconds)
+
+    def test_mounts_ignore_setuid_bits_and_devices(self):
+        with mock.patch.object(mounts.subprocess, "Popen") as start, mock.patch.object(host, "unmount"):
+            self.assertRaises(host.Failure, self.agent.storage.start)
+        self.assertIn("--fuse-mountopts=nosuid,nodev", start.call_args.args[0])
+
+
+class ConnectionTests(unittest.TestCase):
+    def setUp(self):
+        self.listener = socket.create_server(("127.0.0.1", 0))
+        self.addCleanup(self.listener.close)
+
+    def respond(self, reply):
+        def serve():
+            with self.listener.accept()[0] as connection:
+                connection.recv(4096)
+                connection.sendall(struct.pack("!I", len(reply)) + reply)
+
+        host.background(serve)
+        return self.listener.getsockname()
+
+    def test_an_open_port_is_not_health(self):
+        self.assertEqual(probes.nfs(*self.respond(struct.pack("!2I16xI", 1, 1, 70)), "a"), 70)
+        for reply in (b"", b"x" * 80):
+            self.assertRaises(host.Failure, probes.nfs, *self.respond(reply), "a")
+            self.assertRaises(host.Failure, probes.smb, *self.respond(reply))
+
+    def test_a_guarded_connection_ends_with_a_reset(self):
+        with socket.create_connection(self.listener.getsockname()):
+            fence.discard_unsent_at_exit(os.getpid())
+        with self.listener.accept()[0] as brick:
+            self.assertRaises(ConnectionResetError, brick.recv, 1)
