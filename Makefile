@@ -228,6 +228,7 @@ install:
 	install -m 644 units/glusterd-*.conf $(DESTDIR)$(LIBRARIES)/
 	install -m 755 packaging/glusterd-unit $(DESTDIR)$(LIBRARIES)/
 	install -D -m 644 -t $(DESTDIR)$(LIBRARIES)/gateway Sources/Features/Exports/Agent/*.py
+	packaging/ganesha/install $(DESTDIR)$(LIBRARIES)/ganesha
 	# The process that stands in for glusterd takes its name from this link.
 	ln -sfn /bin/sleep $(DESTDIR)$(LIBRARIES)/glusterd
 	install -m 644 units/gd2.sysusers $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf

@@ -8,7 +8,7 @@ import Testing
     init() throws {
         let names = [
             "README", "gd2-store", "gd2-etcd", "gd2-rest", "gd2-pmap", "gd2-brickd", "glustercli",
-            "claims",
+            "claims", "gd2-links",
         ]
         pages = try names.map { try SourceTree.text("docs/operators/\($0).md") }.joined()
         sources = try SourceTree.files(below: "Sources")

@@ -156,7 +156,7 @@ import Testing
     @Test(arguments: [
         ("gd2-store", ["Model"]), ("gd2-pmap", ["Model"]), ("gd2-rest", ["Model", "Control"]),
         ("gd2-brickd", ["Model", "Node"]), ("glustercli", ["Commands"]), ("gd2-csi", []),
-        ("gd2-docker", []),
+        ("gd2-docker", []), ("gd2-links", []),
     ])
     func eachProgramLinksOnlyItsPartOfTheFeatures(program: String, parts: [String]) {
         var linked: Set = [program]

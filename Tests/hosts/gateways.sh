@@ -185,6 +185,21 @@ if long access; then
     on h4 systemctl stop 'client-*'
 fi
 
+if long office; then
+    refused NT_STATUS_LOGON_FAILURE on h4 smbclient -U unknown%x -L "$VIP"
+    check "create a team's directory" 'mount -t glusterfs h1:/gv0 /mnt && install -d -g 3002 -m 2770 /mnt/projects/team && umount /mnt'
+    gd2 smb-user set ann --groups 3001,3002
+    smb projects 'put /etc/hostname team/member' || fail "a member of the group cannot write"
+    connect member projects
+    gd2 smb-user set ann --groups none
+    is_cut member && not smb projects 'put /etc/hostname team/former' || fail "a former member keeps its access"
+    owner() { on h4 smbcacls -A /data/ann --numeric "//$VIP/projects" first | grep '^OWNER:S-1-5-21-'; }
+    sid=$(owner) || fail "a file's owner has no SID"
+    gd2 gateway move office "$(other "$(active)")"
+    [ "$(owner)" = "$sid" ] || fail "a user's SID differs between nodes"
+    all_ready
+fi
+
 if long product; then
     exits 3 "export projects would pause" cluster_cli --yes volume stop gv0 --dry-run
     refused "gateway office stores its state" cluster_cli --yes volume set all cluster.enable-shared-storage disable --dry-run
@@ -215,7 +230,9 @@ fi
 
 if long versions; then
     # This also changes the volume's graph under the running servers.
+    smb projects 'put /etc/hostname first:stream' || fail "a share has no streams"
     gd2 export set projects --previous-versions
+    wait_for 30 smb projects 'get first:stream /dev/null' || fail "--previous-versions hides a stream"
     gd2 snapshot create nightly gv0 --timestamp
     snapshot=$(on h1 glustercli snapshot list -o name)
     gd2 snapshot activate "$snapshot"

@@ -5,6 +5,8 @@
 # The Swift runtime and libgd2 are private to the package.
 %global __provides_exclude_from ^/usr/lib/gd2(-docker|-links)?/
 %global __requires_exclude ^lib(gd2-|swift|_?Foundation|dispatch|BlocksRuntime)
+# Only gateway nodes need Ganesha.
+%global __requires_exclude_from ^/usr/lib/gd2/ganesha/
 
 Name: gd2
 Version: %{gd2_version}

@@ -78,7 +78,7 @@ enum UnknownFields {
         case let body as ExportOptions:
             let admits: [Bool] = [
                 body.clients != nil, body.users != nil, body.guest == true, body.nfs == true,
-                body.smb == true,
+                body.smb == true, body.reservedPort == false,
             ]
             return admits.contains(true) ? "the request changes who can use the export" : nil
         default: return nil
