@@ -23,6 +23,7 @@ done
 must volume create plain h{1,2,3}:/run/bricks/plain force >/dev/null
 must volume start plain >/dev/null
 attach plain far
+wait_for 60 gd2-links watched far plain || fail "the volume without copies is not watched"
 loads_ready
 LOADS=()
 

@@ -45,6 +45,11 @@ kill $capture; wait $capture
 ! grep -aq "of-a-file" /run/capture || fail "the capture tells of the file"
 cli_on 1 volume heal gv0 info | grep -q "Number of entries: 0" || fail "daemons of servers are not let in: $(cli_on 1 volume heal gv0 info)"
 
+say "gd2-links fetches the volfile with the client's certificate"
+client 20 sh -c 'echo $$ >/run/links.pid; exec "$0"' "$BIN/gd2-links" >/run/links.log 2>&1 &
+wait_for 60 gd2-links grep -q "watching connections" /run/links.log || fail "$(cat /run/links.log)"
+kill "$(</run/links.pid)"
+
 say "all others in that network get nothing"
 client 20 umount /run/mnt-20
 port=$(cli_on 1 volume status gv0 -o json | jq '[.[] | select(.info.host | test("1$"))][0].port')

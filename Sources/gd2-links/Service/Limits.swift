@@ -11,10 +11,10 @@ enum Limits {
     static let probeLifetime = Duration.seconds(2)
 
     static let surveyPeriod = Duration.seconds(5)
-    /// A layout that is older is fetched again when one of the process's nodes is unreachable.
+    /// A layout that is older is fetched again when the process's nodes change or fail.
     static let layoutAge = Duration.seconds(5)
     static let layoutRetry = Duration.seconds(30)
-    static let fetchTimeoutMs: Int32 = 500
+    static let fetchTimeoutMs: Int32 = 1_000
     static let serversPerFetch = 3
     static let volfileBytes = 16 << 20
     static let addressesPerHost = 16

@@ -13,11 +13,15 @@ final class LinkWatcher: Service {
     private static let threads = NIOThreadPool(numberOfThreads: 2)
 
     private let log: Logger
+    private let releasesLocks: Bool
     private let clock = ServiceClock.system
     private let inventory = Mutex(Inventory())
     private let unreachable = Mutex<Set<IPAddress>>([])
 
-    init(log: Logger) { self.log = log }
+    init(releasesLocks: Bool, log: Logger) {
+        self.releasesLocks = releasesLocks
+        self.log = log
+    }
 
     func run() async throws {
         Self.threads.start()
@@ -43,6 +47,7 @@ final class LinkWatcher: Service {
 
     private func probeForever() {
         var monitor = LinkMonitor()
+        monitor.releasesLocks = releasesLocks
         var prober = Prober(clock: clock)
         while true {
             let current = inventory.withLock { $0 }

@@ -36,15 +36,19 @@ import Testing
     }
 
     /// Returns the round in which each host is disconnected. `outages` are in rounds, too.
-    private func closed(_ process: GlusterProcess, _ outages: [Int: Range<Int>]) throws
+    private func closed(
+        _ process: GlusterProcess, _ outages: [Int: Range<Int>],
+        beside others: [GlusterProcess] = [], releasesLocks: Bool = true
+    ) throws
         -> [Int: Int]
     {
         var inventory = Inventory()
-        inventory.processes = [process]
+        inventory.processes = [process] + others
         inventory.localAddresses = [try address(1)]
         inventory.findNodes(peers: Set(try [2, 3, 4].map(address)))
-        let established = Set(process.links.map(\.inode))
+        let established = Set(inventory.processes.flatMap(\.links).map(\.inode))
         var monitor = LinkMonitor()
+        monitor.releasesLocks = releasesLocks
         var result: [Int: Int] = [:]
         for round in 0..<99 {
             let now = Limits.round * round
@@ -100,6 +104,34 @@ import Testing
         #expect(try closed(brick, [2: 9..<99, 3: 9..<99]).isEmpty)
     }
 
+    @Test func brickKeepsLocksIfConfiguredOrIfAnotherBrickIsOffline() throws {
+        let brick = try process(.brick, sets: [[1, 2, 3]], links: [2, 3])
+        let (whole, degraded) = try (process(.healer, links: [1, 2]), process(.healer, links: [1]))
+        #expect(try closed(brick, [3: 9..<99], beside: [whole]) == [3: 21])
+        #expect(try closed(brick, [3: 9..<99], beside: [degraded]).isEmpty)
+        #expect(try closed(brick, [3: 9..<99], releasesLocks: false).isEmpty)
+        #expect(try closed(process(), [4: 9..<99], releasesLocks: false) == [4: 21])
+    }
+
+    @Test func oldGraphNeitherDelaysFailoverNorHidesAMissingBrick() throws {
+        #expect(try closed(process(links: [2, 2, 3, 3, 4, 4]), [4: 9..<99]) == [4: 21])
+        let degraded = try process(sets: [[2, 2, 4]], links: [2, 2, 4, 4])
+        #expect(try closed(degraded, [4: 9..<99]).isEmpty)
+    }
+
+    @Test(arguments: [[2, 3, 4], [2, 2, 3, 4], [1, 2, 3, 4]])
+    func snapdDoesNotCountAsABrick(links: [Int]) throws {
+        var client = try process(links: links)
+        client.layout?.snapdLinks = 1
+        let waits = try closed(client, [4: 9..<99]).isEmpty
+        #expect(waits == (links.count == 3))
+    }
+
+    @Test func addedBricksChangeTheFootprint() throws {
+        let (before, after) = try (process(), process(sets: [[2, 3, 4], [2, 3, 4]]))
+        #expect(Inventory().footprint(of: before) != Inventory().footprint(of: after))
+    }
+
     @Test func commandLineGivesRoleAndVolume() {
         func parse(_ arguments: String...) -> GlusterProcess? {
             GlusterProcess(pid: 7, arguments: arguments)
@@ -107,6 +139,7 @@ import Testing
         #expect(parse("--volfile-id=/gv0", "/mnt")?.volumes == ["gv0"])
         #expect(parse("--volfile-id", "tls/gv0.h1.bricks-a")?.role == .brick)
         #expect(parse("--volfile-id", "shd/")?.role == .healer)
+        #expect(parse("--volfile-id", "quotad/")?.volumes == ["quotad/"])
         #expect(parse("-f", "own.vol") == nil)
     }
 }

@@ -1,5 +1,7 @@
 // The socket calls of gd2-links. Addresses have 16 bytes, and IPv4 addresses are mapped (RFC 4291).
 #pragma once
+#include <openssl/err.h>
+#include <openssl/ssl.h>
 #include <stdbool.h>
 #include <stdint.h>
 

@@ -14,7 +14,7 @@ struct BrickSets: Sendable {
     private(set) var subvolumes: [Subvolume] = []
     private(set) var addresses: Set<IPAddress> = []
     /// A client has this many connections to snapd, on any host.
-    private var snapdLinks = 0
+    var snapdLinks = 0
 
     /// Returns nil if a host does not resolve.
     init?(_ volfiles: [Volfile], resolve: (String) -> Host?) {
@@ -57,14 +57,34 @@ struct BrickSets: Sendable {
     }
 
     private func missingBricks(_ links: [Link]) -> [Host: Int] {
-        let linksTo = Self.counts(links.map(\.host))
+        let bricks = Self.counts(subvolumes.flatMap(\.bricks))
+        var ports: [Host: [UInt16]] = [:]
+        for host in bricks.keys {
+            ports[host] = links.filter { host.contains($0.host) }.map(\.port)
+        }
+        var connected: [Host: Int] = ports.mapValues { $0.count }
+        // An idle client keeps its old graph, and with it a second connection to each brick.
+        if Self.surplus(connected, over: bricks) > snapdLinks {
+            connected = ports.mapValues { Set($0).count }
+        }
+        let surplus = Self.surplus(connected, over: bricks)
+        // The layout is out of date.
+        if surplus > snapdLinks { return bricks }
+        // A connection to snapd that does not stand out may be hiding a missing brick.
+        let elsewhere = links.filter { !addresses.contains($0.host) }.count
+        let hidden = max(0, snapdLinks - surplus - elsewhere)
         var missing: [Host: Int] = [:]
-        for (host, bricks) in Self.counts(subvolumes.flatMap(\.bricks)) {
-            let count = host.reduce(0) { $0 + linksTo[$1, default: 0] }
-            // Surplus connections belong to an old graph, and could hide any missing brick.
-            missing[host] = count > bricks + snapdLinks ? bricks : max(0, bricks - count)
+        for (host, count) in bricks {
+            let certain: Int = connected[host, default: 0] - hidden
+            missing[host] = max(0, count - certain)
         }
         return missing
+    }
+
+    private static func surplus(_ connected: [Host: Int], over bricks: [Host: Int]) -> Int {
+        var total = 0
+        for (host, count) in connected { total += max(0, count - bricks[host, default: 0]) }
+        return total
     }
 
     /// At least a majority, whatever the options allow. Otherwise both sides of a short partition

@@ -38,7 +38,9 @@ extension GlusterProcess {
             return nil
         }
         switch VolfileID(String(id)) {
-        case .daemon("shd", _): self.init(pid: pid, role: .healer, volumes: [])
+        case .daemon("shd", let volume): self.init(pid: pid, role: .healer, volumes: [volume])
+        // Writes below a quota limit wait for quotad, whose volfile has all of its volumes.
+        case .daemon("quotad", _): self.init(pid: pid, role: .client, volumes: [String(id)])
         case .brick(let volume, _, _): self.init(pid: pid, role: .brick, volumes: [volume])
         case .client(let volume), .daemon(_, let volume):
             guard !volume.isEmpty else { return nil }

@@ -23,6 +23,19 @@ struct Inventory: Sendable {
         }
         nodes = found
     }
+
+    /// Changes when the process's volume gains or loses bricks, but not when clients mount it.
+    func footprint(of process: GlusterProcess) -> [IPAddress: Int] {
+        var counts: [IPAddress: Int] = [:]
+        let links = process.role == .brick ? healer(of: process)?.links ?? [] : process.links
+        for link in links { counts[link.host, default: 0] += 1 }
+        return counts
+    }
+
+    /// The self-heal daemon of a brick's volume, whose connections show which bricks are online.
+    func healer(of brick: GlusterProcess) -> GlusterProcess? {
+        processes.first { $0.role == .healer && $0.volumes == brick.volumes }
+    }
 }
 
 /// Decides which nodes to probe and which connections to close, once in each `Limits.round`.
@@ -36,6 +49,9 @@ struct LinkMonitor {
         var host: IPAddress
         var port: UInt16
     }
+
+    /// Whether bricks disconnect dead nodes.
+    var releasesLocks = true
 
     private var lastSeen: [IPAddress: Duration] = [:]
     /// For each socket, the consecutive rounds in which it has qualified for closing.
@@ -75,9 +91,12 @@ struct LinkMonitor {
         guard !dead.isEmpty, dead.count < lastSeen.count else { return [] }
         let alive = inventory.localAddresses.union(lastSeen.keys).subtracting(dead)
         var due: [GlusterProcess] = []
-        for var process in inventory.processes {
-            process.links.removeAll { !established.contains($0.inode) }
-            let links = Self.dispensableLinks(of: process, alive: alive, dead: dead)
+        var current = inventory
+        for index in current.processes.indices {
+            current.processes[index].links.removeAll { !established.contains($0.inode) }
+        }
+        for var process in current.processes where releasesLocks || process.role != .brick {
+            let links = Self.dispensableLinks(of: process, in: current, alive: alive, dead: dead)
             for link in links { rounds[link.inode] = previous[link.inode, default: 0] + 1 }
             process.links = links.filter { rounds[$0.inode] == Limits.roundsToClose }
             if !process.links.isEmpty { due.append(process) }
@@ -86,15 +105,18 @@ struct LinkMonitor {
     }
 
     private static func dispensableLinks(
-        of process: GlusterProcess, alive: Set<IPAddress>, dead: Set<IPAddress>
+        of process: GlusterProcess, in inventory: Inventory, alive: Set<IPAddress>,
+        dead: Set<IPAddress>
     ) -> [Link] {
         let links = process.links.filter { dead.contains($0.host) }
         if links.isEmpty || process.role == .healer { return links }
         let isBrick = process.role == .brick
-        guard let layout = process.layout,
-            layout.keepsQuorum(
-                reachable: alive, unreachable: dead, links: isBrick ? nil : process.links)
-        else { return [] }
+        guard var layout = process.layout else { return [] }
+        if isBrick { layout.snapdLinks = 0 }
+        let online: [Link]? = isBrick ? inventory.healer(of: process)?.links : process.links
+        guard layout.keepsQuorum(reachable: alive, unreachable: dead, links: online) else {
+            return []
+        }
         return links.filter { isBrick || layout.addresses.contains($0.host) }
     }
 }

@@ -12,6 +12,10 @@ struct Survey {
     private struct Fetch {
         var layout: BrickSets?
         var time: Duration
+        /// The process's `footprint` at that time, or nil if the fetch failed.
+        var footprint: [IPAddress: Int]?
+
+        var hasFailed: Bool { footprint == nil }
     }
 
     private(set) var inventory = Inventory()
@@ -47,10 +51,13 @@ struct Survey {
     private func refreshed(
         _ last: Fetch?, of process: GlusterProcess, unreachable: Set<IPAddress>, now: Duration
     ) -> Fetch {
+        let current = inventory.footprint(of: process)
         if let last {
             let isAffected = process.links.contains { unreachable.contains($0.host) }
-            let period = isAffected ? Limits.layoutAge : Limits.layoutRetry
-            guard isAffected || last.layout == nil, now - last.time >= period else { return last }
+            let period = isAffected || !last.hasFailed ? Limits.layoutAge : Limits.layoutRetry
+            guard isAffected || last.footprint != current, now - last.time >= period else {
+                return last
+            }
         }
         let layout = LayoutFetch.layout(of: process, avoiding: unreachable)
         if layout != nil, last?.layout == nil {
@@ -58,7 +65,8 @@ struct Survey {
         } else if last == nil {
             log.warning("failed to get the volume's layout", metadata: process.metadata)
         }
-        return Fetch(layout: layout ?? last?.layout, time: now)
+        return Fetch(
+            layout: layout ?? last?.layout, time: now, footprint: layout == nil ? nil : current)
     }
 }
 
