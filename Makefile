@@ -268,6 +268,9 @@ install-links:
 	packaging/install-program $(BIN)/gd2-links $(PREFIX)/sbin $(PREFIX)/lib/gd2-links "$(DESTDIR)"
 	install -D -m 644 -t $(DESTDIR)$(PREFIX)/lib/systemd/system units/gd2-links.service
 	install -D -m 644 -t $(DESTDIR)$(DOC)-links docs/operators/gd2-links.md
+	for old in $(DESTDIR)$(PREFIX)/lib/gd2-links/libgd2-*.so; do [ -e $(BIN)/$${old##*/} ] || rm -f $$old; done
+	pages=$$(mktemp -d) && packaging/man/generate $(BIN) $$pages && gzip -9n $$pages/man8/gd2-links.8 && \
+		install -D -m 644 -t $(DESTDIR)$(MAN)/man8 $$pages/man8/gd2-links.8.gz; status=$$?; rm -rf $$pages; exit $$status
 
 deb: CONFIGURATION = release
 deb: LINT_PACKAGES =

@@ -2,7 +2,7 @@
 # that units refer to is installed, --show-config output can be read back, and all metrics are documented.
 . Tests/e2e/node.sh
 pages=$E2E_DISK/pages
-PROGRAMS="gd2-store gd2-rest gd2-pmap gd2-brickd glustercli"
+PROGRAMS="gd2-store gd2-rest gd2-pmap gd2-brickd gd2-links glustercli"
 
 say "pages"
 packaging/man/generate "$BIN" "$pages" || fail "the pages are not made"
@@ -43,7 +43,7 @@ help_is_rejected "there is no glustercli volume crate" '.command.subcommands[0].
 help_is_rejected "has no --fourse" '.command.subcommands[0].subcommands[1].discussion = "Example: glustercli volume delete gv0 --fourse"'
 
 say "settings that are shown can be read"
-for name in store rest pmap brickd; do
+for name in store rest pmap brickd links; do
     "$BIN/gd2-$name" --set log-level=debug --show-config >"$E2E_DISK/$name.toml" || fail "gd2-$name --show-config"
     "$BIN/gd2-$name" --config "$E2E_DISK/$name.toml" --check-config || fail "gd2-$name does not take what it shows"
     "$BIN/gd2-$name" --config "$E2E_DISK/$name.toml" --show-config | cmp - "$E2E_DISK/$name.toml" || fail "gd2-$name shows something else"

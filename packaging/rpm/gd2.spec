@@ -130,6 +130,7 @@ if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then systemctl disable --quiet --
 /usr/lib/gd2-links
 /usr/lib/systemd/system/gd2-links.service
 %doc /usr/share/doc/gd2-links
+%doc /usr/share/man/man8/gd2-links.8.gz
 
 %files docker
 %dir /etc/gd2
