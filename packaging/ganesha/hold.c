@@ -7,6 +7,7 @@
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -15,6 +16,8 @@
 enum { SERVE, HOLD, PASS_ERRORS };
 // include/nfsv41.h, and enum nfs_req_result.
 enum { OP_PUTFH = 22, NFS4ERR_DELAY = 10008, NFS_REQ_ERROR = 2 };
+// include/fsal_types.h.
+enum { ERR_FSAL_DELAY = 10008, ERR_FSAL_IN_GRACE = 10095 };
 
 // nfs_argop4 and nfs_resop4, with only the members for PUTFH.
 struct request {
@@ -30,6 +33,8 @@ struct response {
 static volatile struct { uint8_t mode, error; } *exports;
 // The export of this thread's request, or 0.
 static __thread uint16_t current;
+// Whether that request may be locking or unlocking a file. wrapper.c sets it.
+__thread bool gd2_is_locking;
 
 static int (*next_putfh)(struct request *, void *, struct response *);
 static int (*next_sendreply)(void *);
@@ -51,6 +56,7 @@ int nfs4_op_putfh(struct request *request, void *compound, struct response *resp
     // The export's ID follows a version and flags (include/nfs_fh.h, file_handle_v4).
     const uint8_t *handle = request->handle.bytes;
     current = exports && request->handle.length >= 4 ? handle[2] << 8 | handle[3] : 0;
+    gd2_is_locking = false;
     if (!current || (exports[current].mode != HOLD && !exports[current].error))
         return next_putfh(request, compound, response);
     response->operation = OP_PUTFH;
@@ -64,11 +70,12 @@ int svc_sendreply(void *request) {
 }
 
 // ENOTCONN means no quorum. The other two come from a descriptor that a graph change or a reconnection has broken.
-// The error is never cleared: cached writes may be lost, so a retried COMMIT must get a new process's write verifier.
+// The error is never cleared: unsynced writes may be lost, so a retried COMMIT must get a new write verifier.
 int posix2fsal_error(int error) {
     if (current && exports[current].mode != PASS_ERRORS && (error == ENOTCONN || error == EBADFD || error == EBADF)) {
         exports[current].error = error;
-        error = EAGAIN;
+        // For a lock, Ganesha reports a delay as a conflict (SAL/state_misc.c, state_error_convert).
+        return gd2_is_locking ? ERR_FSAL_IN_GRACE : ERR_FSAL_DELAY;
     }
     return next_error(error);
 }

@@ -1,11 +1,8 @@
 // Ganesha loads this library as its Gluster back end. The real back end is a dependency of the library, so its calls
 // resolve here first. LD_PRELOAD would have no effect, because Ganesha loads back ends with RTLD_DEEPBIND.
-//
-// In Ganesha 6.5, handle_release (FSAL_GLUSTER/handle.c) calls fsal_obj_handle_fini, which clears obj_ops, and then
-// close_fsal_fd, which calls through obj_ops. The server therefore crashes whenever a regular file leaves its cache
-// (https://github.com/nfs-ganesha/nfs-ganesha/issues/1107). Other versions free the handle without reading the field.
 #define _GNU_SOURCE
 #include <dlfcn.h>
+#include <errno.h>
 #include <stdbool.h>
 
 // The start of the structure in include/fsal_api.h.
@@ -13,15 +10,54 @@ struct fsal_obj_handle {
     void *handles[2], *fs, *fsal, *obj_ops;
 };
 
-// Ganesha 4.3 neither passes nor reads the second argument.
-static void (*original)(struct fsal_obj_handle *, bool);
+// fsal_status_t.
+struct status { int major, minor; };
 
-__attribute__((constructor)) static void find_original(void) {
-    original = dlsym(RTLD_NEXT, "fsal_obj_handle_fini");
+// hold.c.
+extern __thread bool gd2_is_locking;
+
+// Ganesha 4.3 neither passes nor reads the second argument.
+static void (*next_fini)(struct fsal_obj_handle *, bool);
+static int (*next_init)(void *);
+static int (*next_set_owner)(void *, void *, int);
+static struct status (*next_start_io)(void *, void *, void *, void *, void *, int, bool, void *, bool, void *);
+static int (*set_option)(void *, const char *, const char *, const char *);
+
+__attribute__((constructor)) static void load(void) {
+    next_fini = dlsym(RTLD_NEXT, "fsal_obj_handle_fini");
+    next_init = dlsym(RTLD_NEXT, "glfs_init");
+    next_set_owner = dlsym(RTLD_NEXT, "glfs_fd_set_lkowner");
+    next_start_io = dlsym(RTLD_NEXT, "fsal_start_io");
+    set_option = dlsym(RTLD_NEXT, "glfs_set_xlator_option");
 }
 
+// In Ganesha 6.5, handle_release (FSAL_GLUSTER/handle.c) calls fsal_obj_handle_fini, which clears obj_ops, and then
+// close_fsal_fd, which calls through obj_ops. The server therefore crashes whenever a regular file leaves its cache
+// (https://github.com/nfs-ganesha/nfs-ganesha/issues/1107). Other versions free the handle without reading the field.
 void fsal_obj_handle_fini(struct fsal_obj_handle *handle, bool is_listed) {
     void *operations = handle->obj_ops;
-    original(handle, is_listed);
+    next_fini(handle, is_listed);
     handle->obj_ops = operations;
+}
+
+// write-behind reports a failed write only on that write's descriptor, and glusterfs_commit2 can sync another.
+// A client's fsync would then succeed for data that a full brick has rejected.
+int glfs_init(void *volume) {
+    return set_option(volume, "*-write-behind", "pass-through", "true") ? -1 : next_init(volume);
+}
+
+// glusterfs_lock_op2 calls this before it locks or unlocks, and takes the result for an errno.
+int glfs_fd_set_lkowner(void *file, void *owner, int length) {
+    gd2_is_locking = true;
+    return next_set_owner(file, owner, length) ? errno ?: EINVAL : 0;
+}
+
+// Ganesha 6 can open a file here for a lock, and takes a delay for a conflict with another open (FSAL/commonlib.c).
+struct status fsal_start_io(void *result, void *handle, void *global, void *temporary, void *state, int flags,
+                            bool is_for_locks, void *is_reused, bool bypasses, void *share) {
+    gd2_is_locking = true;
+    struct status status =
+        next_start_io(result, handle, global, temporary, state, flags, is_for_locks, is_reused, bypasses, share);
+    gd2_is_locking = false;
+    return status;
 }

@@ -1,0 +1,60 @@
+"""Tests packaging/ganesha against a fake of Ganesha and libgfapi. Needs a C compiler."""
+import ctypes
+import errno
+import os
+import subprocess
+import tempfile
+import unittest
+from unittest import mock
+
+SOURCES = os.path.dirname(os.path.abspath(__file__)) + "/../../packaging/ganesha"
+DELAY, IN_GRACE = 10008, 10095
+FAKE = """
+#include <errno.h>
+#include <stdio.h>
+int glfs_set_xlator_option(char *volume, char *xlator, char *key, char *value) {
+    return sprintf(volume, "%s.%s=%s", xlator, key, value) < 0;
+}
+int glfs_init(char *volume) { return *volume ? 0 : -1; }
+int glfs_fd_set_lkowner(void *file, void *owner, int length) { errno = EBADF; return -1; }
+int nfs4_op_putfh(void *request, void *compound, void *response) { return 0; }
+int posix2fsal_error(int error) { return error; }
+long fsal_start_io() { return posix2fsal_error(ENOTCONN); }
+"""
+
+
+class LibraryTests(unittest.TestCase):
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        fake, library, table = (f"{directory.name}/{name}" for name in ("fake.so", "library.so", "holds"))
+        build = ["cc", "-shared", "-fPIC", "-Wl,--no-as-needed", "-o"]
+        subprocess.run([*build, fake, "-xc", "-"], input=FAKE.encode(), check=True)
+        subprocess.run([*build, library, SOURCES + "/wrapper.c", SOURCES + "/hold.c", fake], check=True)
+        with open(table, "wb") as file:
+            file.truncate(2 * 65536)
+        with mock.patch.dict(os.environ, GD2_HOLDS=table):
+            self.library = ctypes.CDLL(library)
+
+    def putfh(self, export):
+        handle, response = ctypes.create_string_buffer(bytes([0, 0, 0, export])), (ctypes.c_int * 4)()
+        self.library.nfs4_op_putfh((ctypes.c_uint64 * 3)(22, 4, ctypes.addressof(handle)), None, response)
+        return response[2]
+
+    def test_writes_bypass_write_behind(self):
+        volume = ctypes.create_string_buffer(100)
+        self.assertEqual((self.library.glfs_init(volume), volume.value), (0, b"*-write-behind.pass-through=true"))
+
+    def test_lost_bricks_hold_one_export_and_are_no_lock_conflict(self):
+        for export, status in ((1, IN_GRACE), (2, DELAY)):
+            self.assertEqual(self.putfh(export), 0)
+            if status == IN_GRACE:
+                self.assertEqual(self.library.glfs_fd_set_lkowner(None, None, 0), errno.EBADF)
+            self.assertEqual(self.library.posix2fsal_error(errno.EAGAIN), errno.EAGAIN)
+            self.assertEqual(self.library.posix2fsal_error(errno.ENOTCONN), status)
+            self.assertEqual(self.putfh(export), DELAY)
+
+    def test_a_failed_open_for_a_lock_is_no_conflict(self):
+        self.putfh(1)
+        self.assertEqual(self.library.fsal_start_io(*[None] * 10), IN_GRACE)
+        self.assertEqual(self.library.posix2fsal_error(errno.ENOTCONN), DELAY)
