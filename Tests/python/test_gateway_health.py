@@ -45,15 +45,47 @@ class HoldTests(AgentCase):
         self.assertEqual(self.modes(), [holds.SERVE] * 2)
 
     def test_restarts_wait_for_quorum_and_end_if_they_do_not_help(self):
-        for seconds, mode in ((holds.RELAPSE_SECONDS, holds.SERVE), (1, holds.PASS_ERRORS)):
+        for seconds, mode in ((holds.RELAPSE_SECONDS, holds.SERVE), (100, holds.PASS_ERRORS)):
             for _ in range(holds.RELAPSES):
                 self.start()
                 self.lose_bricks()
-                self.assertEqual(self.holds.recover({1, 2}, lambda _: False), set())
+                self.assertEqual(self.holds.recover({1, 2}, lambda _: ""), set())
                 self.time += seconds
-                self.assertEqual(self.holds.recover({1, 2}, lambda _: True), {1})
+                self.assertEqual(self.holds.recover({1, 2}, lambda _: "a"), {1})
             self.start()
             self.assertEqual(self.modes(), [mode, holds.SERVE])
+
+    def test_a_series_of_graph_changes_or_outages_never_reaches_the_clients(self):
+        volume = mounts.Volume("office", "gv0", None, None, None)
+        for graph, has_quorum in [(name, True) for name in "abcde"] + [("e", False), ("e", True)] * 5:
+            volume.mount.has_quorum = lambda: has_quorum
+            self.start()
+            self.assertEqual(self.modes(), [holds.SERVE] * 2)
+            self.lose_bricks()
+            with mock.patch.object(os, "readlink", return_value=graph):
+                self.assertEqual(bool(self.holds.recover({1, 2}, lambda _: volume._read_generation())), has_quorum)
+
+
+class RestartTests(AgentCase):
+    def config(self, text=""):
+        return dataclasses.replace(self.agent.config, files={"ganesha.conf": text})
+
+    def test_a_restart_during_the_grace_period_keeps_one_record_of_each_client(self):
+        shared, ganesha = host.RUN + "/nfs", self.agent.ganesha
+        for record in ("v4old/idle", "v4old/busy", "v4recov/busy"):
+            os.makedirs(f"{shared}/{record}")
+        ganesha._bus = mock.Mock(poll=lambda: None)
+        ganesha.take_over(shared)
+        ganesha.prepare(self.config())
+        self.assertEqual([sorted(os.listdir(shared + name)) for name in ("/v4old", "/v4recov")], [[], ["busy", "idle"]])
+
+    def test_ganesha_restarts_when_an_upgrade_adds_the_libraries(self):
+        ganesha = self.agent.ganesha
+        ganesha.applied = self.config()
+        with mock.patch.object(os, "kill"), mock.patch.object(host, "wait_until"):
+            for text, restarts in (("EXPORT {}", False), ('Plugins_Dir = "/a";', True)):
+                ganesha.reload(self.config(text))
+                self.assertEqual(bool(ganesha.restart_reason), restarts)
 
 
 class HealthTests(AgentCase):

@@ -84,7 +84,7 @@ class Agent:
         self.fence = Fence()
         self.election = Election(name)
         self.resumption = Resumption(self.config, host.now)
-        self.ganesha = Ganesha(name, lambda: self.resumption.config, self.fence, self._has_quorum)
+        self.ganesha = Ganesha(name, lambda: self.resumption.config, self.fence, self._generation_of)
         self.samba = Samba(name, lambda: self.resumption.config, self.fence)
         self.servers = [self.ganesha, self.samba]
         self.volumes: dict[str, Volume] = {}
@@ -211,9 +211,9 @@ class Agent:
         return any(not self.volumes[export["volume"]].problem(export) and not server.problem_of(number)
                    for server in self.servers for number, export in config.exports_for(server.protocol).items())
 
-    def _has_quorum(self, name: str) -> bool:
+    def _generation_of(self, name: str) -> str:
         volume = self.volumes.get(name)
-        return volume is not None and volume.has_quorum
+        return volume.generation if volume else ""
 
     def _follow_volumes(self, config: Config) -> str:
         """Returns the active node's problem, if NFS clients are waiting for a volume."""

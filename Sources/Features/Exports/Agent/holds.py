@@ -12,7 +12,8 @@ import host
 SERVE, HOLD, PASS_ERRORS = range(3)
 TABLE_BYTES = 2 * 65536
 # An error that returns this soon after this many restarts in a row is passed on to the clients for a while.
-RELAPSE_SECONDS, RELAPSES, PASS_SECONDS = 20, 3, 600
+# The time covers the grace period and a client's pause between retries.
+RELAPSE_SECONDS, RELAPSES, PASS_SECONDS = 120, 3, 600
 
 
 class Holds:
@@ -24,6 +25,7 @@ class Holds:
         self.missed: set[int] = set()
         self._opened: Optional[float] = None
         self._relapses: dict[int, int] = {}
+        self._generations: dict[int, str] = {}
         self._passes_until: dict[int, float] = {}
 
     @property
@@ -56,12 +58,17 @@ class Holds:
             else:
                 self._table[2 * number] = PASS_ERRORS if host.now() < self._passes_until.get(number, 0) else SERVE
 
-    def recover(self, loaded: set[int], has_quorum: Callable[[int], bool]) -> set[int]:
-        """Returns the held exports that a new process could serve. The caller must then restart Ganesha."""
-        broken = set(filter(has_quorum, self.broken & loaded))
-        is_relapse = host.now() - (self._opened or 0) < RELAPSE_SECONDS
-        for number in broken:
+    def recover(self, loaded: set[int], generation_of: Callable[[int], str]) -> set[int]:
+        """Returns the held exports that a new process could serve. The caller must then restart Ganesha.
+
+        `generation_of` returns `Volume.generation`. An error in a new generation has a new cause, so it is no relapse.
+        """
+        broken = {number: generation for number in self.broken & loaded if (generation := generation_of(number))}
+        is_soon = host.now() - (self._opened or 0) < RELAPSE_SECONDS
+        for number, generation in broken.items():
+            is_relapse = is_soon and generation == self._generations.get(number)
+            self._generations[number] = generation
             self._relapses[number] = self._relapses.get(number, 0) + 1 if is_relapse else 0
             if self._relapses[number] >= RELAPSES:
                 self._passes_until[number] = host.now() + PASS_SECONDS
-        return broken | (self.missed & loaded)
+        return set(broken) | (self.missed & loaded)

@@ -108,8 +108,11 @@ class Volume:
         # Counts the times that the mount has died under Samba.
         self.failures = 0
         self.is_active = False
-        # Set while NFS clients wait for the volume. Only then is `has_quorum` checked.
-        self.is_awaited = self.has_quorum = False
+        # Set while NFS clients wait for the volume.
+        self.is_awaited = False
+        # Empty unless the volume is awaited and has quorum. It differs after a graph change or an outage.
+        self.generation = ""
+        self._outages = 0
         host.background(self._run)
 
     def problem(self, export: Export) -> str:
@@ -142,13 +145,13 @@ class Volume:
                 # No cache answers this call.
                 os.statvfs(self.mount.path)
                 problems = {export["id"]: self._check(export) for export in exports}
-                self.has_quorum = self.is_awaited and self.mount.has_quorum()
+                self.generation = self._read_generation() if self.is_awaited else ""
                 if not self.is_connected:
                     self.is_connected = host.now() - self._mounted > SETTLE_SECONDS or self.mount.has_all_bricks()
             except (host.Failure, OSError) as error:
                 cause = f"volume {self._name}: {error.strerror}" if isinstance(error, OSError) else str(error)
                 problems = {export["id"]: cause for export in exports}
-                self.has_quorum = False
+                self.generation, self._outages = "", self._outages + 1
                 time.sleep(1)
             self._results = (host.now(), problems)
             is_urgent = (any(problems.values()) or not self.is_connected or self.is_awaited
@@ -157,6 +160,12 @@ class Volume:
             host.wait_until(
                 lambda: self._config() is not config or role != (self.is_active, self.is_awaited)
                 or was_running != self.mount.is_running, PROBE_SECONDS if is_urgent else timeouts.PROBE, pause=0.5)
+
+    def _read_generation(self) -> str:
+        if not self.mount.has_quorum():
+            self._outages += 1
+            return ""
+        return f"{os.readlink(self.mount.path + '/.meta/graphs/active')}/{self._outages}"
 
     def _check(self, export: Export) -> str:
         try:

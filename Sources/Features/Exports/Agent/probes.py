@@ -12,7 +12,10 @@ REPLY_BYTES = 65536
 
 
 def nfs(address: str, port: int, export: str) -> int:
-    """Requests an export's free space, which comes from the bricks, and returns the status (RFC 7530, 15.2)."""
+    """Requests an export's free space, which comes from the bricks, and returns the status (RFC 7530, 15.2).
+
+    Ganesha waits for the bricks, but ignores their errors here.
+    """
     name = export.encode()
     # A call of COMPOUND with root's AUTH_SYS credentials (RFC 5531, 9).
     call = struct.pack("!8I28x", 1, 0, 2, 100003, 4, 1, 1, 20)

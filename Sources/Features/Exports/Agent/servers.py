@@ -173,9 +173,9 @@ class Ganesha(Server):
         <allow own="*"/><allow send_destination="*"/><allow receive_sender="*"/></policy></busconfig>"""
 
     def __init__(self, gateway: str, config: Callable[[], Config], fence: Fence,
-                 has_quorum: Callable[[str], bool]) -> None:
+                 generation_of: Callable[[str], str]) -> None:
         super().__init__(gateway, config, fence)
-        self._has_quorum = has_quorum
+        self._generation_of = generation_of
         self.holds = Holds(self.directory + "/private/holds")
         self._bus: Optional[subprocess.Popen[bytes]] = None
         self._log = f"{host.LOGS}/gateway-{gateway}.ganesha.log"
@@ -193,14 +193,19 @@ class Ganesha(Server):
         # The epoch is the write verifier, which must differ between nodes, or clients would not resend
         # uncommitted writes. The default is the start time in seconds (nfs_init.c, `nfs_start`).
         environment = f"EPOCH={1 + secrets.randbelow(2**31 - 1)}\nGD2_HOLDS={self.holds.path}\n"
-        # A file from an older gd2-brickd has no such line.
-        for plugins in re.findall(r'(?m)^ *Plugins_Dir = "(.*)";', config.files["ganesha.conf"]):
+        for plugins in self._plugins(config):
             environment += f"LD_PRELOAD={plugins}/libgd2-hold.so\n"
         host.write(private + "/ganesha.env", environment)
         shutil.rmtree(self._recovery, ignore_errors=True)
         os.mkdir(self._recovery)
         if self._shared:
             self._link()
+            # At its start, Ganesha deletes the records in v4old, although their clients may still have to reclaim.
+            # It also waits twice for a client that is in both directories (`fs_read_recov_clids_recover`).
+            old = self._shared + "/v4old"
+            shutil.copytree(old, self._shared + "/v4recov", dirs_exist_ok=True, copy_function=shutil.copyfile)
+            for client in os.listdir(old):
+                shutil.rmtree(f"{old}/{client}")
         if self._bus is None or self._bus.poll() is not None:
             host.write(private + "/bus.conf", self.BUS.format(self.directory))
             self._bus = subprocess.Popen(
@@ -209,6 +214,11 @@ class Ganesha(Server):
             assert self._bus.stdout
             with self._bus.stdout as ready:
                 ready.readline()
+
+    @staticmethod
+    def _plugins(config: Config) -> list[str]:
+        """A file from an older gd2-brickd has no such line."""
+        return re.findall(r'(?m)^ *Plugins_Dir = "(.*)";', config.files["ganesha.conf"])
 
     def reload(self, config: Config) -> None:
         self.holds.hold(config.nfs & config.paused)
@@ -228,6 +238,8 @@ class Ganesha(Server):
         os.kill(self.pid, signal.SIGHUP)
         if not host.wait_until(is_complete, RELOAD_SECONDS + UNLOAD_SECONDS * len(unloaded), 0.1):
             raise host.Failure("the reload timed out")
+        if self._plugins(config) != self._plugins(self.applied):
+            self.restart_reason = "a reload cannot replace the libraries"
 
     def probe(self, config: Config) -> set[int]:
         # Export 0 is the root of the pseudo file system.
@@ -245,7 +257,7 @@ class Ganesha(Server):
     def supervise(self, config: Config) -> None:
         exports = config.exports_for("nfs")
         self.holds.update(config.nfs, self.served, bool(self._shared))
-        for number in self.holds.recover(self.served, lambda number: self._has_quorum(exports[number]["volume"])):
+        for number in self.holds.recover(self.served, lambda number: self._generation_of(exports[number]["volume"])):
             self.restart_reason = f"the clients of export {exports[number]['name']} must reclaim their files"
 
     def problem_of(self, number: int) -> str:
