@@ -165,14 +165,15 @@ class Agent:
             # A client that finds its export missing gets errors, whereas it waits for a missing address.
             state, problem = "unready", "export {}: {}".format(*next(iter(failed.items())))
         self.is_eligible = state == "standby"
+        is_partial = bool(config.paused) or not all(volume.is_whole for volume in self.volumes.values())
         if self.deadline is not None:
             if self.active_since is None:
                 self._take_over(config)
-            self._check_holder(config, state, bool(failed or config.paused))
+            self._check_holder(config, state, bool(failed or is_partial))
             self._hold_address()
             problem = self._follow_volumes(config) or problem
             state = "active"
-        bonus = 0 if failed else PAUSED_BONUS if config.paused or resuming else COMPLETE_BONUS
+        bonus = 0 if failed else PAUSED_BONUS if is_partial or resuming else COMPLETE_BONUS
         bonus += HOLDER_BONUS if state == "active" else 0
         self.election.set_bonus(bonus if state in ("active", "standby") else FAULT)
         problem = problem or self.samba.warning

@@ -8,6 +8,7 @@ from config import Config
 
 # keepalived adds these to the node's priority, which is below 50. Less than -253 is the fault state.
 # Pauses rank between failed and complete, so a node that has missed a volume's stop or start is outranked.
+# A set of bricks without quorum ranks like a pause.
 FAULT, HOLDER_BONUS, PAUSED_BONUS, COMPLETE_BONUS = -254, 20, 60, 100
 
 

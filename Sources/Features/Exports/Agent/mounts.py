@@ -108,6 +108,8 @@ class Volume:
         # Counts the times that the mount has died under Samba.
         self.failures = 0
         self.is_active = False
+        # Whether every set had its quorum at the last check. statvfs(3) succeeds if any set has it.
+        self.is_whole = False
         # Set while NFS clients wait for the volume.
         self.is_awaited = False
         # Empty unless the volume is awaited and has quorum. It differs after a graph change or an outage.
@@ -145,6 +147,7 @@ class Volume:
                 # No cache answers this call.
                 os.statvfs(self.mount.path)
                 problems = {export["id"]: self._check(export) for export in exports}
+                self.is_whole = self.mount.has_quorum()
                 self.generation = self._read_generation() if self.is_awaited else ""
                 if not self.is_connected:
                     self.is_connected = host.now() - self._mounted > SETTLE_SECONDS or self.mount.has_all_bricks()
@@ -154,7 +157,7 @@ class Volume:
                 self.generation, self._outages = "", self._outages + 1
                 time.sleep(1)
             self._results = (host.now(), problems)
-            is_urgent = (any(problems.values()) or not self.is_connected or self.is_awaited
+            is_urgent = (any(problems.values()) or not (self.is_connected and self.is_whole) or self.is_awaited
                          or (self.is_active and self._bound))
             was_running = self.mount.is_running
             host.wait_until(
@@ -162,7 +165,7 @@ class Volume:
                 or was_running != self.mount.is_running, PROBE_SECONDS if is_urgent else timeouts.PROBE, pause=0.5)
 
     def _read_generation(self) -> str:
-        if not self.mount.has_quorum():
+        if not self.is_whole:
             self._outages += 1
             return ""
         return f"{os.readlink(self.mount.path + '/.meta/graphs/active')}/{self._outages}"
