@@ -1,6 +1,6 @@
 # Linux's own NFS and SMB clients keep their locks and see no error during changes and faults of a gateway's volume.
 # CASES selects the functions case_NAME. `Tests/debian13 Tests/hosts/run` runs the script with Ganesha 6.
-# everything.sh covers TLS between nodes.
+# With arguments, it runs only that function, on hosts that KEEP=1 has left. everything.sh covers TLS between nodes.
 # Runs alone, because the gateway has its default lease.
 # Needs up to 5400 s.
 . Tests/hosts/library
@@ -117,17 +117,110 @@ case_quorum() {
     each iptables -F INPUT
 }
 
-! short || : "${CASES:=^(programs|options)$}"
-cases=$(sed -n 's/^case_\(\w*\)().*/\1/p' "$0" | grep -E "${CASES:-.}") || fail "no case matches ${CASES:-}"
-gateway_cluster
-gd2 gateway create office --address "$VIP/24" --nodes h1,h2,h3
-gd2 export create gv0 --gateway office --nfs --clients "$NET.0/24"
-gd2 export create gv0/projects --gateway office --smb
-gd2 smb-user create ann <<<secret
-all_ready
-kernel_start
-mount_nfs nfs gv0
-for case in $cases; do
+# dd would also report an error of close, which hides a false success of fsync.
+case_quota() {
+    kernel mkdir /run/nfs/limited || fail mkdir
+    gd2 volume quota gv0 enable
+    gd2 volume set gv0 features.soft-timeout 0
+    gd2 volume set gv0 features.hard-timeout 0
+    gd2 volume quota gv0 limit-usage /limited 4MB
+    settle $NODES; progress
+    kernel python3 -c 'if True:
+        import errno, os, sys
+        file, size = os.open("/run/nfs/limited/file", os.O_WRONLY | os.O_CREAT), 0
+        try:
+            while size < 64 << 20:
+                written = os.write(file, b"x" * (2 << 20))
+                os.fsync(file)
+                size += written
+        except OSError as error:
+            print(size)
+            sys.exit(0 if error.errno == errno.EDQUOT else error)
+        sys.exit(1)' >"$KERNEL/synced" || kernel_fail "the quota's error does not reach the program"
+    # Each brick enforces the limit on its own, so one copy can miss the last write.
+    check "synced data is lost" "mount -t glusterfs h1:/gv0 /mnt &&
+        tr '\\0' x </dev/zero | cmp -n $(<"$KERNEL/synced") - /mnt/limited/file && umount /mnt"
+    gd2 volume quota gv0 disable
+}
+
+restart_ganesha() { # HOST
+    local host=$1 pid
+    pid=$(on "$host" systemctl show -P MainPID gluster-gateway-nfs@office)
+    on "$host" systemctl kill -s KILL gluster-gateway-nfs@office || fail "cannot kill Ganesha"
+    wait_for 30 on "$host" sh -c "ss -Hltnp sport = 2049 | grep ganesha | grep -qv pid=$pid," || fail "Ganesha does not restart"
+}
+# The client misses two of three grace periods.
+case_restarts() {
+    local host
+    host=$(active)
+    cable out
+    for _ in 1 2 3; do restart_ganesha "$host"; done
+    cable in
+}
+
+# A dispersed volume loses its quorum with writes in flight, and gv0 keeps working.
+# One rule cuts both bricks. If they fail in turn, GlusterFS can leave the file unreadable (exports.md).
+case_dispersed() {
+    local ports
+    gd2 volume create ec disperse 3 redundancy 1 h{1,2,3}:/data/disk/ec force
+    gd2 volume start ec
+    gd2 export create ec --gateway office --nfs --clients "$NET.0/24"
+    all_ready
+    mount_nfs ec ec
+    locker_start ec append /run/ec/blocks 0
+    ports=$(cluster_cli volume status ec -o json | jq -er '.[1:] | map(.port) | join(",")') || fail "ec has no bricks"
+    on "$(active)" iptables -A OUTPUT -p tcp -m multiport --dports "$ports" -j REJECT --reject-with tcp-reset || fail iptables
+    sleep 10; progress
+    each iptables -F OUTPUT
+    lockers_progress ec; lockers_stop ec
+    locker_verify ec ec blocks
+    kernel umount /run/ec || fail umount
+    gd2 export delete ec
+    gd2 volume stop ec
+    gd2 volume delete ec
+}
+
+# The client starts to reclaim while the export is held.
+case_held_move() {
+    gd2 volume create gv2 replica 3 h{1,2,3}:/data/disk/gv2 force
+    gd2 volume start gv2
+    gd2 export create gv2 --gateway office --nfs --clients "$NET.4"
+    without_smb
+    gd2 volume stop gv0
+    settle $NODES; all_ready
+    case_move
+    sleep 16
+    gd2 volume start gv0
+    progress
+    gd2 export delete gv2
+    gd2 volume stop gv2
+    gd2 volume delete gv2
+}
+
+# Only the active node loses a set of bricks, so the address must move. The case needs add_brick's second set.
+case_lost_set() {
+    local host port ports
+    without_smb
+    host=$(active)
+    ports=$(cluster_cli volume status gv0 -o json | jq -er '.[] | select(.info.path | endswith("more")).port') || fail "no second set"
+    for port in $ports; do on "$host" iptables -A OUTPUT -p tcp --dport "$port" -j REJECT --reject-with tcp-reset || fail iptables; done
+    wait_for 90 no_match "$host" holders || fail "the address stays on $host"
+    progress
+    on "$host" iptables -F OUTPUT
+}
+
+setup_cluster() {
+    gateway_cluster
+    gd2 gateway create office --address "$VIP/24" --nodes h1,h2,h3
+    gd2 export create gv0 --gateway office --nfs --clients "$NET.0/24"
+    gd2 export create gv0/projects --gateway office --smb
+    gd2 smb-user create ann <<<secret
+    all_ready
+    kernel_start
+    mount_nfs nfs gv0
+}
+run_case() {
+    local case=$1 name
     say "case_$case"
     mount_smb smb projects
     lockers='nfs smb'
@@ -144,5 +237,11 @@ for case in $cases; do
     kernel umount /run/smb || fail umount
     healed
     locker_verify nfs gv0 "$case"; locker_verify smb gv0 "projects/$case"
-done
+}
+[ $# = 0 ] || { "$@"; exit; }
+
+! short || : "${CASES:=^(programs|options)$}"
+cases=$(sed -n 's/^case_\(\w*\)().*/\1/p' "$0" | grep -E "${CASES:-.}") || fail "no case matches ${CASES:-}"
+setup_cluster
+for case in $cases; do run_case "$case"; done
 say "done"

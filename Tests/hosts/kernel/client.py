@@ -23,14 +23,18 @@ def lock(file):
 
 def write_locked(ledger, path, writes, pause):
     """Opens and locks the file once, as QEMU does. Prints the duration of each write, until LEDGER.stop exists."""
-    file = os.open(path, os.O_RDWR | os.O_CREAT | os.O_TRUNC, 0o664)
+    # After a reconnection, Linux 6.1 repeats an SMB write, but fails a flush with EAGAIN (smb2pdu.c, `SMB2_flush`).
+    # These flags, which exports.md recommends, request write-through instead of a flush.
+    through = os.O_DIRECT | os.O_SYNC if path.startswith("/run/smb/") else 0
+    file = os.open(path, os.O_RDWR | os.O_CREAT | os.O_TRUNC | through, 0o664)
     lock(file)
     for offset, data in writes:
         if os.path.exists(ledger + ".stop"):
             break
         start = time.monotonic()
         assert os.pwrite(file, data, offset) == len(data), "short write"
-        os.fsync(file)
+        if not through:
+            os.fsync(file)
         print(f"{time.monotonic() - start:.1f}", flush=True)
         time.sleep(pause)
     os.close(file)
