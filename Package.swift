@@ -315,7 +315,10 @@ let package = Package(
             ["BrickAPI", "COpenSSL", "Daemon", "Feature", "GlusterRPC", "PmapAPI", "StoreMirror"]),
         service(
             "RESTControl", at: "gd2-rest/Control",
-            ["BrickAPI", "Daemon", "FeatureControl", "PmapAPI", "StoreMirror", "XlatorTables", jwt]),
+            [
+                "BrickAPI", "Certificates", "Daemon", "FeatureControl", "PmapAPI", "StoreMirror",
+                "XlatorTables", jwt,
+            ]),
         .target(name: "COpenAPI", path: "Sources/gd2-rest/COpenAPI"),
         .target(name: "CWebPage", path: "Sources/gd2-rest/Web", exclude: ["Page", "eslint.json"]),
         service(

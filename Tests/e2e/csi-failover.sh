@@ -4,7 +4,7 @@
 . Tests/e2e/csi-calls
 cluster_start 3
 for i in 1 2 3; do must device add h$i /run/bricks; done
-for i in 1 2 3; do on $i awk 1 /var/lib/gd2/rest/https.pem; done >"$E2E_DISK/ca.pem"
+must cluster https-ca >"$E2E_DISK/ca.pem"
 must volume create k8s-pool --size 1G replica 3; must volume start k8s-pool
 must user create k8s --role provisioner --volume 'k8s-*'
 cli_on 1 user token create k8s >"$E2E_DISK/token" || fail "no token"

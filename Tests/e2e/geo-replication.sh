@@ -47,6 +47,17 @@ geo status
 on 1 bash -c 'cd /run/mnt; mkdir -p new/x; for f in $(seq 50); do head -c 20K /dev/urandom >new/$f; done; mv new/1 "old/one é"; ln old/2 new/hard; ln -s ../old/3 new/soft; rm -r old/4; chmod 600 new/5; mv new/x new/y'
 copied "new files"
 
+say "the SSH key is replaced; the workers that restart below log in with the new one"
+old_key=$(cli_on 3 credential list -o name | grep ^geo-access/) || fail "the secondary does not list the key"
+key=$(cli_on 1 credential replace geo-key/gv0 --yes 2>&1 | grep -om1 "ssh-ed25519 [^']*") || fail "no new key"
+must_not "does not accept the new key" credential replace geo-key/gv0 --yes
+cli_on 3 geo-replication accept copy "$key" || fail accept
+must credential replace geo-key/gv0 --yes
+must_not "still accepts the old key.*$old_key" credential replace geo-key/gv0 --yes
+cli_on 3 credential revoke "$old_key" --yes || fail revoke
+must credential replace geo-key/gv0 --yes
+equal "the volume's key" "$key" "$(geo key gv0 -o name)"
+
 # A worker forks while it mounts the volume (resource.py, `inhibit`).
 workers() { on "$1" ps -eww -o pid,ppid,args | awk '/gsyncd.py worker gv0/ { parent[$1] = $2 } END { for (pid in parent) n += !(parent[pid] in parent); print n + 0 }'; }
 end_if_short

@@ -28,6 +28,11 @@ on 1 bash -c 'sleep 5; for n in $(seq 20); do echo $n >/run/mnt/f$n; done' || fa
 lists() { on 1 glusterfind "$@" --disable-partial && [ "$(on 1 grep -c '^NEW f' /run/found)" = 20 ]; }
 wait_for 90 "the new files" lists pre s1 gv0 /run/found --regenerate-outfile ||
     { lists pre s1 gv0 /run/found --regenerate-outfile; fail "pre: $(on 1 cat /run/found)"; }
+key=$(cli_on 2 credential list -o name | grep ^glusterfind-key/) || fail "the key is not listed"
+cli_on 2 credential revoke "$key" --yes || fail revoke
+for i in 1 2; do not on $i test -s /root/.ssh/authorized_keys || fail "h$i still accepts the key"; done
+prints "Session s1 created" on 1 glusterfind create s1 gv0 --force
+omits "$key" cli_on 1 credential list -o name
 prints updated on 1 glusterfind post s1 gv0
 lists query gv0 /run/found --full || fail query
 prints s1 on 1 glusterfind list

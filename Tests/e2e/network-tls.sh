@@ -104,13 +104,14 @@ reload() { # NUMBER OF CAS
         on $i bash -c '. Tests/e2e/node.sh; node_hold gd2-pmap; node_release gd2-pmap; wait_for 60 pmap listens /run/glusterd.socket'
     done
 }
-must certificate revoke client2 --yes
+prints brick-certificate/h1 cli_on 1 credential list
+must credential revoke client-certificate/client2 --yes
 must certificate rotate-ca
 reload 2
 must_not "locked out: client1" certificate rotate-ca --finish --yes
 must certificate create client1 --folder "$E2E_DISK/renewed"
 client 20 cp -a "$E2E_DISK/renewed/." "$SSL_DIRECTORY"
-must certificate rotate-ca --finish --yes
+must credential replace network-ca --yes
 reload 1
 must certificate list
 

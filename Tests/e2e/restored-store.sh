@@ -38,6 +38,14 @@ test_saved_during_creation() {
     attach; intact "$M/d"
 }
 
+test_closed_later() {
+    create "$H/brick"; start; write d; save
+    must volume set "$V" auth.allow none; settle
+    exits 3 "access to it was restricted" cli cluster snapshot restore "$snapshot" --dry-run
+    restore; attach; intact "$M/d"
+    prints none cli volume get "$V" auth.allow
+}
+
 test_reused_name() {
     delete() { must volume stop "$V" --yes; must volume delete "$V" --yes; }
     create "$H/old"; start; save

@@ -9,6 +9,7 @@ is_hidden() { # SECRET ACTION
     eventually 10 prints "$2" cli history -o json
     (cd "$B" && must support-bundle && tar -xf ./*.tar*) || fail "cannot unpack the support bundle"
     cli history -o json >"$B/history"
+    must events list -o json >"$B/events"
     ! grep -rl -- "$1" "$B" "$RUN"/*.log || fail "these files contain the secret"
 }
 
@@ -57,6 +58,43 @@ test_join_token_revoked_by_token() {
     no_output cli peer token list -o name || fail "the token is still listed"
     exits 5 "does not exist" cli peer token revoke "$token"
     is_hidden "$token" JoinTokenRevoke
+}
+
+test_pasted_as_name() {
+    local token secret
+    must user set pat --role viewer
+    token=$(must user token create pat)
+    for secret in "$token" "$(cat /var/lib/gd2/rest/auth)" whsec_PastedSecret $URL/PastedSecret; do
+        exits '[25]' '(hidden)' cli user delete "$secret" --yes
+        exits '[25]' '(hidden)' cli volume start "$secret"
+        exits 2 '(hidden)' cli volume list --timeout "$secret"
+        exits 1 '(hidden)' gluster "$secret"
+        prints '(hidden)' gluster --xml volume start "$secret"
+    done >"$B/errors"
+    prints '(hidden)' curl -s --unix-socket /run/gd2/rest.sock "http://x/v1/volumes/$token"
+    cp /var/log/glusterfs/cmd_history.log "$B" || fail "gluster wrote no history"
+    is_hidden "${token: -40}\|$(tail -c 40 /var/lib/gd2/rest/auth)\|[Pp]asted[Ss]ecret" UserDelete
+}
+
+test_credential_option() {
+    create "$H/a"
+    must volume set "$V" features.s3plugin-seckey OptionValue1
+    prints success gluster volume set "$V" features.s3plugin-seckey OptionValue2
+    must volume reset "$V" features.s3plugin-seckey
+    eventually 10 prints 'seckey.*(hidden)' cli events list -o json
+    cp /var/log/glusterfs/cmd_history.log "$B" || fail "gluster wrote no history"
+    is_hidden OptionValue 'seckey.*(hidden)'
+}
+
+test_session_ends_with_its_creator() {
+    local link session
+    api() { curl -s -H "Authorization: Bearer $1" "http://127.0.0.1:24007/v1/$2" "${@:3}"; }
+    must user set bob --role admin; must user set eve --role admin
+    link=$(GD2_TOKEN=$(must user token create bob) must web --as eve)
+    session=$(api "${link#*link=}" web/session -X POST | jq -r .token)
+    prints '"eve"' api "$session" users
+    must user delete bob --yes
+    prints "session has ended" api "$session" users
 }
 
 test_key_without_padding() {

@@ -25,7 +25,7 @@ describe() {
     done
     gluster volume get one all | awk '/simple-quota|rmdir-optimize|readdir-failover|compression\.(min-size|compression-level)/ { print $1, $2 }' | sort
     # Only gd2 lists the excluded options, except that glusterd 10 also sets nfs.disable.
-    gluster volume get one all | awk '$1 !~ /\/|auth.networks|server-quorum-action|localtime-logging|nfs.disable/ { print $1 }' | sort -u
+    gluster volume get one all | awk '$1 !~ /\/|auth.networks|auth.default-allow|server-quorum-action|localtime-logging|nfs.disable/ { print $1 }' | sort -u
     gluster --version | head -n 1
 }
 

@@ -64,7 +64,9 @@ if long refusals; then
 fi
 gd2 "${create[@]}"
 gd2 export create gv0 --gateway office --nfs --clients "$NET.0/24"
-gd2 export create gv0/projects --gateway office --smb --name projects
+prints "volume set gv0 auth.allow none" cluster_cli --yes export create gv0/projects --gateway office --smb --name projects
+# Every case then proves that gateways can use a closed volume.
+gd2 volume set gv0 auth.allow none
 printf '%s\r\n' "$PASSWORD" | gd2 smb-user create Ann || exit 1
 nfs_put gv0/locked && smb projects 'put /etc/hostname first' || fail "the first commands give no working exports"
 

@@ -183,7 +183,9 @@ private struct Supervising: Service {
         handlers += CounterHandlers(supervisor: supervisor).all
         handlers += [
             ClientCertificates.handler(authority), NeededPorts.handler(supervisor),
-            volfiles.handler,
+            volfiles.handler, certificate.handler,
+            SecretSwitch(supervisor: supervisor, pmap: PmapCall(socket: configuration.localSocket))
+                .handler,
         ]
         let gateway = self.gateway(of: supervisor, steps, checks, node, handlers)
         await withDiscardingTaskGroup { group in

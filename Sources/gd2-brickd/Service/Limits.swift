@@ -1,5 +1,10 @@
 /// Limits and timeouts of gd2-brickd.
 enum Limits {
+    /// How long a mount's new graph may take to come up. A replica set waits 10 s for a missing
+    /// brick (afr-common.c, `__afr_launch_notify_timer`).
+    static let graphConnectTime = Duration.seconds(12)
+    /// The time limit for sending one request to every mount on the node.
+    static let mountWakeTime = Duration.seconds(10)
     /// The time allowed for listing the root of a brick.
     static let directorySeconds: Int64 = 2
     /// A call to a hung disk keeps its thread. With the default of one thread for each core, a few

@@ -22,6 +22,14 @@ struct BrickdRequests {
         }
     }
 
+    /// Returns the encoded response, with the first blocker.
+    func secretBlockers(_ values: [String: String]) -> [UInt8] {
+        guard let step = Int(values["step"] ?? ""),
+            let blockers = SecretReadiness(volfiles: volfiles, clients: clients).blockers(at: step)
+        else { return EventNotification.reply() }
+        return EventNotification.reply(1, values: blockers.min().map { ["blocker": $0] } ?? [:])
+    }
+
     private func refetch(_ pid: Int32, _ values: [String: String]) async
         -> EventNotification.Refetch
     {

@@ -130,6 +130,19 @@ final class ClientRegistry: Sendable {
         }
     }
 
+    /// The connections that have requested a client volfile.
+    func mounts(_ server: VolfileServer) -> [(peer: RPCPeer, volume: String, isOutdated: Bool)] {
+        var found: [(peer: RPCPeer, volume: String, isOutdated: Bool)] = []
+        for client in clients.withLock({ Array($0.values) }) {
+            let peer = client.connection.peer
+            for (key, fetched) in client.fetched {
+                guard case .client(let volume) = VolfileID(key) else { continue }
+                found.append((peer, volume, Self.isOutdated(fetched, peer, server)))
+            }
+        }
+        return found
+    }
+
     func list(volume: String) -> [VolfileClient] {
         clients.withLock { clients in
             clients.values.flatMap { client in

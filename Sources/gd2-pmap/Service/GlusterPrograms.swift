@@ -73,6 +73,9 @@ struct GlusterPrograms: Sendable {
                             return EventNotification.reply()
                         }
                         let requests = BrickdRequests(volfiles: volfiles, clients: clients)
+                        if event.event == EventNotification.secretBlockers {
+                            return requests.secretBlockers(event.values)
+                        }
                         if let result = await requests.result(of: event) {
                             return EventNotification.reply(result)
                         }

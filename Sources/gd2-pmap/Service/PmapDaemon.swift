@@ -33,7 +33,7 @@ public enum PmapDaemon {
             prefixes: { keys in
                 [
                     keys.peers, keys.volumes, keys.reported, keys.clusterOptions, keys.networks,
-                    keys.certificateState, keys.secrets(reader: "gd2-pmap"),
+                    keys.certificateState, keys.volumeSecret, keys.secrets(reader: "gd2-pmap"),
                 ]
             }, stateFile: configuration.stateDirectory + "/view", log: context.log)
         let source = CertificateSource(context)

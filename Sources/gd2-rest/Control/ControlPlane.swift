@@ -12,6 +12,7 @@ import XlatorTables
 /// Everything in gd2-rest except HTTP: the handlers of the routes, and the services behind them.
 package struct ControlPlane {
     package let routes: Routes
+    package let https: HTTPSNode
     package let services: [any Service]
 
     package init(
@@ -29,10 +30,14 @@ package struct ControlPlane {
                     keys.peers, keys.volumes, keys.reported, keys.clusterOptions, keys.networks,
                     keys.optionGroups, keys.alive, keys.transactions, keys.sessions, keys.jobs,
                     keys.secrets(reader: "gd2-rest"), keys.schemaVersion, keys.builds, keys.users,
+                    keys.volumeSecret,
                     keys.tracing, keys.certificateState, keys.webSessions,
                 ]
             }, stateFile: configuration.stateDirectory + "/view", log: context.log)
         let gates = FeatureGates(store: client, build: build)
+        https = HTTPSNode(
+            store: client, mirror: mirror, gates: gates,
+            files: HTTPSFiles(directory: configuration.stateDirectory))
         let store = TracedStore(store: client)
         let recorder = EventRecorder(mirror: mirror, gates: gates)
         let events = EventLog(
@@ -73,6 +78,8 @@ package struct ControlPlane {
             tables: table, nodes: nodes)
         routes = Routes(
             core: core, pmap: pmap, events: events, audit: audit,
+            ledger: LedgerCopy(
+                file: configuration.stateDirectory + "/ledger", mirror: mirror, log: context.log),
             programs: [
                 LocalDaemon(name: "gd2-pmap") { try await pmap.ping(timeout: $0) },
                 LocalDaemon(name: "gd2-brickd") { try await bricks.ping(timeout: $0) },
@@ -86,10 +93,14 @@ package struct ControlPlane {
         let reconcilers =
             features.flatMap(\.reconcilers) + [
                 RollingRestarts(core: core, log: context.log).reconciler,
+                TheftResponse(inventory: routes.credentials).reconciler,
+                VolumeSecretRotation(cluster: cluster, directory: configuration.stateDirectory)
+                    .reconciler,
                 TaskJobs(core: core).reconciler, routes.healthWatcher.reconciler,
             ]
         services = [
             client, bricks, pmap, mirror, events, audit, session, runner, jobs, table,
+            routes.ledger,
             TraceExporter(store: client, program: "gd2-rest", log: context.log),
             WebhookSender(
                 events: events, store: client, session: session, calls: local.calls,

@@ -1,5 +1,9 @@
 /// Limits and timeouts for changes, jobs and reads. The HTTP limits are in the gateway.
 enum Limits {
+    /// How long a forced replacement of the volume secret waits for the nodes in each phase.
+    static let forcedSecretPhase = Duration.seconds(30)
+    /// How long a request waits for the nodes to install a new network CA.
+    static let networkTrustWait = Duration.seconds(8)
     /// The maximum number of unknown host names that one request resolves.
     static let hostsLookedUp = 64
     /// How many values of a request body are searched for unknown fields, and how many levels deep.

@@ -1,4 +1,5 @@
 public import Daemon
+import GlusterModel
 import Networks
 
 /// The settings of gd2-rest.
@@ -15,6 +16,8 @@ public struct RESTConfiguration: DaemonConfiguration {
     public var tlsCertificate = ""
     public var tlsKey = ""
     public var tlsClientCa = ""
+    public var tlsNames: [String] = []
+    public var requireHttps = false
     public var metricsAllow: [String] = []
     public var metricsFolder = "/run/gd2"
     public var pluginFolder = "/run/gd2/plugins"
@@ -41,12 +44,16 @@ public struct RESTConfiguration: DaemonConfiguration {
             + "The command itself returns within 60 seconds; a longer operation continues as "
             + "a background job (see glustercli job list).",
         "tls-certificate":
-            "PEM file with the HTTPS certificate. Requires tls-key. If empty, gd2-rest generates "
-            + "a certificate. To reread the file, reload gd2-rest.",
+            "PEM file with the HTTPS certificate. Requires tls-key. If empty, gd2-rest issues "
+            + "a certificate from the cluster's HTTPS CA. The file is reread every minute.",
         "tls-key": "PEM file with the private key for tls-certificate.",
         "tls-client-ca":
             "PEM file with the CA for HTTPS client certificates. A certificate's common name "
             + "identifies the user. If empty, client certificates are not accepted.",
+        "tls-names":
+            "Additional host names and addresses for the certificate that gd2-rest issues, such "
+            + "as those of a load balancer.",
+        "require-https": "Refuse plain HTTP requests over TCP, except for /ping and /ready.",
         "metrics-allow": "Subnets or addresses that may read /metrics without a token.",
         "metrics-folder":
             "Directory that contains the daemons' metrics sockets, such as store-metrics.sock.",
@@ -78,6 +85,9 @@ public struct RESTConfiguration: DaemonConfiguration {
         }
         if tlsCertificate.isEmpty != tlsKey.isEmpty {
             problems.append("tls-certificate and tls-key must be set together")
+        }
+        for text in tlsNames where HostAddress(typed: text) == nil {
+            problems.append("invalid tls-names entry \"\(text)\": \(HostAddress.expected)")
         }
         for text in metricsAllow {
             do { _ = try Subnet(text) } catch { problems.append("metrics-allow: \(error)") }

@@ -34,7 +34,9 @@ enum Limits {
     /// The maximum number of cached timers. There are only a few methods and statuses.
     static let timersMax = 256
     /// How often the certificates are checked. They are renewed 30 days before they expire.
-    static let certificateCheckEvery = Duration.seconds(6 * 3_600)
+    static let certificateCheckSeconds = 60.0
+    /// How soon a check follows a change of the clock, or a failed write to the store.
+    static let clockCheckEvery = Duration.seconds(5)
     /// The maximum size of a glustercli command's span, as JSON.
     static let spanBytes = 512
     /// The sender's timeouts for connecting to a webhook and for the whole request.

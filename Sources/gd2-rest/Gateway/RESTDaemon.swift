@@ -18,7 +18,7 @@ public enum RESTDaemon {
         try FileManager.default.createDirectory(
             atPath: configuration.stateDirectory, withIntermediateDirectories: true)
         let control = try ControlPlane(context, build, features: features, programs: SocketClient())
-        let tls = try TLSController(configuration, log: context.log)
+        let tls = try TLSController(configuration, node: control.https, log: context.log)
         context.onReload { tls.reload($0) }
         let scrapers = try configuration.metricsAllow.map(Subnet.init)
         let listener = try context.listener(
@@ -26,11 +26,11 @@ public enum RESTDaemon {
         let handover = try context.listener(
             "handover", or: .unixSequential(path: configuration.handoverSocket, mode: 0o660))
         let mirror = control.routes.mirror
+        let ledger = control.routes.ledger
         let authorizer = Authorizer(
             adminGroup: configuration.adminGroup, mirror: mirror, scrapers: scrapers
         ) {
-            let view = mirror.view
-            return view.identity.flatMap { view.values[$0.keys.restTokenSecret]?.value }
+            try ledger.restSecret()
         }
         let responder = Responder(
             router: APIRouter(routes: control.routes).responder(), authorizer: authorizer,

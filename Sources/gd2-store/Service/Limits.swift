@@ -44,7 +44,9 @@ enum Limits {
     static let reachedFor: Duration = .seconds(5)
     /// Interval between certificate checks. Certificates are renewed 30 days before they expire,
     /// but a clock correction after boot can expire them immediately.
-    static let certificateCheckEvery = Duration.seconds(60)
+    static let certificateCheckSeconds = 60.0
+    /// How soon a certificate check follows a change of the clock.
+    static let clockCheckEvery = Duration.seconds(5)
     /// If a member's data is missing for this long while the other members serve the store, the
     /// member is replaced. The delay gives an operator time to mount a disk.
     static let dataGone = Duration.seconds(30)

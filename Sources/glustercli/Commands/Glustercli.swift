@@ -22,7 +22,7 @@ package struct Glustercli: AsyncParsableCommand {
             PoolCommand.self,
             ClusterCommand.self, NetworkCommand.self, CertificateCommand.self, FirewallCommand.self,
             EventsCommand.self, HistoryCommand.self, UserCommand.self, AuthCommand.self,
-            TraceCommand.self,
+            CredentialCommand.self, TraceCommand.self,
             PluginCommand.self,
             StatusCommand.self, WebCommand.self,
             DoctorCommand.self, TaskCommand.self, WaitCommand.self, ExplainCommand.self,

@@ -2,6 +2,7 @@ import ArgumentParser
 import CLIClient
 import GD2Error
 import Glibc
+import GlusterModel
 import HostSystem
 
 /// glustercli when invoked as `gluster`, with glusterd's syntax, wording, XML and exit statuses.
@@ -76,7 +77,7 @@ package enum GlusterFront {
             let verb = try GlusterVerb.find(call.arguments)
             return try await run(verb, cluster)
         } catch let unknown as UnknownCommand {
-            try? write(unknown.text)
+            try? write(Redaction.text(unknown.text))
             return 1
         } catch let error as Refusal {
             return failed(error.line)

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLICommands
 import GD2Error
+import GlusterModel
 
 /// One line of `gluster help`.
 struct GlusterVerb: Sendable {
@@ -36,6 +37,9 @@ struct GlusterVerb: Sendable {
             let volume = namesVolume ? arguments.first.map { "\($0): " } ?? "" : ""
             refusal.line = "\(title): \(volume)failed: \(refusal.line)"
         }
+        // Under `--xml`, these go to standard output.
+        refusal.message = Redaction.text(refusal.message)
+        refusal.line = Redaction.text(refusal.line)
         if let operation {
             let output = operation.output ?? (outputsErrorLine ? refusal.line : refusal.message)
             refusal.xml = [XML("cliOp", operation.name), XML("output", output)]

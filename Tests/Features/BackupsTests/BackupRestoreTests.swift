@@ -54,6 +54,19 @@ import Testing
         #expect(error?.message.contains(cause) == true)
     }
 
+    @Test func savedOptionsReadmitNoClient() {
+        let saved = ["auth.allow": "h1,h2", "features.shard": "on"]
+        var (origin, new) = (BackupSite.volume, BackupSite.volume)
+        origin.options = ["auth.allow": "h1"]
+        new.head.state = .created
+        #expect(RestoredAccess.options(saved, origin: origin, target: new)["auth.allow"] == "h1")
+        #expect(RestoredAccess.options(saved, origin: nil, target: new) == saved)
+        let kept = ["features.shard": "on"]
+        #expect(RestoredAccess.options(saved, origin: origin, target: origin) == kept)
+        #expect(RestoredAccess.options(saved, origin: nil, target: origin) == kept)
+        #expect(RestoredAccess.notes(origin: origin, target: new, appliesOptions: false).count == 1)
+    }
+
     @Test func volumesWithTheSameNameAreNotConfused() {
         let volume = BackupSite.volume
         let entries = [

@@ -172,6 +172,21 @@ import VolumeOptions
         #expect(objects.contains("access/p") == isWider)
     }
 
+    @Test func aRestrictedExportOfAnOpenVolumeIsReported() async throws {
+        let site = try await ExportSite.withGateway()
+        try await site.add(ExportSite.share("/public") { $0.guest = true })
+        #expect(try await OpenVolumes.examine(site).isEmpty)
+        let (request, command) = (
+            ExportSite.share("/p"), "glustercli volume set gv0 auth.allow none"
+        )
+        let plan = try await ExportChange.plan(site) { try await $0.createExport(request) }
+        #expect(plan.notes.contains { $0.hasSuffix(command) })
+        try await site.add(request)
+        #expect(try await OpenVolumes.examine(site).map(\.command) == [command])
+        site.state.withLock { $0.volumes[0].options["auth.allow"] = "none" }
+        #expect(try await OpenVolumes.examine(site).isEmpty)
+    }
+
     @Test func nestedExportsWarnAboutBypassedRestrictions() async throws {
         let site = try await ExportSite.withGateway()
         try await site.add(ExportSite.share("/p/q") { $0.clients = ["10.0.0.0/24"] })

@@ -95,6 +95,15 @@ import Testing
         #expect(try salvage(volume, disks(of: volume)).volume.head.state == .stopped)
     }
 
+    @Test func aLabelIsAheadOfAnOlderStoreThatAdmitsMoreClients() throws {
+        let stored = try gv0()
+        var closed = stored
+        closed.options["auth.allow"] = "none"
+        #expect(label(closed).isAhead(of: stored, in: Epoch(2), revision: 4))
+        #expect(!label(closed).isAhead(of: stored, in: Epoch(2), revision: 6))
+        #expect(!label(stored).isAhead(of: closed, in: Epoch(2), revision: 4))
+    }
+
     @Test func aLabelIsAheadOnlyOfAStoreThatWouldHideFiles() throws {
         let (old, new) = (try gv0(), try gv0(ids: [1, 2, 4], generation: 2))
         #expect(label(new).isAhead(of: old, in: Epoch(2)))

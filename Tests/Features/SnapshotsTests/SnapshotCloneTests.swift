@@ -54,6 +54,17 @@ struct SnapshotCloneTests {
         #expect(clone.volume.options == ["features.read-only": "on"])
     }
 
+    @Test func getsTheCurrentAccessOptionsOfItsOrigin() async throws {
+        let core = try SnapshotVolumes()
+        core.change { $0.options = ["auth.allow": "h1,h2", "auth.ssl-allow": "c1"] }
+        let snapshot = Snapshot(
+            core.current.volume, id: VolumeID(high: 0, low: 7), takenMs: 0, description: nil)
+        core.change { $0.options = ["auth.allow": "h1", "features.shard": "on"] }
+        let clone = try await SnapshotClone(
+            SnapCloneReq(name: "copy"), of: snapshot, VolumeName(validating: "s1"), core)
+        #expect(clone.volume.options == ["auth.allow": "h1"])
+    }
+
     @Test func keepsTheQuotaVersionToDetectStaleAccounting() async throws {
         let core = try SnapshotVolumes()
         core.change { volume in

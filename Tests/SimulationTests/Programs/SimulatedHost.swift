@@ -111,7 +111,7 @@ struct SimulatedHost: ProcessHost {
         func isMarked(_ volume: VolumeID) -> Bool { node.disk.marks[path]?.volume == volume }
         func isEmptyReplacement(of volume: VolumeID) -> Bool { false }
         func settle() {}
-        func isAhead(of volume: Volume, in epoch: Epoch) -> Bool { false }
+        func isAhead(of volume: Volume, in epoch: Epoch, revision: Int64?) -> Bool { false }
         func note(_ brick: BrickID) {}
     }
 }

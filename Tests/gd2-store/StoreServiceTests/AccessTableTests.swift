@@ -50,7 +50,8 @@ import Testing
             (keys.jobCancel(JobID(high: 6, low: 6)), ["gd2-rest"], ["gd2-rest"]),
             (keys.request("00"), ["gd2-rest"], ["gd2-rest"]),
             (keys.session(IncarnationID(high: 5, low: 5)), ["gd2-rest"], ["gd2-rest"]),
-            (keys.restTokenSecret, ["gd2-rest"], []), (keys.volumeAuthSecret, ["gd2-pmap"], []),
+            (keys.restTokenSecret, ["gd2-rest"], ["gd2-rest"]),
+            (keys.volumeAuthSecret, ["gd2-pmap"], []),
             (keys.prefix + "no-such/key", [], []), ("/gluster/another/peers/x", [], []),
             ("/", [], []),
         ] as [(String, Set<String>, Set<String>)])

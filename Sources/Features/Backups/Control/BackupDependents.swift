@@ -2,6 +2,7 @@ import Feature
 import FeatureModel
 import GD2Error
 import GlusterModel
+import RESTAPI
 
 /// Schedules, running backups and restores, and the targets that only one node can use.
 struct BackupDependents: Dependents {
@@ -17,6 +18,13 @@ struct BackupDependents: Dependents {
             Self.job($0, isScheduled: targets.contains($0.target))
         }
         return targets.map { Self.schedule(to: $0) } + jobs
+    }
+
+    func access(to volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [AccessInfo] {
+        let plans = try await BackupPlan.all(core).values.filter { $0.volume == volume.id }
+        return plans.map(\.target).sorted().map {
+            AccessInfo("backup", $0, admits: "anyone with the target's files and restic password")
+        }
     }
 
     func of(_ node: PeerID, _ core: any VolumeCore) async throws(GD2Error) -> [NodeDependent] {

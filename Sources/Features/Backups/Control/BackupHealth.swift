@@ -7,7 +7,8 @@ import GlusterModel
 
 extension ControlPart {
     static let backups = ControlPart(
-        .backups, dependents: BackupDependents(), routes: BackupTargetRoutes.all + BackupRoutes.all,
+        .backups, dependents: BackupDependents(), credentials: BackupCredentials(),
+        routes: BackupTargetRoutes.all + BackupRoutes.all,
         reconcilers: [BackupScheduler().reconciler],
         workflows: BackupRun.Operation.allCases.map(BackupRunner.shared.workflow),
         checks: [BackupHealth.healthCheck])

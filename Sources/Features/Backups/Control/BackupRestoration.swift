@@ -143,6 +143,10 @@ struct BackupRestoration {
         volume = try await Self.find(name, core)
         restore.appliesDefinition = volume == nil || request.withOptions == true
         restore.isPrepared = !restore.appliesDefinition
+        restore.origin = entry.tags["origin"].flatMap { VolumeID($0) }
+        let origin = try await RestoredAccess.origin(restore.origin, core)
+        notes += RestoredAccess.notes(
+            origin: origin, target: volume, appliesOptions: restore.appliesDefinition)
         (run.restore, run.volume) = (restore, volume?.id)
         guard let volume else {
             guard let shape = BackupShape(tags: entry.tags) else {

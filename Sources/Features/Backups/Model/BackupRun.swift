@@ -28,6 +28,8 @@ package struct BackupRun: BackupRecord {
         package var appliesDefinition = false
         /// True once the options that must precede the files are set.
         package var isPrepared = false
+        /// The volume that was backed up. Its current access options replace the saved ones.
+        package var origin: VolumeID?
 
         package init(path: VolumePath, label: String) { (self.path, self.label) = (path, label) }
     }

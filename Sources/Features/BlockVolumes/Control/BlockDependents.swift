@@ -2,6 +2,7 @@ import Feature
 import FeatureModel
 import GD2Error
 import GlusterModel
+import RESTAPI
 
 struct BlockDependents: Dependents {
     func of(_ volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [VolumeDependent] {
@@ -22,6 +23,10 @@ struct BlockDependents: Dependents {
                 }
             }
         }
+    }
+
+    func access(to volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [AccessInfo] {
+        []
     }
 
     func of(_ node: PeerID, _ core: any VolumeCore) async throws(GD2Error) -> [NodeDependent] { [] }

@@ -3,6 +3,6 @@ import FeatureModel
 
 extension ControlPart {
     static let blockVolumes = ControlPart(
-        .blockVolumes, dependents: BlockDependents(), routes: BlockRoutes.all,
+        .blockVolumes, dependents: BlockDependents(), credentials: nil, routes: BlockRoutes.all,
         checks: [UnlistedImages.healthCheck])
 }

@@ -3,7 +3,7 @@ import FeatureModel
 
 extension ControlPart {
     static let brickDetails = ControlPart(
-        .brickDetails, dependents: nil,
+        .brickDetails, dependents: nil, credentials: nil,
         routes: [BrickDetailRoutes.details, BrickDetailRoutes.daemons],
         admission: TrashDirectoryAdmission())
 }

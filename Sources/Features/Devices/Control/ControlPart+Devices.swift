@@ -4,7 +4,7 @@ import FeatureModel
 
 extension ControlPart {
     static let devices = ControlPart(
-        .devices, dependents: DeviceDependents(),
+        .devices, dependents: DeviceDependents(), credentials: nil,
         routes: DeviceRoutes.all + MoveRoutes.all + [DeviceCapacity.route]
             + CapacityLimitRoutes.all + TrashRoutes.all,
         admission: ResetAdmission(),

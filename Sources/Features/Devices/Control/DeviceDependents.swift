@@ -2,10 +2,15 @@ import Feature
 import FeatureModel
 import GD2Error
 import GlusterModel
+import RESTAPI
 
 /// The devices of a node, and the bricks on a device.
 struct DeviceDependents: Dependents {
     func of(_ volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [VolumeDependent] {
+        []
+    }
+
+    func access(to volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [AccessInfo] {
         []
     }
 

@@ -4,8 +4,31 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 import Networks
+import RESTAPI
 
 extension Export {
+    /// False only for a share that every host can write to without a password.
+    var isRestricted: Bool { !guest || readOnly || !clients.isEmpty || !users.isEmpty }
+
+    var accessInfos: [AccessInfo] {
+        let hosts: String =
+            clients.isEmpty ? "any host" : clients.map(\.description).joined(separator: ",")
+        let scope = " at \(hosts); \(readOnly ? "read-only" : "read-write") in \(path)"
+        var found: [AccessInfo] = []
+        if nfs {
+            let who: String = rootSquash ? "any user except root" : "any user"
+            found.append(AccessInfo("nfs", "\(name)", admits: who + scope))
+        }
+        if smb {
+            let everyone: String = guest ? "guests" : "any SMB user"
+            let who: String =
+                users.isEmpty ? everyone : users.map(\.description).joined(separator: ",")
+            found.append(
+                AccessInfo("smb", "\(name)", admits: who + scope, isOpen: guest && clients.isEmpty))
+        }
+        return found
+    }
+
     func contains(_ other: Export) -> Bool {
         (other.source + "/").utf8.starts(with: (source + "/").utf8)
     }

@@ -6,9 +6,11 @@ import GlusterModel
 
 extension ControlPart {
     static let exports = ControlPart(
-        .exports, dependents: ExportDependents(), routes: ExportRoutes.all,
+        .exports, dependents: ExportDependents(), credentials: SMBCredentials(),
+        routes: ExportRoutes.all,
         admission: ExportAdmission(),
-        reconcilers: [GatewayMembers.reconciler], checks: [ExportHealth.healthCheck])
+        reconcilers: [GatewayMembers.reconciler],
+        checks: [ExportHealth.healthCheck, OpenVolumes.healthCheck])
 }
 
 struct ExportAdmission: Admission {

@@ -38,6 +38,7 @@ extension ExportChange {
         try await requireDirectory(of: export, on: node, or: refusal)
         noteSeparateLocks(of: export)
         noteSharedFiles(of: export)
+        plan.notes += OpenVolumes.notes(for: export, of: volume)
         if volume.topology.layout == .distribute {
             plan.notes.append(
                 "volume \(volume.name) has no redundancy; "
@@ -101,6 +102,7 @@ extension ExportChange {
             )
         }
         noteSharedFiles(of: export)
+        plan.notes += OpenVolumes.notes(for: export, of: volumes.volume(of: export))
         if before.smb, export.smb, !volumes.isPaused(export) {
             plan.notes.append("SMB clients of export \(export.name) must reconnect")
         }

@@ -112,3 +112,21 @@ extension SMBUser {
         return info
     }
 }
+
+struct SMBCredentials: Credentials {
+    var kinds: [String] { ["smb-password"] }
+
+    func list(_ core: any VolumeCore) async throws(GD2Error) -> [Credential] {
+        let records = try await ExportRecords(core)
+        return records.users.values.map { (user: SMBUser) -> Credential in
+            var credential = Credential(
+                kind: "smb-password", subject: "\(user.name)",
+                grants: "the SMB shares of \(user.name)", versions: [user.ntHash],
+                replacement: .command("glustercli smb-user password \(user.name)"),
+                revocation: .command("glustercli smb-user delete \(user.name)"))
+            credential.elsewhere =
+                "change the password on the user's clients and wherever it is reused"
+            return credential
+        }
+    }
+}

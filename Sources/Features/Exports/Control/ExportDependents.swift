@@ -2,6 +2,7 @@ import Feature
 import FeatureModel
 import GD2Error
 import GlusterModel
+import RESTAPI
 import StoreSchema
 
 /// Exports depend on their volumes. Gateways depend on shared storage and on their nodes.
@@ -43,6 +44,11 @@ struct ExportDependents: Dependents {
                 }
             }
         }
+    }
+
+    func access(to volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [AccessInfo] {
+        let exports: [Export] = try await ExportRecords.ifAny(core)?.exports(of: volume) ?? []
+        return exports.flatMap(\.accessInfos)
     }
 
     func of(_ node: PeerID, _ core: any VolumeCore) async throws(GD2Error) -> [NodeDependent] {

@@ -19,6 +19,10 @@ struct ExportedVolumes {
         }
     }
 
+    func volume(of export: Export) -> Volume? {
+        volumes.values.first { $0.allNames.contains(export.volume) }
+    }
+
     func isPaused(_ export: Export) -> Bool {
         volumes.values.contains { $0.head.state != .started && $0.allNames.contains(export.volume) }
     }

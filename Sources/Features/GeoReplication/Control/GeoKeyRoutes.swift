@@ -53,6 +53,16 @@ enum GeoKeyRoutes {
         of volume: Volume, _ core: any VolumeCore
     ) async throws(GD2Error) -> GeoKeyPair {
         if let key = try await known(of: volume, core) { return key }
+        let made = try await generate(volume, core)
+        try await core.setRecords(
+            [GeoKeyPair.record: GeoKeyPair?.some(made)], GeoSessions.kind, of: volume)
+        try await core.setSettings(["\(volume.id)": "true"], GeoKeyPair.index)
+        return made
+    }
+
+    static func generate(_ volume: Volume, _ core: any VolumeCore) async throws(GD2Error)
+        -> GeoKeyPair
+    {
         guard let peer = volume.topology.bricks.first?.peer,
             let answer = await core.perform(GeoCalls.makeKey, volume.id, on: [peer])[peer]
         else {
@@ -60,10 +70,7 @@ enum GeoKeyRoutes {
                 .unavailable,
                 "cannot generate an SSH key for volume \(volume.name): no node responded")
         }
-        let made = try answer.get()
-        try await core.setRecords(
-            [GeoKeyPair.record: GeoKeyPair?.some(made)], GeoSessions.kind, of: volume)
-        return made
+        return try answer.get()
     }
 
     private static func accept(_ keys: [GeorepKey], _ call: RouteCall, _ core: any VolumeCore)

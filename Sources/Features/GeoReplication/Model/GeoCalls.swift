@@ -8,6 +8,10 @@ package enum GeoCalls {
     /// The SSH connection alone may take 10 s.
     package static let visit = NodeAction<Visit, RemoteVolume>(
         "geo-replication.visit", timeout: .seconds(30))
+    /// Returns whether the host accepts the key, and throws if that is unknown.
+    package static let tryKey = NodeAction<Login, Bool>(
+        "geo-replication.try-key", timeout: .seconds(30))
+    package static let installKey = NodeAction<VolumeID, Bool>("geo-replication.install-key")
     package static let keys = NodeAction<AcceptedKeys, Bool>("geo-replication.keys")
     package static let seed = NodeAction<Seed, Bool>("geo-replication.seed")
     package static let resetSyncTime = NodeAction<Reset, Bool>("geo-replication.reset-sync-time")
@@ -27,6 +31,14 @@ package enum GeoCalls {
         package init(volume: VolumeID, address: String, port: Int) {
             (self.volume, self.address, self.port) = (volume, address, port)
         }
+    }
+
+    package struct Login: Sendable, Codable {
+        package var visit: Visit
+        /// The record of the ``GeoKeyPair``.
+        package var record: String
+
+        package init(visit: Visit, record: String) { (self.visit, self.record) = (visit, record) }
     }
 
     package struct Seed: Sendable, Codable {

@@ -2,6 +2,11 @@
 /// secondary.
 package struct GeoKeyPair: Hashable, Sendable, Codable {
     package static let record = "key"
+    /// The records of a replacement: a key that is not used yet, and one that is no longer used.
+    package static let next = "next-key"
+    package static let retired = "retired-key"
+    /// The settings whose names are the IDs of the volumes that have generated a key.
+    package static let index = "geo-keys"
     package var secret: String
     package var open: String
 

@@ -18,7 +18,9 @@ extension AcceptedKeys {
             + "s|command=\"[^\" ]*/gsyncd\"|\(command)|"
         switch keys.change {
         case .add(let key):
+            defer { AuthorizedKeyFiles.invalidate() }
             try await prepare(for: keys.user, on: node)
+            try await AuthorizedKeyFiles.remember(user: keys.user, on: node)
             try await run(editing, [updating], as: keys.user, node)
             let line = "\(command),restrict \(key) \(mark)"
             try await run(adding, [line], as: keys.user, node)

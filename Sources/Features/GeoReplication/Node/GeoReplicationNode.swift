@@ -4,7 +4,7 @@ import GD2Error
 
 extension NodePart {
     static let geoReplication = NodePart(
-        handlers: SiteHandlers.all + SecondaryMount.handlers + [
+        handlers: SiteHandlers.all + SecondaryMount.handlers + AuthorizedKeyFiles.handlers + [
             WorkerReport.handler, AcceptedKeys.handler, SyncTimeHandlers.seed,
             SyncTimeHandlers.reset, SyncTimeHandlers.filled,
             NodeHandler(GeoCalls.online) { id, node throws(GD2Error) in

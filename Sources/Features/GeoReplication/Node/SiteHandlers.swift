@@ -12,7 +12,45 @@ enum SiteHandlers {
     static let all = [
         NodeHandler(GeoCalls.makeKey) { id, node throws(GD2Error) in try await make(id, node) },
         NodeHandler(GeoCalls.visit) { visit, node throws(GD2Error) in try await go(visit, node) },
+        NodeHandler(GeoCalls.tryKey) { login, node throws(GD2Error) in
+            try await isAccepted(login, node)
+        },
+        NodeHandler(GeoCalls.installKey) { id, node throws(GD2Error) in
+            try await installKey(of: node.knownVolume(id), on: node)
+            return true
+        },
     ]
+
+    private static func isAccepted(_ login: GeoCalls.Login, _ node: any NodeTools)
+        async throws(GD2Error) -> Bool
+    {
+        let volume = try await node.knownVolume(login.visit.volume)
+        let remote = try RemoteAddress(login.visit.address)
+        let keys = try await node.records(GeoKeyPair.self, GeoSessions.kind, of: volume)
+        guard let key = keys[login.record] else {
+            throw GD2Error(.conflict, "another request has changed the SSH key; try again")
+        }
+        let path = "\(node.directories.state)/new-\(UUID().uuidString)"
+        defer { attempt("remove", path) { try FileManager.default.removeItem(atPath: path) } }
+        do { try DurableFile.replace(path, with: Array(key.secret.utf8)) } catch {
+            throw GD2Error(.unavailable, "cannot write \(path): \(error)")
+        }
+        let arguments = [
+            "-oIdentitiesOnly=yes", "-oControlPath=none", "-oLogLevel=ERROR", "-p",
+            "\(login.visit.port)", "\(remote.user)@\(remote.host)", "gluster", "volume", "info",
+            remote.volume,
+        ]
+        let options = SessionFiles(volume, node.directories).loginOptions(key: path)
+        let run = try await node.runOutside(
+            "/usr/bin/ssh", options + arguments, within: .seconds(25))
+        // ssh has one exit status for all its own failures.
+        guard run.status == 255 else { return true }
+        if run.errors.contains("Permission denied (") { return false }
+        throw GD2Error(
+            .conflict,
+            "cannot test the SSH key at \(remote.host): \(run.errors); "
+                + "use --force to skip the test")
+    }
 
     private static func make(
         _ volume: VolumeID, _ node: any NodeTools

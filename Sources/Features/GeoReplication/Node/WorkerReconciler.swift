@@ -36,11 +36,9 @@ final class WorkerReconciler: Sendable {
 
     func run(for volume: Volume, on node: any NodeTools) async {
         let files = SessionFiles(volume, node.directories)
-        // The key is missing on a node that got its first brick after the session was created.
-        if !FileManager.default.fileExists(atPath: files.key) {
-            await attempt("install SSH key", files.key) {
-                try await SiteHandlers.installKey(of: volume, on: node)
-            }
+        // This node may have missed the creation of the session or the replacement of its key.
+        await attempt("install SSH key", files.key) {
+            try await SiteHandlers.installKey(of: volume, on: node)
         }
         for session in GeoSessions(of: volume).all where session.state == .started {
             for brick in volume.bricks(of: node.peer) {

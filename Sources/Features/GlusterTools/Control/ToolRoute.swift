@@ -6,7 +6,9 @@ import GlusterModel
 import RESTAPI
 
 extension ControlPart {
-    static let glusterTools = ControlPart(.glusterTools, dependents: nil, routes: [ToolRoute.route])
+    static let glusterTools = ControlPart(
+        .glusterTools, dependents: nil, credentials: GlusterfindCredentials(),
+        routes: [ToolRoute.route])
 }
 
 enum ToolRoute {

@@ -68,7 +68,12 @@ enum ToolHandlers {
                 try ToolOrder.spool.write("0\n", to: receipt)
             }
             return .done(output: "")
-        case .authorize(let user, _):
+        case .authorize(let user, let file):
+            defer { AuthorizedKeyFiles.invalidate() }
+            let isGlusterfind = file.directories.first == "glusterfind"
+            try await AuthorizedKeyFiles.remember(
+                user: user, glusterfind: isGlusterfind ? (file.name, order.contents) : nil, on: node
+            )
             // This marker identifies a key that a gd2 site sent with `create push-pem`.
             if order.contents.contains(" gd2-copy-") {
                 try await AcceptedKeys.prepare(for: user, on: node)

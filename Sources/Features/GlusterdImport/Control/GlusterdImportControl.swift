@@ -3,6 +3,6 @@ import FeatureModel
 
 extension ControlPart {
     static let glusterdImport = ControlPart(
-        .glusterdImport, dependents: nil,
+        .glusterdImport, dependents: nil, credentials: nil,
         routes: [ImportCheckRoute.route, ImportVolumesRoute.route] + TakeOverRoutes.all)
 }

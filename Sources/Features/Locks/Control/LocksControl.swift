@@ -6,7 +6,8 @@ import GlusterModel
 import RESTAPI
 
 extension ControlPart {
-    static let locks = ControlPart(.locks, dependents: nil, routes: [ClearLocks.route])
+    static let locks = ControlPart(
+        .locks, dependents: nil, credentials: nil, routes: [ClearLocks.route])
 }
 
 enum ClearLocks {

@@ -6,7 +6,7 @@ import StoreSchema
 
 extension ControlPart {
     static let nodeReplacement = ControlPart(
-        .nodeReplacement, dependents: nil, routes: [ReplacementStart.route],
+        .nodeReplacement, dependents: nil, credentials: nil, routes: [ReplacementStart.route],
         reconcilers: [RestoredNode.reconciler], workflows: [ReplacementOrder.workflow],
         checks: [ReplacementHealth.check, ReversionHealth.check])
 }

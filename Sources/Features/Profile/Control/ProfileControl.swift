@@ -2,5 +2,6 @@ import Feature
 import FeatureModel
 
 extension ControlPart {
-    static let profile = ControlPart(.profile, dependents: nil, routes: ProfileRoutes.all)
+    static let profile = ControlPart(
+        .profile, dependents: nil, credentials: nil, routes: ProfileRoutes.all)
 }

@@ -3,6 +3,7 @@ import FeatureModel
 
 extension ControlPart {
     static let quota = ControlPart(
-        .quota, dependents: QuotaDependents(), routes: QuotaRoutes.all + LimitRoutes.all,
+        .quota, dependents: QuotaDependents(), credentials: nil,
+        routes: QuotaRoutes.all + LimitRoutes.all,
         reconcilers: [LimitRecovery.reconciler, ClaimLimits().reconciler])
 }

@@ -4,6 +4,7 @@ import FeatureModel
 import Formats
 import GD2Error
 import GlusterModel
+import RESTAPI
 
 /// A volume's directory limits, as one dependent because there can be thousands.
 struct QuotaDependents: Dependents {
@@ -24,6 +25,10 @@ struct QuotaDependents: Dependents {
             }
         }
         return [dependent]
+    }
+
+    func access(to volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [AccessInfo] {
+        []
     }
 
     func of(_ node: PeerID, _ core: any VolumeCore) async throws(GD2Error) -> [NodeDependent] { [] }

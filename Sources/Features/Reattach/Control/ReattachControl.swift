@@ -5,7 +5,8 @@ import RESTAPI
 
 extension ControlPart {
     static let reattach = ControlPart(
-        .reattach, dependents: nil, routes: ReattachRoutes.all, checks: [UnownedBricks.healthCheck])
+        .reattach, dependents: nil, credentials: nil, routes: ReattachRoutes.all,
+        checks: [UnownedBricks.healthCheck])
 }
 
 enum ReattachRoutes {

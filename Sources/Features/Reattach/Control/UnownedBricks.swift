@@ -36,7 +36,7 @@ enum UnownedBricks {
                         ? "the store (etcd) was restored from a backup that does not "
                             + "include this volume"
                         : "the store (etcd) was restored from a backup "
-                            + "that has an outdated brick list for this volume, "
+                            + "that has outdated bricks or options for this volume, "
                             + "so the volume's bricks are stopped")
                         + bricks,
                     next: "to recover the volume's latest brick list and options "

@@ -8,7 +8,7 @@ import GlusterModel
 
 extension ControlPart {
     static let repair = ControlPart(
-        .repair, dependents: nil, routes: RepairRoutes.all + [WhatIf.route],
+        .repair, dependents: nil, credentials: nil, routes: RepairRoutes.all + [WhatIf.route],
         reconcilers: [RepairRunner().reconciler],
         checks: [RepairHealth.healthCheck, RepairHealth.layoutCheck])
 }

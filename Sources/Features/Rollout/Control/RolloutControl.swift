@@ -5,7 +5,7 @@ import GD2Error
 
 extension ControlPart {
     static let rollout = ControlPart(
-        .rollout, dependents: nil, routes: RolloutRoutes.all,
+        .rollout, dependents: nil, credentials: nil, routes: RolloutRoutes.all,
         reconcilers: [NodeUpgrade().reconciler],
         workflows: [.rollout])
 }

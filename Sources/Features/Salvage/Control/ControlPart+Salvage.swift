@@ -7,7 +7,8 @@ import RESTAPI
 
 extension ControlPart {
     static let salvage = ControlPart(
-        .salvage, dependents: nil, routes: [SalvageRun.route], checks: [SalvageHealth.check])
+        .salvage, dependents: nil, credentials: nil, routes: [SalvageRun.route],
+        checks: [SalvageHealth.check])
 }
 
 extension SalvageRun {

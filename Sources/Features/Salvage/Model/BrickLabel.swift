@@ -74,14 +74,20 @@ package struct BrickLabel: Hashable, Sendable, Codable {
     }
 
     /// Whether `stored` comes from a store that went back in time, so that clients would miss
-    /// files. `epoch` is that store's epoch.
-    package func isAhead(of stored: Volume, in epoch: Epoch) -> Bool {
+    /// files or regain access. `epoch` is that store's epoch, and `revision`
+    /// the volume's last change in it.
+    package func isAhead(of stored: Volume, in epoch: Epoch, revision: Int64? = nil) -> Bool {
         let (own, other) = (topology.allBricks.map(\.id), stored.topology.allBricks.map(\.id))
         // A second import from glusterd restarts the generations, with new brick IDs.
         guard head.id == stored.id, !Set(own).isDisjoint(with: other),
             head.generation >= stored.head.generation
         else { return false }
         if head.generation > stored.head.generation, own != other { return true }
+        if version.epoch != epoch, let revision, revision < version.revision,
+            stored.isMoreOpen(than: volume)
+        {
+            return true
+        }
         let key = "features.shard"
         return version.epoch != epoch && options[key] == "on" && stored.options[key] != "on"
     }

@@ -2,9 +2,11 @@ import Feature
 import FeatureModel
 import GD2Error
 import GlusterModel
+import RESTAPI
 
 extension ControlPart {
-    static let sharedStorage = ControlPart(.sharedStorage, dependents: SharedStorageDependents())
+    static let sharedStorage = ControlPart(
+        .sharedStorage, dependents: SharedStorageDependents(), credentials: nil)
 }
 
 private struct SharedStorageDependents: Dependents {
@@ -25,6 +27,10 @@ private struct SharedStorageDependents: Dependents {
             }
         }
         return [mounts]
+    }
+
+    func access(to volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [AccessInfo] {
+        []
     }
 
     func of(_ node: PeerID, _ core: any VolumeCore) async throws(GD2Error) -> [NodeDependent] { [] }

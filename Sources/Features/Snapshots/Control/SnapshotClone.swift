@@ -33,7 +33,7 @@ struct SnapshotClone {
         let substitutes = snapshot.substitutes(for: missing)
         let offline = missing.subtracting(substitutes.keys)
         placed = snapshot.placing(substitutes)
-        notes = snapshot.topology.subvolumes.flatMap { set -> [String] in
+        var notes: [String] = snapshot.topology.subvolumes.flatMap { set -> [String] in
             let isComplete = snapshot.isComplete(
                 set, with: set.filter { !missing.contains($0.index) })
             return set.filter { missing.contains($0.index) }.map { brick -> String in
@@ -46,6 +46,13 @@ struct SnapshotClone {
                     + (isComplete ? "" : "; the clone may have missing or outdated files")
             }
         }
+        let origin = try await core.volume("\(snapshot.head.id)")
+        if origin.accessRules != AccessRules(snapshot.options) {
+            notes.append(
+                "the current access options of volume \(origin.name) would apply, not those "
+                    + "saved in the snapshot")
+        }
+        self.notes = notes
         var generator = SystemRandomNumberGenerator()
         volume = try Self.volume(own, VolumeID(using: &generator), of: placed)
         input = CloneStep(
@@ -54,6 +61,8 @@ struct SnapshotClone {
                 copies[brick.index] = source.copyName(
                     of: snapshot.id, on: snapshot.disks?[source.index])
             }, former: snapshot.head.volfileName, missing: offline.isEmpty ? nil : offline.sorted())
+        // A client that has lost access to the volume must not read its snapshots.
+        volume.options = origin.accessRules.applied(to: volume.options)
         if let metadata = spec.metadata { volume.head.metadata = metadata }
         Self.stop(offline, in: &volume)
     }

@@ -2,6 +2,7 @@ import Feature
 import FeatureModel
 import GD2Error
 import GlusterModel
+import RESTAPI
 
 /// Snapshots and snapshot schedules. Both refer to their volume by ID.
 struct SnapshotDependents: Dependents {
@@ -11,6 +12,26 @@ struct SnapshotDependents: Dependents {
         let schedules: [String] = try SnapshotSchedules(intactIn: volume).all.map { "\($0.name)" }
         return names.map { Self.snapshot($0, among: names.count, of: volume.name) }
             + schedules.map { Self.schedule($0) }
+    }
+
+    func access(to volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [AccessInfo] {
+        var found: [AccessInfo] = []
+        for (name, snapshot) in try await SnapshotCatalog(core: core).snapshots(of: volume) {
+            var info = AccessInfo("snapshot", name, admits: "no clients (not activated)")
+            do throws(GD2Error) {
+                let serving = try await core.volume(snapshot.servingName)
+                let follows = serving.accessRules.canFollow(volume.accessRules)
+                info.admits =
+                    follows
+                    ? "the clients of the volume, read-only"
+                    : "only the nodes, until it is deactivated and activated again"
+                info.isOpen = follows && volume.accessRules.isOpen && !volume.isSharedStorage
+            } catch {
+                guard error.code == .notFound else { throw error }
+            }
+            found.append(info)
+        }
+        return found.sorted { $0.name < $1.name }
     }
 
     func of(_ node: PeerID, _ core: any VolumeCore) async throws(GD2Error) -> [NodeDependent] {

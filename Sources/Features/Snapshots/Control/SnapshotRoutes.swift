@@ -41,7 +41,7 @@ enum SnapshotRoutes {
             let (name, snapshot) = try await named(call, core)
             let clone = try await SnapshotClone(body, of: snapshot, name, core)
             try await clone.execute(for: call)
-            return try await core.info(of: clone.volume)
+            return try await core.info(of: core.volume("\(clone.volume.id)"))
         })
 
     private static let restore = API.snapshotRestore.change(plan: planRestore) { _, call, core in

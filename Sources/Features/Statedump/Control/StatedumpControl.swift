@@ -3,6 +3,7 @@ import FeatureModel
 
 extension ControlPart {
     static let statedump = ControlPart(
-        .statedump, dependents: nil, routes: [StatedumpRoute.route, LogRotateRoute.route],
+        .statedump, dependents: nil, credentials: nil,
+        routes: [StatedumpRoute.route, LogRotateRoute.route],
         admission: StatedumpPathAdmission())
 }

@@ -19,7 +19,8 @@ package final class RESTVolumes: VolumeAPI {
             "File that contains the API token of a user with the provisioner role. The file is "
             + "reread for each request. Not needed when connecting as root over a Unix socket.",
         "ca-file":
-            "PEM file with the CA certificates used to verify the endpoints. "
+            "PEM file with the CA certificates used to verify the endpoints (see glustercli "
+            + "cluster https-ca). The file is reread for each request. "
             + "If empty, the system's CAs are used.",
         "volume-prefix":
             "Prefix for the names of the volumes, snapshots and directories that the plugin "

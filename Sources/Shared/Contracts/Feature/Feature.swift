@@ -31,6 +31,8 @@ public struct ControlPart: Sendable {
     public let feature: Feature
     /// Nil if the feature attaches nothing to volumes, nodes or devices.
     public let dependents: (any Dependents)?
+    /// Nil if the feature stores no keys, passwords or tokens.
+    public let credentials: (any Credentials)?
     public let routes: [FeatureRoute]
     public let admission: (any Admission)?
     public let reconcilers: [ControlReconciler]
@@ -40,13 +42,14 @@ public struct ControlPart: Sendable {
     public let checks: [HealthCheck]
 
     public init(
-        _ feature: Feature, dependents: (any Dependents)?, routes: [FeatureRoute] = [],
-        admission: (any Admission)? = nil,
+        _ feature: Feature, dependents: (any Dependents)?, credentials: (any Credentials)?,
+        routes: [FeatureRoute] = [], admission: (any Admission)? = nil,
         reconcilers: [ControlReconciler] = [], roles: (@Sendable (Volume) -> [RoleDemand])? = nil,
         workflows: [Workflow] = [], checks: [HealthCheck] = []
     ) {
         self.feature = feature
         self.dependents = dependents
+        self.credentials = credentials
         self.routes = routes
         self.admission = admission
         self.reconcilers = reconcilers

@@ -1,6 +1,7 @@
 import AsyncHTTPClient
 import FoundationEssentials
 import GD2Error
+import Glibc
 import NIOHTTPCompression
 import NIOSSL
 import Synchronization
@@ -10,6 +11,8 @@ struct ClientTLS: Hashable {
     private let trust: APIClient.Trust
     private var certificate: String?
     private var key: String?
+    /// The contents of the CA file, so that a changed file selects a new client.
+    private var authority: Data?
 
     /// Clients are kept until the process exits, because an HTTPClient must be shut down before it
     /// is released.
@@ -20,6 +23,13 @@ struct ClientTLS: Hashable {
 
     init(_ trust: APIClient.Trust, _ credentials: APIClient.Credentials) {
         self.trust = trust
+        // A pipe, as in --cacert <(...), can be read only once.
+        var status = stat()
+        if case .authority(let path) = trust, stat(path, &status) == 0,
+            status.st_mode & S_IFMT == S_IFREG
+        {
+            authority = FileManager.default.contents(atPath: path)
+        }
         if case .certificate(let certificate, let key) = credentials {
             (self.certificate, self.key) = (certificate, key)
         }

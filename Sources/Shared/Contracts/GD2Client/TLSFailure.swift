@@ -19,7 +19,8 @@ enum TLSFailure {
         // Only NIOSSL's text contains the reason.
         if reasons.contains("CERTIFICATE_VERIFY_FAILED") {
             return "the certificate presented by \(endpoint) is not trusted; specify the CA "
-                + "certificate with \(option)\(skip)"
+                + "certificate with \(option)\(skip). To get the CA certificate, run "
+                + "glustercli cluster https-ca on a node"
         }
         if let alert = reasons.first(where: {
             $0.contains("ALERT_") && ($0.contains("CERTIFICATE") || $0.hasSuffix("_CA"))

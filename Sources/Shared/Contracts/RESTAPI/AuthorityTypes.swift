@@ -1,3 +1,22 @@
+/// The certificates that an HTTPS client needs to verify the cluster's nodes.
+public struct HTTPSTrustInfo: Hashable, Sendable, Codable {
+    /// The HTTPS CA, followed by any self-signed certificates that upgraded nodes still use.
+    public var pem: String
+    /// The SHA-256 fingerprint of the CA, in hexadecimal.
+    public var fingerprint: String
+    /// When the CA expires, in seconds since 1970.
+    public var expires: Int64
+    /// The nodes that use their own certificate (`tls-certificate`) instead.
+    public var uncovered: [String]
+
+    public init(pem: String, fingerprint: String, expires: Int64, uncovered: [String]) {
+        self.pem = pem
+        self.fingerprint = fingerprint
+        self.expires = expires
+        self.uncovered = uncovered
+    }
+}
+
 /// The certificate authorities (CAs) that sign the certificates of the cluster's nodes.
 public struct AuthoritiesInfo: Hashable, Sendable, Codable {
     /// The CAs that the responding node trusts. During a rotation, each use has two.

@@ -199,6 +199,14 @@ public struct StoreKeys: Hashable, Sendable {
         generation == 0 ? glusterAuthority : "\(glusterAuthority)-\(generation)"
     }
 
+    /// Written by gd2-rest, behind ``FeatureGate/httpsCA``.
+    public var https: String { secrets(reader: "gd2-rest") + "https/" }
+    /// JSON: `HTTPSAuthority`.
+    public var httpsAuthority: String { https + "ca" }
+    public var httpsReports: String { https + "nodes/" }
+    /// JSON: `HTTPSReport`.
+    public func httpsReport(of peer: PeerID) -> String { httpsReports + peer.description }
+
     /// The exclusive end of the range of all keys that begin with `prefix`.
     public static func rangeEnd(_ prefix: String) -> [UInt8] {
         var bytes = Array(prefix.utf8)

@@ -13,6 +13,9 @@ public struct EventNotification: Hashable, Sendable {
     /// A gd2 extension. Makes process `pid`, or the one using `volfile`, refetch its volfiles as
     /// soon as gd2-pmap has `revision` of `volume`. The result is a ``Refetch``.
     public static let refetch: Int32 = 0x6764_0003
+    /// A gd2 extension. The result is 1 if gd2-pmap serves `step` of the volume secret. The
+    /// response's values then describe the clients that delay the next step.
+    public static let secretBlockers: Int32 = 0x6764_0004
 
     /// An older gd2-pmap returns 0.
     public enum Refetch: Int32, Sendable {
@@ -43,12 +46,19 @@ public struct EventNotification: Hashable, Sendable {
         return try? xdr.int32()
     }
 
+    public static func values(of reply: [UInt8]) throws(XDRError) -> [String: String] {
+        // After the result, a response has the layout of a request.
+        var xdr = XDRReader(reply[...])
+        _ = try xdr.int32()
+        return try Self(from: &xdr).values
+    }
+
     /// `gf_event_notify_rsp`.
-    public static func reply(_ result: Int32 = 0) -> [UInt8] {
+    public static func reply(_ result: Int32 = 0, values: [String: String] = [:]) -> [UInt8] {
         var xdr = XDRWriter()
         xdr.put(result)
         xdr.put(Int32(0))
-        xdr.put(opaque: [])
+        xdr.put(opaque: values.isEmpty ? [] : GlusterDict(texts: values).bytes)
         return xdr.bytes
     }
 }

@@ -47,6 +47,8 @@ public struct FeatureGate: Hashable, Sendable {
     public static let extendedGraphs = FeatureGate("extended-graphs", schema: 4)
     /// The provisioner role: an older gd2-rest cannot read such a user, or list any users.
     public static let provisioner = FeatureGate("provisioner-role", schema: 4)
+    /// The HTTPS CA: an older gd2-store refuses to write its keys.
+    public static let httpsCA = FeatureGate("https-ca", schema: 5)
     /// Dependents that follow or pause with their volume: an older gateway node would fail when an
     /// exported volume is stopped or renamed.
     public static let dependents = FeatureGate("dependents", schema: 5)
@@ -72,7 +74,7 @@ public struct SuiteBuild: Hashable, Sendable {
         gates: [
             .thinArbiter, .caRotation, .replaceBrick, .jointLock, .featureKeys, .resetBrick,
             .networks, .events, .clusterOptions, .rename, .moveBrick, .zfs, .gluster11Options,
-            .extendedGraphs, .provisioner, .dependents,
+            .extendedGraphs, .provisioner, .httpsCA, .dependents,
         ])
 
     public var newest: Int { max(lowest, gates.map(\.schema).max() ?? SchemaPlan.first) }

@@ -151,37 +151,12 @@ extension GraphBuilder {
 
     private func build(_ server: inout Xlator, for brick: Brick) {
         let path = brick.path.description
-        let credentials = context.credentials
         server["transport-type"] = "tcp"
         applyTLS(to: &server)
         if let family = set("transport.address-family") {
             server["transport.address-family"] = family
         }
-        server["auth.login.\(path).allow"] = credentials.username
-        server["auth.login.\(credentials.username).password"] = credentials.password
-        server["auth-path"] = path
-        if volume.isSharedStorage { server["strict-auth-accept"] = "true" }
-        let clients = allowedClients
-        if let names = clients.names { server["auth.login.\(path).ssl-allow"] = names }
-        server["auth.addr.\(path).allow"] = clients.addresses
-        if let reject = set("auth.reject") {
-            server["auth.addr.\(path).reject"] = ClientAddresses.withoutNetworks(reject)
-        }
-    }
-
-    /// A client in `names` needs no allowed address, so if networks require TLS, `addresses` covers
-    /// only plaintext clients. If the volume has only an address list, it applies to all clients.
-    /// Over TLS, the nodes' passwords are ignored (GlusterFS login.c, `gf_auth`).
-    private var allowedClients: (names: String?, addresses: String) {
-        let (names, spec) = (set("auth.ssl-allow"), value("auth.allow") ?? "*")
-        let allow = context.limit.map { ClientAddresses.limited(spec, to: $0.ranges) } ?? spec
-        let servers = context.tls.serverRanges
-        guard context.tls.isBricks, let ranges = context.tls.plaintextSubnets,
-            names != nil || spec == "*" && context.limit?.hasTLS != false
-        else {
-            return (names, ClientAddresses.withoutNetworks(ClientAddresses.adding(servers, allow)))
-        }
-        let own = servers.isEmpty ? "" : ",\(Self.serverPrefix)*"
-        return (names.map { $0 + own } ?? "*", ClientAddresses.limited(allow, to: ranges))
+        applyLogin(for: path, to: &server)
+        applyAccess(for: path, isDaemon: false, to: &server)
     }
 }

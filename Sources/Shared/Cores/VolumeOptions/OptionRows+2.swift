@@ -204,6 +204,7 @@ extension OptionRows {
     /// Options of xlators that GD1 has no key for, by GD2's names, and gd2's own.
     static let gd2 = """
         cluster.server-quorum-action; mgmt/glusterd; server-quorum-action; ~; str; ; ; ; 1; ; none|stop-bricks; none
+        auth.default-allow; mgmt/glusterd; default-allow; ~; internet_address_list; ; ; ; 1; ; ; *
         auth.networks; protocol/server; !server-auth; ~; str; ; ; ; 1; ; ; ~
         performance/quick-read.max-file-size; performance/quick-read; max-file-size; ~; sizet; 0; 1024000; both; 1; client; ; 64KB
         performance/read-ahead.page-size; performance/read-ahead; page-size; ~; sizet; 4096; 67108864; both; 1; client; ; 131072

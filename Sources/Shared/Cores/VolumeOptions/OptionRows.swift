@@ -50,6 +50,7 @@ public struct OptionEntry: Hashable, Sendable {
         "cluster.max-op-version", "cluster.brick-multiplex", "cluster.max-bricks-per-process",
         "glusterd.vol_count_per_thread", "cluster.localtime-logging", "cluster.daemon-log-level",
         "cluster.brick-graceful-cleanup", ClusterOptions.quorumActionKey,
+        ClusterOptions.defaultAllowKey,
     ]
 
     init?(row: String) {

@@ -5,6 +5,9 @@ extension OptionSpecials {
             "Clients that may connect to the bricks. The root user on a cluster node can "
             + "always connect.",
         "auth.reject": "Clients that are denied access to the bricks. Overrides auth.allow.",
+        "auth.default-allow":
+            "The auth.allow of new volumes, or none to admit only the nodes. "
+            + "Existing volumes do not change.",
         "auth.networks":
             "Comma-separated names of the networks from which clients may mount the volume.",
         "client.ssl": "Whether clients connect to the bricks with TLS. Must match server.ssl.",

@@ -24,9 +24,13 @@ public enum OptionError: Error, Equatable, CustomStringConvertible {
                     ? "; list the options with glustercli volume get VOLUME all"
                     : "; did you mean \(similar.joined(separator: ", "))?")
         case .badValue(let key, let value, let expected):
-            "invalid value \"\(Self.shown(value))\" for option \(key): expected \(expected)"
+            "invalid value \"\(Self.shown(Redaction.value(value, named: key)))\" "
+                + "for option \(key): expected \(expected)"
         case .global(let key):
             "option \(key) is cluster-wide; set it with glustercli volume set all \(key) VALUE"
+        case .notGlobal(let key) where key == AccessRules.allowKey:
+            "option \(key) is set per volume; specify a volume name instead of \"all\", or set "
+                + "\(ClusterOptions.defaultAllowKey) for new volumes"
         case .notGlobal(let key):
             "option \(key) is set per volume; specify a volume name instead of \"all\""
         case .readOnly(let key):

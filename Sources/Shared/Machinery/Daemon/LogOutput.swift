@@ -1,5 +1,6 @@
 import CSystemd
 import Glibc
+import GlusterModel
 import Logging
 import Synchronization
 
@@ -38,12 +39,15 @@ struct LogOutput: LogHandler {
 
     func log(event: LogEvent) {
         let all = metadata.merging(event.metadata ?? [:]) { _, new in new }
-        let fields = all.sorted { $0.key < $1.key }.map { ($0.key, "\($0.value)") }
+        let fields: [(String, String)] = all.sorted { $0.key < $1.key }.map {
+            ($0.key, Redaction.value("\($0.value)", named: $0.key))
+        }
+        let message = Redaction.text("\(event.message)")
         let values = fields.map { " \($0.0)=\($0.1)" }.joined()
         if toJournal {
-            Self.sendToJournal(event.level, "\(event.message)\(values)", fields)
+            Self.sendToJournal(event.level, "\(message)\(values)", fields)
         } else {
-            let line = Array("\(label): \(event.level): \(event.message)\(values)\n".utf8)
+            let line = Array("\(label): \(event.level): \(message)\(values)\n".utf8)
             line.withUnsafeBytes { _ = write(STDERR_FILENO, $0.baseAddress, $0.count) }
         }
     }

@@ -131,7 +131,7 @@ public func runDaemon<Configuration: DaemonConfiguration>(
         environment: environment, assignments: options.assignments)
     let (configuration, common): (Configuration, CommonSettings)
     do { (configuration, common) = try reader.read(Configuration.self) } catch {
-        writeText("\(error)\n", to: STDERR_FILENO)
+        writeText(Redaction.text("\(error)\n"), to: STDERR_FILENO)
         exit(EX_CONFIG)
     }
     // With --config, the administrator chooses the file names.

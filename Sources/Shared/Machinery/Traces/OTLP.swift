@@ -15,14 +15,17 @@ public enum OTLP {
     }
 
     private static func json(_ span: Span) -> JSONValue {
+        let name = Redaction.text(span.name)
         var fields = [
-            "traceId": span.context.trace, "spanId": span.context.span, "name": span.name,
+            "traceId": span.context.trace, "spanId": span.context.span, "name": name,
             "startTimeUnixNano": "\(span.startNs)", "endTimeUnixNano": "\(span.endNs)",
         ].mapValues(JSONValue.string)
         fields["parentSpanId"] = span.parent.map { .string($0.span) }
-        fields["attributes"] = attributes(span.attributes)
+        fields["attributes"] = attributes(Redaction.fields(span.attributes))
         // STATUS_CODE_ERROR of trace.proto.
-        if let error = span.error { fields["status"] = ["code": 2, "message": .string(error)] }
+        if let error = span.error {
+            fields["status"] = ["code": 2, "message": .string(Redaction.text(error))]
+        }
         return .object(fields)
     }
 

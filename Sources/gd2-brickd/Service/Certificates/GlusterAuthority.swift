@@ -25,6 +25,11 @@ struct GlusterAuthority: Sendable {
         return try Self.read(first)
     }
 
+    func find(_ generation: Int) async throws -> PEMPair? {
+        let key = try await store.identity().keys.glusterAuthority(generation)
+        return try await store.get(key).map { try Self.read($0) }
+    }
+
     /// Clients trust a retired CA until they get new files, so its key must be deleted.
     func destroy(_ generation: Int) async throws {
         let key = try await store.identity().keys.glusterAuthority(generation)

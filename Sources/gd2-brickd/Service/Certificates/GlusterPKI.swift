@@ -1,4 +1,6 @@
 internal import Certificates
+import Feature
+import Formats
 import FoundationEssentials
 internal import SwiftASN1
 internal import X509
@@ -53,7 +55,7 @@ enum GlusterPKI {
     /// Ensures that `directory` trusts the CAs in `trust`, and has a certificate from the first CA
     /// that is valid for at least `seconds`. The files are `glusterfs.pem`, `.key`, `.ca` and
     /// `crl`. A renewal keeps the key, because a process may read the certificate and the key at
-    /// different times.
+    /// different times. A new CA means a new key, because the old one may have been stolen.
     static func keep(
         in directory: String, named name: String, hosts: [String], trust: [TrustedCA],
         for seconds: Double, now: Date
@@ -61,13 +63,15 @@ enum GlusterPKI {
         precondition(!trust.isEmpty)
         try writeLists(trust, to: directory + "/crl", now: now)
         let signer = try signer(trust[0].authority)
-        let known = KeyPair(directory, Self.name)
+        let known = KeyPair(directory, Self.name).flatMap { pair -> KeyPair? in
+            let isSigned = signer.certificate.publicKey.isValidSignature(
+                pair.certificate.signature, for: pair.certificate)
+            return isSigned ? pair : nil
+        }
         let file = "\(directory)/\(Self.name)"
         try TextFile.write(file + ".ca", bundle(trust.map(\.authority)))
         if let known, known.lasts(until: now + seconds), !known.isPostdated(now),
-            known.certificate.subject == (try DistinguishedName { CommonName(name) }),
-            signer.certificate.publicKey.isValidSignature(
-                known.certificate.signature, for: known.certificate)
+            known.certificate.subject == (try DistinguishedName { CommonName(name) })
         {
             return (known.certificate.notValidAfter, false)
         }
@@ -81,6 +85,21 @@ enum GlusterPKI {
             try TextFile.write(file + ".pem", certificate.serializeAsPEM().pemString)
         }
         return (certificate.notValidAfter, true)
+    }
+
+    static func summary(of authorities: [PEMPair], in directory: String) throws
+        -> DataPathCalls.NodeTrust
+    {
+        let describe = { (certificate: Certificate) in
+            DataPathCalls.CertificateSummary(
+                serial: Array(certificate.serialNumber.bytes).hexadecimal,
+                endSeconds: Int64(certificate.notValidAfter.timeIntervalSince1970))
+        }
+        var trust = DataPathCalls.NodeTrust()
+        trust.authorities = try authorities.map { describe(try signer($0).certificate) }
+        trust.installed = CertificateBundle.read("\(directory)/\(name).ca").map(describe)
+        trust.own = CertificateBundle.read("\(directory)/\(name).pem").first.map(describe)
+        return trust
     }
 
     /// A brick refuses all clients of a CA that has no revocation list (GlusterFS socket.c,

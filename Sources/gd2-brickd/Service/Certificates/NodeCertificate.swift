@@ -1,5 +1,7 @@
+import Feature
 import Formats
 import FoundationEssentials
+import GD2Error
 import GlusterModel
 import Logging
 import Networks
@@ -22,6 +24,22 @@ actor NodeCertificate {
         self.authority = authority
         self.directory = directory
         self.log = log
+    }
+
+    nonisolated var handler: NodeHandler {
+        NodeHandler(DataPathCalls.trust) { generations, _ throws(GD2Error) in
+            do { return try await self.summary(generations) } catch {
+                throw GD2Error(.unavailable, "cannot read the network CA: \(error)")
+            }
+        }
+    }
+
+    private func summary(_ generations: [Int]) async throws -> DataPathCalls.NodeTrust {
+        var authorities: [PEMPair] = []
+        for generation in generations.prefix(2) {
+            if let found = try await authority.find(generation) { authorities.append(found) }
+        }
+        return try GlusterPKI.summary(of: authorities, in: directory)
     }
 
     func keep(_ cluster: ClusterState) async {

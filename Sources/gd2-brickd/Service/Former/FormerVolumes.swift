@@ -71,7 +71,9 @@ actor FormerVolumes {
             for record in records.values { settle(record, since: old) }
             let isAhead = ids.contains { id in
                 let (before, after) = (old.volumes[id], state.volumes[id])
-                if let before, let after, before.supersedes(after) { return false }
+                if let before, let after, before.supersedes(after), !before.reopens(after) {
+                    return false
+                }
                 return [before, after].contains { $0?.allBricks(of: peer).isEmpty == false }
             }
             if isAhead { persist() }
@@ -116,7 +118,10 @@ actor FormerVolumes {
         var record = records[volume.id] ?? FormerVolume(id: volume.id, name: volume.name)
         // A second restore must not replace the newest definition with an outdated one.
         guard volume.head.snapshot == nil, record.unowned == nil else { return }
-        if wentBack, stored?.supersedes(volume) != true {
+        // A node that was down may only have missed a deliberate change of access.
+        let isOlder: Bool = (known.volumeRevisions[id] ?? 0) < (old.volumeRevisions[id] ?? 0)
+        let isReopened: Bool = isOlder && stored?.reopens(volume) == true
+        if wentBack, isReopened || stored?.supersedes(volume) != true {
             guard !own.isEmpty || stored?.allBricks(of: peer).isEmpty == false else { return }
             record.unowned = own
             log.error(
@@ -141,7 +146,7 @@ actor FormerVolumes {
             stored.has($0.brick) && old.volumes[former.id]?.has($0.brick) != true
         }
         if let newest = record.definition?.volume,
-            record.unowned == nil || stored.supersedes(newest)
+            record.unowned == nil || stored.supersedes(newest) && !stored.reopens(newest)
         {
             trashUnowned(&record) { !stored.has($0) }
             record.healNames = nil
@@ -348,6 +353,11 @@ actor FormerVolumes {
 extension Volume {
     fileprivate func has(_ brick: Brick) -> Bool {
         topology.allBricks.contains { $0.id == brick.id }
+    }
+
+    /// True if this definition admits more clients than `other`, and is not known to be newer.
+    fileprivate func reopens(_ other: Volume) -> Bool {
+        head.generation <= other.head.generation && isMoreOpen(than: other)
     }
 
     /// True if this definition is newer than `other`, or exposes the same files to clients.

@@ -41,7 +41,11 @@ extension BrickDirectory {
         // A damaged label is replaced.
         let old = try? anyLabel()
         if old == label { return true }
-        if old?.isAhead(of: label.volume, in: label.version.epoch) == true { return false }
+        if old?.isAhead(of: label.volume, in: label.version.epoch, revision: label.version.revision)
+            == true
+        {
+            return false
+        }
         let isInherited = old != nil && old?.head.id != label.head.id
         let isOwn = old?.brick.id == label.brick.id || noted == label.brick.id.bytes
         guard isOwn || isInherited || (old == nil && noted == nil) else { return false }
@@ -53,8 +57,8 @@ extension BrickDirectory {
         for file in [labelFile, labelFile + ".new"] { logged("unlink", file, unlink(file)) }
     }
 
-    func isAhead(of volume: Volume, in epoch: Epoch) -> Bool {
-        (try? label())?.isAhead(of: volume, in: epoch) == true
+    func isAhead(of volume: Volume, in epoch: Epoch, revision: Int64?) -> Bool {
+        (try? label())?.isAhead(of: volume, in: epoch, revision: revision) == true
     }
 
     func isRetired(_ brick: BrickID) -> Bool { Self.read(Self.retired, internals) == brick.bytes }

@@ -123,7 +123,8 @@ struct LabelSearch: Sendable {
             || directory.isEmptyReplacement(of: found.volume)
         found.missingNetworks = label.networks.filter { state.networks[$0] == nil }
         if let stored = state.volumes[found.volume], let epoch = state.identity?.epoch {
-            found.isAhead = label.isAhead(of: stored, in: epoch)
+            found.isAhead = label.isAhead(
+                of: stored, in: epoch, revision: state.volumeRevisions[stored.id])
         }
         var system = statvfs()
         guard let space = label.brick.space, found.group == nil, statvfs(space.device, &system) == 0

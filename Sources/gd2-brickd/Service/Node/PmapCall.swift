@@ -37,6 +37,17 @@ struct PmapCall: Sendable {
         return try? await .init(rawValue: send(EventNotification.refetch, values))
     }
 
+    /// Returns nil if gd2-pmap is not serving that step of the volume secret yet.
+    func secretBlockers(at step: Int) async throws(GD2Error) -> [String]? {
+        let reply = try await handshake(
+            Programs.Handshake.eventNotify,
+            EventNotification.request(EventNotification.secretBlockers, ["step": "\(step)"]))
+        guard EventNotification.result(of: reply) == 1,
+            let values = try? EventNotification.values(of: reply)
+        else { return nil }
+        return Array(values.values)
+    }
+
     private func send(_ event: Int32, _ values: [String: String]) async throws(GD2Error) -> Int32 {
         let reply = try await handshake(
             Programs.Handshake.eventNotify, EventNotification.request(event, values))

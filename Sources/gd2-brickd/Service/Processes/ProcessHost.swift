@@ -101,7 +101,7 @@ protocol BrickPlace: Sendable {
     /// Records the brick ID, so that the brick is recognised after a move.
     func note(_ brick: BrickID)
     /// Whether the brick's label proves that `volume` comes from an outdated store.
-    func isAhead(of volume: Volume, in epoch: Epoch) -> Bool
+    func isAhead(of volume: Volume, in epoch: Epoch, revision: Int64?) -> Bool
 }
 
 extension BrickDirectory: BrickPlace {}

@@ -83,7 +83,9 @@ extension Supervisor {
         let place = host.place(of: brick)
         if let problem = place.problem(volume.id) { throw GD2Error(.unavailable, problem) }
         if let epoch = cluster.identity?.epoch,
-            place.isAhead(of: cluster.volumes[volume.id] ?? volume, in: epoch)
+            place.isAhead(
+                of: cluster.volumes[volume.id] ?? volume, in: epoch,
+                revision: cluster.volumeRevisions[volume.id])
         {
             throw GD2Error(
                 .unavailable,

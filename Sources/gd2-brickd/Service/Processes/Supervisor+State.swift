@@ -112,7 +112,7 @@ extension Supervisor {
                     + "docs/operators/recovery.md, then run glustercli volume attach "
                     + "\(volume.name)"
                 : "the cluster configuration was restored from a backup that has an "
-                    + "outdated brick list for this volume; to update the list, run glustercli "
+                    + "outdated definition of this volume; to update the store, run glustercli "
                     + "volume attach \(volume.name)"
         }
         return report

@@ -40,6 +40,26 @@ final class VolfileCheck: Sendable {
         }
     }
 
+    /// Returns a clause for each running server that has not confirmed its current volfile.
+    func outdatedServers() async -> [String] {
+        let deadline = ContinuousClock.now + VolfileCalls.Subject().timeLimit
+        let (cluster, processes) = await (supervisor.cluster, supervisor.processesWithVolfiles)
+        let confirmed: [ProcessRole] = await processes.shuffled().gather(
+            atOnce: Limits.probesAtOnce
+        ) { pid, parts in
+            guard parts.contains(where: { $0.served != nil }),
+                let process = ProcessTable.process(pid), let log = process.value(after: "-l"),
+                let result = await self.check(process, parts, log, cluster, until: deadline),
+                result.outcome == .accepted
+            else { return [] }
+            return parts.map(\.role)
+        }
+        return await supervisor.runningServers(except: Set(confirmed)).map {
+            "\($0.title(on: cluster.selfPeer?.name ?? "")) has not applied its volfile "
+                + "(restart it if this lasts)"
+        }
+    }
+
     /// Waits for the change to arrive, and for the processes that it starts or stops.
     private func settle(_ volume: VolumeID, _ subject: VolfileCalls.Subject) async throws(GD2Error)
     {
@@ -185,6 +205,11 @@ extension Supervisor {
                 message: "\(slot.desired.title(on: node)) is offline and will apply the new "
                     + "options when it starts")
         }
+    }
+
+    fileprivate func runningServers(except roles: Set<ProcessRole>) -> [DesiredProcess] {
+        slots.live.filter { !roles.contains($0.role) && !$0.slot.machine.isDown }
+            .map(\.slot.desired).filter { $0.served != nil }
     }
 
     /// What each pid runs. Omits tasks, and processes that are about to stop or restart.

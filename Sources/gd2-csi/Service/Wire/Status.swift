@@ -1,6 +1,7 @@
 import Claims
 import EventLoops
 import GRPCCore
+import GlusterModel
 import Logging
 
 /// Runs a call, and converts its error to the status that the CSI specification assigns to it. An
@@ -35,6 +36,6 @@ extension ClaimError {
             case .busy: .aborted
             case .unavailable: .unavailable
             }
-        return RPCError(code: code, message: description)
+        return RPCError(code: code, message: Redaction.text(description))
     }
 }

@@ -1,5 +1,6 @@
 import GlusterModel
 import Networks
+import StoreAPI
 import StoreMirror
 
 /// Chooses the node addresses for a volfile, from the network of the requesting client.
@@ -27,6 +28,17 @@ struct ServerHosts {
             return first
         }
         return host + first[colon...]
+    }
+
+    /// The other nodes that serve the volume's client volfile. Nodes with its bricks come first.
+    func otherServers(of volume: Volume, _ cluster: ClusterState) -> [String] {
+        let withBricks = Set(volume.topology.bricks.map(\.peer))
+        let others = cluster.peers.values.filter { $0.id != cluster.identity?.peer }
+            .sorted { $0.id < $1.id }
+        let ordered =
+            others.filter { withBricks.contains($0.id) }
+            + others.filter { !withBricks.contains($0.id) }
+        return Array(ordered.lazy.compactMap(volfileServer).prefix(Limits.serversNamed))
     }
 
     static func addresses(of peers: [PeerID: Peer]) -> Set<[UInt8]> {

@@ -96,8 +96,7 @@ final class VolfileServer: Sendable {
     func update(_ view: MirrorView) {
         // Outside of the lock that every GETSPEC takes.
         let (cluster, changed) = decoder.withLock { ($0.state(of: view), $0.changedOrReported) }
-        let key = view.identity?.keys.volumeAuthSecret
-        let secret = key.flatMap { view.values[$0] }.flatMap { TrustedSecret(hex: $0.value) }
+        let secret = TrustedSecret.read(view)?.unlessOlder(than: self.secret)
         let old = state.withLock { $0.cluster }
         let isSame =
             old.peers == cluster.peers && old.identity == cluster.identity
@@ -118,6 +117,9 @@ final class VolfileServer: Sendable {
             if !isSame || changed?.isEmpty != true {
                 state.cache = state.cache.filter { _, known in
                     guard isSame, let name = known.volume else { return false }
+                    if cluster.volume(named: name)?.head.snapshot != nil {
+                        return Self.isSame(name, old, cluster)
+                    }
                     return outdated.map { !$0.contains(name) } ?? Self.isSame(name, old, cluster)
                 }
             }
@@ -133,6 +135,7 @@ final class VolfileServer: Sendable {
             return false
         }
         return before == now && sharedCounts(before, old) == sharedCounts(now, new)
+            && old.origin(of: before)?.options == new.origin(of: now)?.options
     }
 
     /// Whether a brick with this op-version would ignore an option of its volume.
@@ -202,7 +205,7 @@ final class VolfileServer: Sendable {
             guard !peer.isTrusted, !state.cluster.networks.networks.isEmpty,
                 case .client(let name) = VolfileID(requested),
                 let volume = state.cluster.volume(everNamed: name),
-                let allowed = volume.allowedNetworks,
+                let allowed = state.cluster.withCurrentAccess(volume).allowedNetworks,
                 !allowed.contains(state.origin(of: peer).network ?? "")
             else { return nil }
             return
@@ -218,6 +221,8 @@ final class VolfileServer: Sendable {
     }
 
     var cluster: ClusterState { state.withLock { $0.cluster } }
+
+    var secret: TrustedSecret? { state.withLock { $0.secret } }
 
     /// For messages.
     func name(of peer: PeerID) -> String {
@@ -287,7 +292,8 @@ final class VolfileServer: Sendable {
         _ secret: TrustedSecret
     ) throws(VolgenError) -> Rendered {
         switch source {
-        case .role(let role, let volume):
+        case .role(let role, let stored):
+            let volume = cluster.withCurrentAccess(stored)
             let hosts = ServerHosts(cluster, key.origin.network, for: volume)
             var context = Self.context(of: volume, cluster, hosts, secret)
             if case .brick(_, _, let hasTLS) = VolfileID(key.key) {
@@ -296,12 +302,17 @@ final class VolfileServer: Sendable {
             } else {
                 context.apply(key.origin, toClientOf: volume, certificates: certificates)
             }
-            let volfile = try volgen.volfile(
+            var volfile = try volgen.volfile(
                 of: volume, for: role, audience: audience, context: context)
+            secret.addAlternative(to: &volfile, of: volume)
+            // Even if untrusted: a mount that fails over to another node must keep its graph.
+            if case .client = VolfileID(key.key), key.origin.isServer || key.isTrusted {
+                secret.markGraph(&volfile, of: volume)
+            }
             // A client reconnects from its previous source address (socket.c, `socket_connect`).
             // From a loopback address, it would retry an unreachable backup server forever.
             let failsOver = role == .client && !key.origin.isLoopback
-            let servers = failsOver ? Self.otherServers(of: volume, cluster, hosts) : []
+            let servers = failsOver ? hosts.otherServers(of: volume, cluster) : []
             return Rendered(
                 volfile, volume: volume.name, isBrick: role != .client,
                 servers: servers.flatMap(GlusterRelease.closest(to: audience.opVersion).forms),
@@ -321,23 +332,11 @@ final class VolfileServer: Sendable {
                 context.apply(key.origin, toClientOf: volume, certificates: certificates)
                 return volgen.graph(of: volume, context: context)
             }
+            var volfile = try daemon.volfile(graphs, on: peer)
+            if let volume = volumes.first { secret.addAlternative(to: &volfile, of: volume) }
             return Rendered(
-                try daemon.volfile(graphs, on: peer),
-                volume: daemon.scope == .volume ? volumes.first?.name : nil, opVersion: 0)
+                volfile, volume: daemon.scope == .volume ? volumes.first?.name : nil, opVersion: 0)
         }
-    }
-
-    /// The other nodes that serve the volume's client volfile. Nodes with its bricks come first.
-    private static func otherServers(
-        of volume: Volume, _ cluster: ClusterState, _ hosts: ServerHosts
-    ) -> [String] {
-        let withBricks = Set(volume.topology.bricks.map(\.peer))
-        let others = cluster.peers.values.filter { $0.id != cluster.identity?.peer }
-            .sorted { $0.id < $1.id }
-        let ordered =
-            others.filter { withBricks.contains($0.id) }
-            + others.filter { !withBricks.contains($0.id) }
-        return Array(ordered.lazy.compactMap(hosts.volfileServer).prefix(Limits.serversNamed))
     }
 
     private static func context(
@@ -346,8 +345,9 @@ final class VolfileServer: Sendable {
         let peers = Set(volume.topology.allBricks.map(\.peer))
         var context = VolgenContext(
             hosts: peers.reduce(into: [:]) { $0[$1] = cluster.peers[$1].flatMap(hosts.host) },
-            credentials: volume.head.credentials ?? secret.credentials(for: volume.id),
+            credentials: secret.credentials(for: volume),
             sharedBrickCounts: sharedCounts(volume, cluster))
+        context.tls.serverRanges = cluster.nodeAddresses(for: volume)
         context.decommissioned = volume.leaving
         context.quotaVersion = volume.quotaVersion
         return context
@@ -376,20 +376,5 @@ final class VolfileServer: Sendable {
             hasher.combine(xlator.subvolumes)
         }
         return hasher.finalize()
-    }
-}
-
-enum VolfileServerError: Error, CustomStringConvertible {
-    case noSecret
-    case unknownNetworks
-
-    var description: String {
-        switch self {
-        case .noSecret:
-            "this node has not loaded the volume credentials from the store (etcd); "
-                + "check that gd2-store is running"
-        case .unknownNetworks:
-            "cannot load the cluster's network list from the store (etcd); run glustercli doctor"
-        }
     }
 }

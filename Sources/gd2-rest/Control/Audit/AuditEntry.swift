@@ -13,9 +13,6 @@ struct AuditEntry: Sendable {
     private let object: AuditedObject
     private let before: [String: String]
 
-    /// Request fields whose names contain one of these words are redacted.
-    private static let secrets = ["token", "secret", "password", "code", "key", "url"]
-
     init(
         _ route: RouteHandler, _ call: APICall,
         job: JobID, _ state: ClusterState, _ view: MirrorView
@@ -36,9 +33,10 @@ struct AuditEntry: Sendable {
         record.from = call.caller.place
         record.node = state.selfPeer?.name ?? ""
         record.action = route.description.name
-        record.path = Self.short(call.target.withoutSecrets)
-        record.object = Self.short(object.name(in: state).withoutSecrets)
-        record.request = Self.bounded(Self.fields(of: body, at: []))
+        record.path = Self.short(call.target)
+        record.object = Self.short(object.name(in: state))
+        record.request = Self.bounded(Self.fields(of: Redaction.request(body), at: []))
+        record = record.redacted
     }
 
     /// Formats `date` so that string order matches time order.
@@ -47,26 +45,24 @@ struct AuditEntry: Sendable {
     }
 
     mutating func end(_ failure: GD2Error?, _ state: ClusterState, _ view: MirrorView) {
-        record.error = failure.map { Self.short($0.message.withoutSecrets) }
+        record.error = failure.map { Self.short($0.message) }
         record.result = failure.map { $0.code == .notAllowed ? .denied : .failed } ?? .done
         // A rejected request changed nothing, so any difference comes from another request.
         if let failure, failure.code.httpStatus < 500 { return }
         let after = object.values(state, view)
         record.before = Self.bounded(before.filter { after[$0.key] != $0.value }.map { ($0, $1) })
         record.after = Self.bounded(after.filter { before[$0.key] != $0.value }.map { ($0, $1) })
+        record = record.redacted
     }
 
     private static func fields(of value: JSONValue, at path: [String]) -> [(String, String)] {
         let name = path.joined(separator: ".")
-        if let last = path.last?.lowercased(), secrets.contains(where: last.contains) {
-            return [(name, "(hidden)")]
-        }
         switch value {
         case .null: return []
         case .object(let members): return members.flatMap { fields(of: $1, at: path + [short($0)]) }
         case .array(let items):
             return items.enumerated().flatMap { fields(of: $1, at: path + ["\($0)"]) }
-        case .bool, .integer, .unsigned, .number, .string: return [(name, value.text.withoutTokens)]
+        case .bool, .integer, .unsigned, .number, .string: return [(name, value.text)]
         }
     }
 
@@ -84,7 +80,9 @@ struct AuditEntry: Sendable {
         return kept
     }
 
-    private static func short(_ text: String) -> String {
+    /// Redacts first, because a truncated secret might not be recognized.
+    private static func short(_ original: String) -> String {
+        let text = Redaction.text(original)
         guard text.utf8.count > Limits.auditTextBytes else { return text }
         return String(decoding: text.utf8.prefix(Limits.auditTextBytes), as: UTF8.self) + "…"
     }
@@ -93,6 +91,20 @@ struct AuditEntry: Sendable {
 extension AuditInfo {
     /// The suffix of the record's store key.
     var position: String { "\(time)-\(id)" }
+
+    /// Also applied when records are listed, because earlier releases stored some secrets.
+    var redacted: AuditInfo {
+        // These keys of `AuditedObject` end in an ID or a name, such as `peer.login1`.
+        func isPublic(_ key: String) -> Bool { key.hasPrefix("token.") || key.hasPrefix("peer.") }
+        var record = self
+        record.path = Redaction.text(path)
+        record.object = Redaction.text(object)
+        record.error = error.map { Redaction.text($0) }
+        record.request = Redaction.fields(request)
+        record.before = Redaction.fields(before, except: isPublic)
+        record.after = Redaction.fields(after, except: isPublic)
+        return record
+    }
 
     func put(_ keys: StoreKeys) throws -> StoreAPI.Operation {
         .put(key: keys.audit + position, value: try RecordCoding.encode(self))

@@ -1,6 +1,7 @@
 import EventLoops
 import FoundationEssentials
 import GD2Error
+import GlusterModel
 import RESTAPI
 
 /// Lists the audit records, newest first.
@@ -15,7 +16,7 @@ struct AuditRoute: Sendable {
                     let wanted = try await log.records().lazy.filter {
                         call.caller.grant.covers(object: $0.object) && matches($0)
                     }
-                    return page.take(wanted, isDescending: true, key: \.position)
+                    return page.take(wanted, isDescending: true, key: \.position).map(\.redacted)
                 }
             }
         ]
@@ -28,9 +29,9 @@ struct AuditRoute: Sendable {
             let valid = AuditInfo.Result.allCases.map(\.rawValue).joined(separator: ", ")
             throw GD2Error(.invalid, "unknown result \(result); valid results: \(valid)")
         }
-        let object = query["object"]
+        let objects: [String]? = query["object"].map { [$0, Redaction.text($0)] }
         return { record in
-            record.time >= since ?? "" && record.object == object ?? record.object
+            record.time >= since ?? "" && objects?.contains(record.object) != false
                 && zip(wanted, [record.user, record.action, record.result.rawValue]).allSatisfy {
                     $0 == nil || $0 == $1.lowercased()
                 }

@@ -17,8 +17,8 @@ struct CertificateChanges: Sendable {
         var keys: StoreKeys
         /// Holds while the book is unchanged, because every change writes the state.
         var isSame: Compare
-        /// Clients that no longer have a valid certificate.
-        var expired: [String]
+        /// Clients that have only certificates from a retired CA.
+        var retired: [String]
     }
 
     /// Pass `name` if only that client's certificates are needed.
@@ -41,7 +41,9 @@ struct CertificateChanges: Sendable {
         return Read(
             registry: registry, keys: keys,
             isSame: .modRevision(key: keys.certificateState, equals: known?.modRevision ?? 0),
-            expired: stored.keys.filter { registry.clients[$0] == nil && $0 != name })
+            retired: stored.keys.filter {
+                registry.clients[$0] == nil && registry.expired[$0] == nil && $0 != name
+            })
     }
 
     /// Returns a certificate only after it has been recorded, so that it can always be revoked.
@@ -73,8 +75,12 @@ struct CertificateChanges: Sendable {
     }
 
     func rotate(_ spec: CertificateRotationReq) async throws {
+        try await update { try $0.rotate(spec) }
+    }
+
+    func update(_ body: (inout CertificateRegistry) throws -> Void) async throws {
         try await change(of: nil) { registry, _ in
-            try registry.rotate(spec)
+            try body(&registry)
             return ((), [])
         }
     }
@@ -94,7 +100,7 @@ struct CertificateChanges: Sendable {
                 .put(
                     key: keys.certificateState, value: try RecordCoding.encode(read.registry.state))
             )
-            for name in read.expired.prefix(Limits.preparedWithCommit) {
+            for name in read.retired.prefix(Limits.preparedWithCommit) {
                 writes.append(.delete(key: keys.clientCertificates + name))
             }
             let result = try await cluster.store.txn(

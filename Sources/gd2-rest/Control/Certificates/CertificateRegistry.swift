@@ -12,6 +12,8 @@ struct CertificateRegistry: Sendable {
     var state: CertificateState
     /// The certificates that servers still accept, by client name.
     private(set) var clients: [String: [IssuedCertificate]]
+    /// The clients whose certificates have all expired. They are reported until they are revoked.
+    private(set) var expired: [String: [IssuedCertificate]] = [:]
 
     init(_ state: CertificateState, _ stored: [String: StoredClientCertificates], nowSeconds: Int64)
     {
@@ -21,6 +23,10 @@ struct CertificateRegistry: Sendable {
         self.state = state
         self.state.revoked = state.revoked.filter(isValid)
         clients = stored.mapValues { $0.certificates.filter(isValid) }.filter { !$1.isEmpty }
+        for (name, record) in stored where clients[name] == nil {
+            let trusted = record.certificates.filter { state.trusted.contains($0.generation) }
+            if !trusted.isEmpty { expired[name] = trusted }
+        }
     }
 
     func isOutdated(_ name: String) -> Bool { clients[name]?.last?.generation != state.generation }
@@ -38,6 +44,7 @@ struct CertificateRegistry: Sendable {
     }
 
     mutating func revoke(_ name: String) throws(GD2Error) {
+        if expired.removeValue(forKey: name) != nil { return }
         guard let certificates = clients.removeValue(forKey: name) else {
             throw GD2Error(
                 .notFound,

@@ -1,10 +1,12 @@
 import GlusterModel
 import RESTAPI
 import StoreAPI
+import StoreMirror
 
 /// The routes for the cluster's CAs. Like ``ClusterRoutes``, they call gd2-store directly.
 struct AuthorityRoutes: Sendable {
     let local: LocalStore
+    let cluster: ClusterReader
 
     var listed: [RouteHandler] {
         [
@@ -22,6 +24,9 @@ struct AuthorityRoutes: Sendable {
                 _ = try await local.require()
                 return OutcomeInfo(
                     message: try await local.calls.exchangeAuthorities(isDryRun: false))
+            },
+            .read(API.getHTTPSTrust) { _ in
+                try HTTPSRecords(view: local.mirror.view).trust(in: cluster.current)
             },
         ]
     }

@@ -16,7 +16,8 @@ struct ClusterRoutes: Sendable {
     let features: FeatureFindings
 
     var listed: [RouteHandler] {
-        reads + snapshots + [join, renumber, recover] + AuthorityRoutes(local: local).listed
+        reads + snapshots + [join, renumber, recover]
+            + AuthorityRoutes(local: local, cluster: cluster).listed
     }
 
     private var reads: [RouteHandler] {

@@ -1,4 +1,5 @@
 import Feature
+import GD2Error
 import GlusterModel
 import RESTAPI
 import StoreAPI
@@ -23,6 +24,7 @@ struct DoctorRoute: Sendable {
     let events: EventLog
     let gluster: GlusterFindings
     let tasks: ClusterTasks
+    let credentials: CredentialHealth
 
     var listed: [RouteHandler] {
         [
@@ -42,6 +44,8 @@ struct DoctorRoute: Sendable {
     ) {
         let state = cluster.cluster.current
         async let ofVolumes = features.all()
+        async let ofCredentials = credentials.examine()
+        async let ofRemovals = isThorough ? credentials.removalNote() : nil
         async let ofGluster = isThorough ? gluster.all() : []
         async let ofTasks = isThorough ? tasks.findings() : []
         async let ofPlugins = isThorough ? plugins.all(within: local.patient.waits.read) : nil
@@ -59,6 +63,17 @@ struct DoctorRoute: Sendable {
         var info = DoctorInfo(Diagnosis(of: facts), node: facts.localNode)
         info.add(found)
         info.add(findings: await ofGluster + ofTasks)
+        let examined = await ofCredentials
+        info.add(findings: examined.findings)
+        if let error = examined.error {
+            let isDown = facts.programs.contains { $0.name == "gd2-brickd" && !$0.answers }
+            found.gaps.record(
+                CredentialHealth.gap(error, isBrickdDown: isDown), of: CredentialHealth.check)
+        } else {
+            info.checks += 1
+        }
+        let https = HTTPSRecords(view: local.mirror.view)
+        info.add(findings: https.findings(in: state, nowSeconds: facts.now))
         if let plugins = await ofPlugins {
             info.add(plugins)
             info.addWebhooks(in: events.view)
@@ -70,6 +85,7 @@ struct DoctorRoute: Sendable {
         info.findings = causes.link(info.findings)
         if let gap = found.gaps.finding(among: info.findings) { info.findings.append(gap) }
         if isThorough { info.notes = DefaultsNote.note(for: state.volumes.values).map { [$0] } }
+        if let note = await ofRemovals { info.notes = (info.notes ?? []) + [note] }
         let byVolume = Dictionary(grouping: info.findings, by: \.volume)
         let hidden: [String: Set<String>] =
             found.gaps.isEmpty ? [:] : events.announcedHealth.codes(hiddenBy: found.gaps)

@@ -12,6 +12,8 @@ enum RestorePreview {
             + "sessions would follow the restored settings, even if you changed them later",
         "snapshots, quota limits and block volumes that are newer than the restored store would "
             + "no longer be listed, although their data stays on the disks",
+        "exports, networks, users and auth.default-allow would return to their saved settings; "
+            + "repeat any later change that restricted access",
     ]
 
     /// `saved` holds the snapshot's volumes, and is nil if gd2-store did not return them.
@@ -42,6 +44,11 @@ enum RestorePreview {
         if old.generation > new.generation { return nil }
         if old.bricks != new.bricks { return "its brick list changed" }
         if old.volfileName != new.volfileName { return "it was restored under another name" }
+        if let before = old.accessRules, let now = new.accessRules,
+            !before.widerKeys(than: now).isEmpty
+        {
+            return "access to it was restricted"
+        }
         return new.isSharded && !old.isSharded ? "sharding was enabled" : nil
     }
 }

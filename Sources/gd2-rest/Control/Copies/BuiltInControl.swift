@@ -8,12 +8,13 @@ import VolumeData
 enum BuiltInControl {
     static let parts = [
         ControlPart(
-            .selfHeal, dependents: nil, routes: HealRoutes.all,
+            .selfHeal, dependents: nil, credentials: nil, routes: HealRoutes.all,
             reconcilers: [FillWatcher().reconciler, DirectoryTimes().reconciler]
                 + CounterWatcher().reconcilers,
             roles: FullHeal.roles),
         ControlPart(
-            .rebalance, dependents: nil, routes: RebalanceRoutes.all + ShrinkRoutes.all,
+            .rebalance, dependents: nil, credentials: nil,
+            routes: RebalanceRoutes.all + ShrinkRoutes.all,
             reconcilers: [AddedSets().reconciler, MDSMarks.shared.reconciler]),
     ]
 

@@ -10,6 +10,9 @@ struct DependentRoutes: Sendable {
     var listed: [RouteHandler] {
         [
             .read(API.volumeDependents) { call in try await ofVolume(call) },
+            .read(API.volumeAccess) { call in
+                try await AccessSurvey(core: core).list(call.volume)
+            },
             .read(API.peerDependents) { call in try await ofPeer(call) },
             .read(API.peerReplacePlan) { call in
                 try await core.peerChanges.planReplace(call["peer"], force: call.flag("force"))

@@ -131,9 +131,11 @@ final class EventLog: Service {
         let origin = value.key.dropFirst(keys.events.count).prefix { $0 != "/" }
         let time = Date(timeIntervalSince1970: Double(stored.atMs) / 1_000)
             .formatted(Date.ISO8601FormatStyle(includingFractionalSeconds: true))
+        // Earlier releases stored events without redaction.
         let events = stored.events.map { event in
             EventInfo(
-                id: event.id, name: event.name, data: event.data, origin: String(origin),
+                id: event.id, name: event.name, data: Redaction.event(event.data),
+                origin: String(origin),
                 timestamp: time, gluster: event.gluster, by: stored.by)
         }
         return Entry(

@@ -11,8 +11,8 @@ extension Limits {
     static let freeErrorBytes: UInt64 = 64 << 20
     static let freeBytes: UInt64 = 256 << 20
     /// Certificates are renewed 30 days before they expire. With fewer days left than this, renewal
-    /// has been failing for two weeks.
-    static let certificateDays: Int64 = 15
+    /// has been failing for two days.
+    static let certificateDays: Int64 = 28
     /// With fewer days left than this, the finding is an error.
     static let certificateErrorDays: Int64 = 3
     /// A rotation is recommended this long before a CA expires, because its certificates expire

@@ -104,7 +104,8 @@ struct JobPresenter: Sendable {
         if job.state == .done { info.result = job.result }
         info.error = job.error.map {
             JobInfo.Failure(
-                code: $0.code, message: $0.message, fields: $0.fields.isEmpty ? nil : $0.fields)
+                code: $0.code, message: Redaction.text($0.message),
+                fields: $0.fields.isEmpty ? nil : Redaction.fields($0.fields))
         }
         return info
     }

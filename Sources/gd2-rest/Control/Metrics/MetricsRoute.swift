@@ -11,10 +11,12 @@ struct MetricsRoute: Sendable {
     let directory: String
     let programs: any LocalPrograms
 
-    func listed(events: EventLog) -> [RouteHandler] {
+    func listed(events: EventLog, credentials: CredentialHealth) -> [RouteHandler] {
         [
             .reply(API.metrics) { _ in
-                let text = await offEventLoops { () -> String in await self.text(events) }
+                let text = await offEventLoops { () -> String in
+                    await self.text(events, credentials)
+                }
                 let type = "text/plain; version=0.0.4; charset=utf-8"
                 return Reply(body: .other(ByteBuffer(string: text), mediaType: type))
             },
@@ -27,13 +29,15 @@ struct MetricsRoute: Sendable {
         ]
     }
 
-    private func text(_ events: EventLog) async -> String {
+    private func text(_ events: EventLog, _ credentials: CredentialHealth) async -> String {
+        async let expiries = credentials.samples()
         let programs = await read("/metrics")
         let own = ClusterMetrics(
             state: cluster.reader.current, view: cluster.mirror.view, health: events.announcedHealth
         )
+        let samples: [MetricSample] = await expiries + own.samples
         var all = MetricText(
-            own.samples
+            samples
                 + programs.map { MetricSample("gd2_program_up", $1 != nil, ["program": $0]) })
         for case (_, let text?) in programs { all.merge(text) }
         return all.text

@@ -30,6 +30,17 @@ extension OptionChanges {
                 "\(waiting.joined(separator: ", ")) would take effect when the bricks are restarted"
             )
         }
+        let (before, after) = (volume.accessRules, AccessRules(new))
+        if !after.widerKeys(than: before).isEmpty {
+            info.notes.append(
+                "volume \(volume.name) and its snapshots may admit clients or users that they "
+                    + "now reject")
+        }
+        if before.widerKeys(than: after).contains(where: { $0.hasPrefix("auth.") }) {
+            info.notes.append(
+                "mounted clients that are no longer allowed would be disconnected; see "
+                    + "glustercli volume status \(volume.name) clients")
+        }
         return info
     }
 

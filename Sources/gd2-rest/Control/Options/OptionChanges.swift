@@ -139,6 +139,9 @@ struct OptionChanges: Sendable {
             for key in keys ?? all.filter({ $0 != CreateOptions.addressFamily }) {
                 options[key] = dependencies.valueAfterReset(of: key) ?? standard[key]
             }
+            if volume.options[AccessRules.allowKey] != nil {
+                options = try cluster.reader.current.addingDefaultClients(to: options, of: volume)
+            }
             try dependencies.check(options, isForced: force)
             let touched = volume.options.keys.filter { options[$0] != volume.options[$0] }
             try check(resetting: touched, of: volume, leaving: options)
@@ -164,8 +167,10 @@ struct OptionChanges: Sendable {
     func restarting(_ keys: Set<String>, of volume: Volume) -> [String] {
         guard volume.head.state == .started else { return [] }
         let isMultiplexed = ClusterOptions(cluster.reader.current.clusterOptions).isMultiplexed
+        let keepsNames = cluster.reader.current.hasGeneratedNames(volume.accessRules)
         return keys.filter {
-            table.needsBrickRestart($0) || isMultiplexed && ProcessGroup.depends(on: $0)
+            if $0 == AccessRules.allowKey { return keepsNames }
+            return table.needsBrickRestart($0) || isMultiplexed && ProcessGroup.depends(on: $0)
         }.sorted()
     }
 

@@ -84,6 +84,8 @@ struct OptionRoutes: Sendable {
         if wanted.isMultiplexed || wanted.enforcesServerQuorum {
             try await cluster.gates.require(.clusterOptions)
         }
+        // An older gd2-rest would create open volumes.
+        if wanted.defaultClients != nil { try await cluster.gates.require(.dependents) }
         if let opVersion = wanted.opVersion {
             try OpVersions.check(opVersion, await opVersions.info())
         }

@@ -110,7 +110,7 @@ struct PeerRoutes: Sendable {
                 let id = call["token"]
                 _ = try await cluster.fresh()
                 return try await local.plan(
-                    .revokeToken(id: id), .delete, "token/\(id.withoutTokens)")
+                    .revokeToken(id: id), .delete, "token/\(Redaction.text(id))")
             } answer: { _, call in
                 _ = try await cluster.fresh()
                 try await local.calls.revokeToken(call["token"])

@@ -12,7 +12,7 @@ struct RestartRoutes: Sendable {
 
     var part: ControlPart {
         ControlPart(
-            Feature(name: "restarts"), dependents: nil, routes: [list, restart],
+            Feature(name: "restarts"), dependents: nil, credentials: nil, routes: [list, restart],
             checks: [
                 HealthCheck("pending restarts", codes: ["RESTARTS_PENDING"]) { _ in findings }
             ])

@@ -11,11 +11,13 @@ package struct Routes: Sendable {
     package let runner: RouteRunner
     package let plugins: Plugins
     let healthWatcher: HealthWatcher
+    let credentials: CredentialInventory
+    package var ledger: LedgerCopy { credentials.ledger }
     package var mirror: StoreMirror { runner.cluster.mirror }
 
     /// `programs` are the local daemons that the doctor queries.
     init(
-        core: FeatureCore, pmap: PmapClient, events: EventLog, audit: AuditLog,
+        core: FeatureCore, pmap: PmapClient, events: EventLog, audit: AuditLog, ledger: LedgerCopy,
         programs: [LocalDaemon], metrics: MetricsRoute, plugins: Plugins
     ) {
         let (cluster, nodes) = (core.cluster, core.nodes)
@@ -23,6 +25,8 @@ package struct Routes: Sendable {
         let jobs = JobPresenter(
             store: cluster.store, mirror: cluster.mirror, cluster: cluster.reader)
         let features = core.features + [RestartRoutes(cluster: cluster, nodes: nodes).part]
+        let inventory = CredentialInventory(core: core, events: events, ledger: ledger)
+        let ofCredentials = CredentialHealth(inventory: inventory)
         let findings = FeatureFindings(features: features, core: core)
         let ofCluster = ClusterRoutes(
             local: local, cluster: cluster.reader, build: cluster.gates.build, features: findings)
@@ -34,7 +38,7 @@ package struct Routes: Sendable {
             features: findings, plugins: plugins, events: events,
             gluster: GlusterFindings(
                 opVersions: opVersions, volfiles: volfiles, tables: core.options.tables),
-            tasks: tasks)
+            tasks: tasks, credentials: ofCredentials)
         let repeated = RepeatedRequests(
             store: cluster.store, mirror: cluster.mirror, jobs: jobs, session: cluster.session)
         let subjects: [[RouteHandler]] = [
@@ -65,8 +69,10 @@ package struct Routes: Sendable {
             TaskRoutes(tasks: tasks).listed,
             TraceRoutes(local: local).listed,
             PluginRoutes(plugins: plugins, local: local).listed,
-            metrics.listed(events: events),
+            metrics.listed(events: events, credentials: ofCredentials),
             UserRoutes(local: local, gates: cluster.gates).listed,
+            FeatureRoutes(features: [CredentialRoutes(inventory: inventory).part], core: core)
+                .listed,
             WebSessionRoutes(cluster: cluster).listed,
             AuditRoute(log: audit).listed,
             FeatureRoutes(features: features, core: core).listed,
@@ -76,6 +82,7 @@ package struct Routes: Sendable {
             all + PermissionsRoute(routes: all.map(\.description), mirror: cluster.mirror).listed
         runner = RouteRunner(repeated: repeated, cluster: cluster, audit: audit)
         self.plugins = plugins
+        credentials = inventory
         healthWatcher = HealthWatcher(doctor: doctor, core: core)
     }
 

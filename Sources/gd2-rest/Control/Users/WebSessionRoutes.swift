@@ -68,9 +68,11 @@ struct WebSessionRoutes: Sendable {
         }
         let owner = user.map(WebSessions.owner(user:)) ?? WebSessions.owner(caller.origin)
         let (token, name) = (UserToken(newFor: owner), user ?? caller.accountName)
+        let isOwn = user != nil && user == caller.user
+        let creator: LinkCreator? = isOwn ? nil : LinkCreator(caller, in: cluster.mirror.view)
         try await update(owner, isDryRun: isDryRun) { old in
             var record = old ?? WebSessions(name: name, isUser: user != nil)
-            try record.addLink(token, parent: parent, at: Self.now)
+            try record.addLink(token, parent: parent, creator: creator, at: Self.now)
             return record
         }
         var info = WebTokenInfo(

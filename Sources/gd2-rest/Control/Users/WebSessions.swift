@@ -20,6 +20,8 @@ struct WebSessions: Hashable, Sendable, Codable {
         /// The digest of the user token that created the link. The entry is valid only while that
         /// token is.
         var parent: String?
+        /// Set if another user or a holder of the REST secret created the link.
+        var creator: LinkCreator?
     }
 
     /// User names cannot contain a colon, so no user's token has this prefix.
@@ -75,6 +77,7 @@ struct WebSessions: Hashable, Sendable, Codable {
         -> Grant?
     {
         guard let index = index(of: token, phase, at: seconds) else { return nil }
+        if entries[index].creator?.isAdmin(at: seconds, in: view) == false { return nil }
         guard isUser else { return .everything }
         guard let user = StoredUser(name, in: view) else { return nil }
         guard let parent = entries[index].parent else { return user.grant }
@@ -84,7 +87,9 @@ struct WebSessions: Hashable, Sendable, Codable {
 
     /// Used and ended entries also count towards the limit. Otherwise a viewer could sign in and
     /// out until the history has no other records.
-    mutating func addLink(_ token: UserToken, parent: String?, at seconds: Int64) throws(GD2Error) {
+    mutating func addLink(
+        _ token: UserToken, parent: String?, creator: LinkCreator? = nil, at seconds: Int64
+    ) throws(GD2Error) {
         entries.removeAll { max($0.created + Limits.webSessionSeconds, $0.expires) <= seconds }
         guard entries.count < Limits.webLinksMax else {
             throw GD2Error(
@@ -96,7 +101,7 @@ struct WebSessions: Hashable, Sendable, Codable {
         entries.append(
             Entry(
                 digest: token.digest, created: seconds, expires: seconds + Limits.webLinkSeconds,
-                parent: parent))
+                parent: parent, creator: creator))
     }
 
     mutating func redeem(_ link: UserToken, for session: UserToken, at seconds: Int64)

@@ -93,7 +93,7 @@ struct Delivery: EventDelivery {
     private static let refusals: Set<Int> = [400, 413, 415, 422]
 
     private mutating func fail(_ cause: String, at now: Int64) {
-        let message = cause.withoutSecrets
+        let message = Redaction.text(cause)
         guard state.problem?.message != message else { return }
         state.problem = .init(message: message, sinceMs: state.problem?.sinceMs ?? now)
     }

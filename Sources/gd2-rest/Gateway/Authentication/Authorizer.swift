@@ -20,7 +20,8 @@ struct Authorizer: Sendable {
     /// The subnets that may read metrics without a token.
     let scrapers: [Subnet]
     /// Returns GD2's HMAC secret, or nil if this node has never connected to the store.
-    let secret: @Sendable () -> [UInt8]?
+    /// Throws if the secret is revoked.
+    let secret: @Sendable () throws -> [UInt8]?
 
     /// GD2's claims. `qsh` binds a token to a method and a path.
     private struct Claims: JWTPayload {
@@ -87,7 +88,7 @@ struct Authorizer: Sendable {
                     + "send the header \"Authorization: bearer TOKEN\""
             )
         }
-        guard let secret = secret() else {
+        guard let secret = try secret() else {
             throw GD2Error(
                 .unavailable,
                 "cannot verify the token: the signing secret has not been loaded from the store "

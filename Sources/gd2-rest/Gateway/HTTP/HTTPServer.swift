@@ -1,5 +1,6 @@
 import Daemon
 import EventLoops
+import GD2Error
 import Glibc
 import Hummingbird
 import HummingbirdCore
@@ -24,6 +25,12 @@ struct HTTPServer: Service {
         idleTimeout: .seconds(Limits.idleSeconds))
     private static let reads = AdaptiveRecvByteBufferAllocator(
         minimum: 512, initial: 2_048, maximum: Limits.readBytes)
+    /// Load balancers may use plain HTTP for these paths, which need no token.
+    private static let probes: Set<String> = ["/ping", "/ready"]
+    private static let httpsOnly = GD2Error(
+        .notAllowed,
+        "plain HTTP is disabled by the require-https setting; use https://, and replace any token "
+            + "that was sent over HTTP")
 
     func run() async throws {
         try await withThrowingDiscardingTaskGroup { group in
@@ -73,13 +80,19 @@ struct HTTPServer: Service {
         }
     }
 
-    private func serveNetwork() async throws {
-        let plain = HTTP1Channel(
+    private func networkChannel(isEncrypted: Bool) -> HTTP1Channel {
+        HTTP1Channel(
             responder: { request, writer, channel in
+                guard isEncrypted || !tls.isRequired || Self.probes.contains(request.uri.path)
+                else { return try await Self.write(Response.failure(Self.httpsOnly), writer) }
                 let caller = try await channel.eventLoop.submit { Caller.network(channel) }.get()
                 try await Self.write(responder.respond(to: request, from: caller), writer)
             }, configuration: Self.configuration)
-        var secure = try Secure(plain, tls.configuration)
+    }
+
+    private func serveNetwork() async throws {
+        let plain = networkChannel(isEncrypted: false)
+        var secure = try Secure(networkChannel(isEncrypted: true), tls.configuration)
         await withDiscardingTaskGroup { group in
             group.addTask {
                 guard (try? await gracefulShutdown()) != nil else { return }

@@ -63,7 +63,7 @@ struct Responder: Sendable {
         log.log(
             level: request.method == .get ? .debug : .notice, "request",
             metadata: [
-                "method": "\(method)", "path": "\(request.uri.path.withoutSecrets)",
+                "method": "\(method)", "path": "\(request.uri.path)",
                 "status": "\(response.status.code)", "caller": "\(caller.description)",
                 "request": "\(id)",
             ])

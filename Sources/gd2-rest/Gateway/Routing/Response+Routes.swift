@@ -1,4 +1,5 @@
 import GD2Error
+import GlusterModel
 import HTTPTypes
 import Hummingbird
 import HummingbirdCore
@@ -63,7 +64,9 @@ extension Response {
     /// An error response in GD2's format.
     static func failure(_ error: GD2Error) -> Response {
         let status = HTTPResponse.Status(code: error.code.httpStatus)
-        guard var response = try? json(ErrorResponse(error), status: status) else {
+        let shown = GD2Error(
+            error.code, Redaction.text(error.message), fields: Redaction.fields(error.fields))
+        guard var response = try? json(ErrorResponse(shown), status: status) else {
             return Response(status: status)
         }
         if [.unavailable, .tooManyRequests].contains(error.code) {

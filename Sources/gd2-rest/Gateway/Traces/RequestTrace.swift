@@ -20,7 +20,7 @@ struct RequestTrace {
             return nil
         }
         span.attributes["url.path"] = String(
-            decoding: request.uri.path.withoutSecrets.utf8.prefix(Limits.spanPathBytes),
+            decoding: request.uri.path.utf8.prefix(Limits.spanPathBytes),
             as: UTF8.self)
     }
 

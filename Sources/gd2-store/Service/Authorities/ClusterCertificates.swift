@@ -64,6 +64,16 @@ struct ClusterCertificates: Sendable {
         return made
     }
 
+    /// The two certificates expire on different days if the node became a member after it joined.
+    func needsRenewal(now: Date) -> Bool {
+        let limit = now.addingTimeInterval(30 * 86_400)
+        guard let own, own.lasts(until: limit), !own.isPostdated(now) else { return true }
+        guard let member = KeyPair(directory, "peer"), !member.lasts(until: limit) else {
+            return false
+        }
+        return nodeAuthority != nil
+    }
+
     func makeDirectory() throws {
         try FileManager.default.createDirectory(
             atPath: directory, withIntermediateDirectories: true,

@@ -41,7 +41,9 @@ struct AccessTable: Sendable {
         writable = [
             "admin": [keys.prefix],
             "gd2-rest": [
+                keys.secrets(reader: "gd2-rest"),
                 keys.prefix + "names/", keys.volumes, keys.prefix + "options/", keys.features,
+                keys.https,
                 keys.transactions, keys.jobs, keys.requests, keys.locks, keys.sessions,
                 keys.events, keys.webhooks, keys.audit,
             ],

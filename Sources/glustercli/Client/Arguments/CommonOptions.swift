@@ -130,6 +130,10 @@ package struct CommonOptions: ParsableArguments {
                 timeout: .seconds(timeout))
             // A command must finish its changes even if the reader of its output has exited.
             signal(SIGPIPE, SIG_IGN)
+            switch client.credentials {
+            case .token, .secret: PlainHTTP.warn(about: endpoint)
+            case .none, .certificate: break
+            }
             client.isShortLived = true
             client.warn = writeError
             client.onTraced = CommandTrace.note

@@ -1,6 +1,7 @@
 import Formats
 package import GD2Error
 import Glibc
+import GlusterModel
 import Synchronization
 
 /// The process's standard streams.
@@ -64,9 +65,10 @@ package enum StandardStreams {
         try write(text, to: STDOUT_FILENO, as: what)
     }
 
-    /// Writes one line to standard error. Errors are ignored, as there is nowhere to report them.
+    /// Writes one redacted line to standard error. Errors are ignored, as there is nowhere to
+    /// report them.
     package static func writeError(_ line: String) {
-        try? write(line + "\n", to: STDERR_FILENO, as: "the line")
+        try? write(Redaction.text(line) + "\n", to: STDERR_FILENO, as: "the line")
     }
 
     /// A closed pipe is not an error, because readers like `head` exit early.

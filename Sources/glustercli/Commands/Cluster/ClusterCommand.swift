@@ -11,7 +11,7 @@ struct ClusterCommand: AsyncParsableCommand {
             """,
         subcommands: [
             ClusterStatus.self, ClusterMembers.self, ClusterVersion.self, ClusterOpVersion.self,
-            ClusterRestarts.self, ClusterRoles.self, CACommand.self,
+            ClusterRestarts.self, ClusterRoles.self, CACommand.self, ClusterHTTPSCA.self,
             SnapshotCommand.self, ClusterRecover.self, ClusterRenumber.self,
         ])
 }

@@ -34,7 +34,8 @@ struct BundleDirectory {
         for read in Self.reads + volumes.compactMap({ try? API.volumeBricksStatus($0).path }) {
             await add("api\(read).json") {
                 Array(
-                    try encoder.encode(Redaction.json(await client.get(read, as: JSONValue.self))))
+                    try encoder.encode(
+                        BundleFilter.json(await client.get(read, as: JSONValue.self))))
             }
         }
     }
@@ -46,7 +47,7 @@ struct BundleDirectory {
             ("/var/log/glusterfs/bricks", ".log"),
         ] {
             for file in Self.newest(in: directory, ending) {
-                await add(file) { Redaction.lines(try Self.tail(file)) }
+                await add(file) { BundleFilter.lines(try Self.tail(file)) }
             }
         }
         for (program, arguments) in [
@@ -56,13 +57,15 @@ struct BundleDirectory {
             ("df", ["-lhT", "-x", "fuse.glusterfs"]), ("uname", ["-a"]),
         ] {
             await add("\(program).txt") {
-                Redaction.lines(try await Self.run(program, arguments).output)
+                BundleFilter.lines(try await Self.run(program, arguments).output)
             }
         }
     }
 
     mutating func pack(to file: String) async throws {
-        await add("missing.txt") { [missing] in Array(missing.joined(separator: "\n").utf8) }
+        await add("missing.txt") { [missing] in
+            Array(Redaction.text(missing.joined(separator: "\n")).utf8)
+        }
         let outcome = try await Self.run(
             "tar",
             ["--force-local", "-czf", file, "--transform=s,^[.],gd2-support,", "-C", path, "."])

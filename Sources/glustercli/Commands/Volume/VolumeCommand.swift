@@ -24,7 +24,7 @@ struct VolumeCommand: AsyncParsableCommand {
     private static var sortedByName: [any ParsableCommand.Type] {
         let core: [any ParsableCommand.Type] = [
             VolumeHeal.self, VolumeRebalance.self, VolumeRemoveBrick.self,
-            VolumeDependentsCommand.self,
+            VolumeAccessCommand.self, VolumeDependentsCommand.self,
         ]
         return (core + FeatureCommands.volume).sorted {
             $0.configuration.commandName ?? "" < $1.configuration.commandName ?? ""

@@ -1,5 +1,6 @@
 import Formats
 import Glibc
+import GlusterModel
 
 /// glusterd's cmd_history.log, which administrators and support tools read to see what was changed
 /// from a node. `glustercli history` has the changes of all clients.
@@ -10,13 +11,19 @@ enum CommandHistory {
     /// Returns the entry for a command, or nil if the command is not logged. `system::` commands
     /// are not, because their arguments may be secrets.
     static func entry(_ verb: GlusterVerb, _ arguments: [String], failure: String?) -> String? {
-        let command = verb.name.split(separator: " ").map { String($0) } + arguments
+        var command = verb.name.split(separator: " ").map { String($0) } + arguments
         guard ["volume", "peer", "snapshot"].contains(verb.noun),
             !command.contains(where: queries.contains)
         else { return nil }
+        if verb.name == "volume set" {
+            // volume set VOLUME KEY VALUE [KEY VALUE]...
+            for index in stride(from: 4, to: command.count, by: 2) {
+                command[index] = Redaction.value(command[index], named: command[index - 1])
+            }
+        }
         let result = failure.map { "FAILED : \($0)" } ?? "SUCCESS"
         let text = "\(command.joined(separator: " ")) : \(result)"
-        return text.nonEmptyLines.joined(separator: " ")
+        return Redaction.text(text).nonEmptyLines.joined(separator: " ")
     }
 
     /// Does nothing if the user may not write to the log.

@@ -29,6 +29,20 @@ import Volgen
         #expect(VolfileID("gfproxy-client//gv0") == .client(volume: "gv0"))
     }
 
+    @Test func snapdEnforcesNetworksNamesAndSquashing() throws {
+        let golden = try GoldenCase("uss")
+        var (volume, context) = (golden.volume, golden.context)
+        volume.options["auth.ssl-allow"] = "c1"
+        volume.options["server.root-squash"] = "on"
+        context.limit = NetworkLimit(ranges: ["10.7.0.0/24"], hasTLS: false)
+        var graph = Volgen().graph(of: volume, context: context)
+        graph.addSnapd()
+        let server = try #require(graph.xlators.last)
+        #expect(server["auth.addr.snapd-uss.allow"] == "10.7.0.*")
+        #expect(server["auth.login.snapd-uss.ssl-allow"] == "c1")
+        #expect(server["root-squash"] == "on")
+    }
+
     @Test func gfproxydEnforcesTheAddressLists() throws {
         let golden = try GoldenCase("gfproxy")
         var volume = golden.volume

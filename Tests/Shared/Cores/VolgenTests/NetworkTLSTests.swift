@@ -52,6 +52,17 @@ import Testing
         }
     }
 
+    @Test(arguments: [true, false]) func aClosedVolumeAdmitsOnlyTheNodes(hasOwnCA: Bool) throws {
+        let (path, servers) = try servers(["auth.allow": "none"], inClear: []) {
+            $0.tls.serverRanges = ["10.9.0.0/24"]
+            $0.tls.certificates = hasOwnCA ? nil : "/tls"
+        }
+        let addresses: String = hasOwnCA ? "0.0.0.0,10.9.0.*" : "0.0.0.0"
+        let names: String? = hasOwnCA ? nil : "gd2:*"
+        #expect(servers.last?["auth.addr.\(path).allow"] == addresses)
+        #expect(servers.last?["auth.login.\(path).ssl-allow"] == names)
+    }
+
     @Test(arguments: [nil, "off"])
     func clientsEncryptRegardlessOfTheVolumeOption(option: String?) throws {
         let golden = try GoldenCase("ta")

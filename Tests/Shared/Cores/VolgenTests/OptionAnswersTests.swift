@@ -72,7 +72,9 @@ import VolumeOptions
 
     @Test func everyOptionInTheMapWasCaptured() throws {
         let requests = Set(answers.sets.map(\.key))
-        let own = [ClusterOptions.quorumActionKey, Volume.networksKey]
+        let own = [
+            ClusterOptions.quorumActionKey, ClusterOptions.defaultAllowKey, Volume.networksKey,
+        ]
         for entry in table.entries where !entry.key.contains("/") && !own.contains(entry.key) {
             guard entry.opVersion <= GlusterRelease.v10.opVersion else { continue }
             #expect(requests.contains(entry.key), "\(entry.key)")

@@ -105,10 +105,15 @@ struct VolumeBase: Sendable {
             .contains { $0.contains(ours[2].lowercased()) && $0.contains(theirs[2].lowercased()) }
     }
 
-    /// glusterd lets mounts send groups though `client.send-gids` is off.
+    /// glusterd lets mounts send groups though `client.send-gids` is off, and gives snapd only the
+    /// address lists.
     private func isAccepted(_ file: String, _ ours: [String], _ theirs: [String]) -> Bool {
         switch golden.roles[file] {
         case .client, .gfproxyClient: break
+        case .snapd:
+            let added = ["ssl-allow ", "-squash ", " anonuid ", " anongid "]
+            let rest: [String] = ours.filter { line in !added.contains { line.contains($0) } }
+            return rest.count == theirs.count && zip(rest, theirs).allSatisfy(Self.isSame)
         default: return false
         }
         return ours.count == theirs.count

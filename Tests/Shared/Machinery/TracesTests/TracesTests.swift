@@ -48,4 +48,12 @@ import Testing
         #expect(spans.map(\.["parentSpanId"].text) == [root.context.span, ""])
         #expect(spans.map(\.["status"]["code"]) == [2, .null])
     }
+
+    @Test func exportedSpansAreRedacted() {
+        var span = Span("whsec_AAAA", below: nil)
+        span.attributes["url.path"] = "/v1/jobs/whsec_AAAA"
+        span.error = "job whsec_AAAA does not exist"
+        let text = String(reflecting: OTLP.request([span], program: "gd2-rest", host: "h1"))
+        #expect(text.contains("whsec_(hidden)") && !text.contains("whsec_AAAA"))
+    }
 }

@@ -33,6 +33,7 @@ import Testing
 
             let other = try GlusterPKI.authority(named: "test", now: now)
             #expect(try keep(other, now).isNew)
+            #expect(try text("key") != key)
             #expect(try text("ca") == GlusterPKI.bundle([other]))
         }
     }

@@ -144,7 +144,7 @@ struct FakePlace: BrickPlace {
     func isEmptyReplacement(of volume: VolumeID) -> Bool { false }
     func isMarked(_ volume: VolumeID) -> Bool { isMarked }
     func settle() {}
-    func isAhead(of volume: Volume, in epoch: Epoch) -> Bool { false }
+    func isAhead(of volume: Volume, in epoch: Epoch, revision: Int64?) -> Bool { false }
     func note(_ brick: BrickID) {}
 }
 

@@ -107,6 +107,21 @@ import Transaction
         }
     }
 
+    @Test(arguments: [true, false])
+    func anOlderViewThatAdmitsMoreClientsIsHeld(isOlder: Bool) async throws {
+        var closed = try volume([0])
+        closed.options["auth.allow"] = "none"
+        var (last, restored) = (view(closed), view(try volume([0]), epoch: 2))
+        last.volumeRevisions[Self.id] = 5
+        restored.volumeRevisions[Self.id] = isOlder ? 4 : 6
+        let views: [ClusterState] = [last, restored, view(closed, epoch: 2)]
+        try await TemporaryFolder.with { directory in
+            let former = open(directory, after: views[0])
+            #expect(await former.see(views[1], changed: nil).isEmpty != isOlder)
+            #expect(await former.see(views[2], changed: nil).isEmpty)
+        }
+    }
+
     @Test func onlyAViewThatHidesFilesIsHeld() async throws {
         var sharded = try volume([0])
         sharded.options["features.shard"] = "on"

@@ -44,7 +44,8 @@ import Transaction
         state.reports[head.id] = reports
         let demand = RoleDemand("test", of: head.id, subject: "", tenure: .standing, bricks: bricks)
         let roles = ClusterRoles([
-            ControlPart(Feature(name: "test"), dependents: nil, roles: { _ in [demand] })
+            ControlPart(
+                Feature(name: "test"), dependents: nil, credentials: nil, roles: { _ in [demand] })
         ])
         #expect(roles.plan(state, view).map(\.order) == [[bricks[4]]])
         #expect(roles.workers(3, among: Set(peers), state, view) == [peers[1], peers[4]])

@@ -110,7 +110,8 @@ import Testing
 
     @Test func aDamagedRecordDegradesTheCluster() async throws {
         let check = HealthCheck("devices", codes: [], examine: DoctorTests.damaged)
-        let part = ControlPart(Feature(name: "demo"), dependents: nil, checks: [check])
+        let part = ControlPart(
+            Feature(name: "demo"), dependents: nil, credentials: nil, checks: [check])
         try await RESTFixture.with(features: [part]) { rest in
             let info = try await rest.send(.get, "/v1/cluster").value(ClusterInfo.self)
             #expect(info.isDegraded && info.warnings.contains("cannot check devices: damaged"))
@@ -119,7 +120,8 @@ import Testing
 
     @Test func checksThatCannotRunShareOneFinding() async throws {
         let checks = ["b", "a"].map { HealthCheck($0, codes: [], examine: DoctorTests.timeOut) }
-        let part = ControlPart(Feature(name: "demo"), dependents: nil, checks: checks)
+        let part = ControlPart(
+            Feature(name: "demo"), dependents: nil, credentials: nil, checks: checks)
         try await RESTFixture.with(features: [part]) { rest in
             let found = try await Self.doctor(rest).findings.filter { $0.code == "NOT_CHECKED" }
             #expect(found.map(\.why) == ["cannot check a, b: timed out"])

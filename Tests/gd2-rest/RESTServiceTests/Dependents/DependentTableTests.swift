@@ -51,6 +51,22 @@ import Testing
         #expect(Set(names + ["built-in"]) == listed)
     }
 
+    @Test func everyWayIntoAVolumeIsListed() async throws {
+        try await RESTFixture.withFeatures { rest in
+            try await rest.seedEveryDependent()
+            let ann = try await rest.addUser("ann", .admin, volumes: "gv*")
+            _ = try await rest.addUser("bob", .admin, volumes: "web")
+            let path = "/v1/volumes/gv0/access"
+            let found = try await rest.send(.get, path).value([AccessInfo].self)
+            let expected: [String] = [
+                "mount", "nodes", "snapshot", "geo-session", "geo-secondary", "smb", "backup",
+                "claim-pool", "claim", "user",
+            ]
+            #expect(found.map(\.kind) == expected)
+            #expect(try await rest.send(as: ann, .get, path).status == 403)
+        }
+    }
+
     @Test func everyDependentHasItsEffects() async throws {
         let ofVolume: [String] = VolumeChangeKind.allCases.map(\.rawValue)
         let subjects: [(name: String, path: String, changes: [String])] = [

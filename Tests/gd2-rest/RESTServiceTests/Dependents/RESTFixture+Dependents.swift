@@ -113,9 +113,10 @@ extension RESTFixture {
             name: ExportName("nas", of: .gateway), address: FloatingAddress("10.0.0.50/24"),
             routerID: 1, members: [member])
         let root = try #require(VolumePath("/"))
-        let export = try Export(
+        var export = try Export(
             id: 1, name: ExportName("files", of: .export), gateway: gateway.name,
             volume: volume.name, path: root)
+        export.smb = true
         try await seedSetting("exports", "gateway/nas", gateway)
         try await seedSetting("exports", "export/files", export)
     }

@@ -38,7 +38,8 @@ import Transaction
             } answer: { call, core in
                 try await change(core.volume(call.volume), call, core)
             }
-        let part = ControlPart(Feature(name: "turner"), dependents: nil, routes: [route])
+        let part = ControlPart(
+            Feature(name: "turner"), dependents: nil, credentials: nil, routes: [route])
         var found: [StoredEvent] = []
         // No node reports, so a change that waits for nodes times out after its write.
         try await RESTFixture.with(steps: SetOfThree.Nodes(), convergence: .zero, features: [part])

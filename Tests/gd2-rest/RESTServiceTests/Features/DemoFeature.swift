@@ -48,7 +48,8 @@ enum DemoFeature {
     static func part(gate: FeatureGate? = nil) -> ControlPart {
         let options = [OwnedOption(option, command: "volume demo NAME enable")]
         return ControlPart(
-            Feature(name: "demo", gate: gate, options: options), dependents: nil, routes: routes,
+            Feature(name: "demo", gate: gate, options: options), dependents: nil, credentials: nil,
+            routes: routes,
             checks: [HealthCheck("demo", codes: ["DEMO_OFF"], examine: DemoFeature.examine)])
     }
 

@@ -12,7 +12,7 @@ import Testing
 /// Transactions of a feature that stores named records for volumes.
 @Suite struct FeatureChangesTests {
     private static let controller = ControlPart(
-        Feature(name: "keeper"), dependents: KeptNames(),
+        Feature(name: "keeper"), dependents: KeptNames(), credentials: nil,
         routes: [
             APIRoute<(String, String), Void, Void>(
                 "Keep", .post, "/v1/volumes/{volume}/keep/{name}", ""
@@ -36,6 +36,12 @@ import Testing
             return names.keys.map { name in
                 VolumeDependent("name", name) { $0 == .delete ? .blocks(refusal) : .unaffected }
             }
+        }
+
+        func access(to volume: Volume, _ core: any VolumeCore) async throws(GD2Error)
+            -> [AccessInfo]
+        {
+            []
         }
 
         func of(_ node: PeerID, _ core: any VolumeCore) async throws(GD2Error) -> [NodeDependent] {

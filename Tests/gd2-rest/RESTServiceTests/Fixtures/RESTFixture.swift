@@ -45,6 +45,7 @@ struct RESTFixture {
     var runner: TransactionRunner { services.runner }
     /// All listed routes, in order.
     let routes: [RouteDescription]
+    let credentials: CredentialInventory
     private let responder: Responder
 
     private struct Services {
@@ -141,6 +142,7 @@ struct RESTFixture {
         let fixture = RESTFixture(
             store: store, cluster: cluster, mirror: mirror, nodes: nodes, clock: clock,
             services: services, routes: routes.listed.map(\.description),
+            credentials: routes.credentials,
             responder: Responder(
                 router: APIRouter(routes: routes).responder(), authorizer: authorizer,
                 mirror: mirror, log: log))
@@ -176,6 +178,7 @@ struct RESTFixture {
             core: FeatureCore(features, transactions, tables: table, nodes: nodes),
             pmap: try PmapClient(path: directory + "/nobody"), events: events,
             audit: services.audit,
+            ledger: LedgerCopy(file: directory + "/ledger", mirror: cluster.mirror, log: log),
             programs: programs,
             metrics: MetricsRoute(cluster: cluster, directory: directory, programs: SocketClient()),
             plugins: Plugins(

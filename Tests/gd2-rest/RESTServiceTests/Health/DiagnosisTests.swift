@@ -35,7 +35,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
             var node = HealthFacts.Node(name: name)
             node.report = .init(
                 isOpenToJoin: false,
-                certificates: [.init(use: "nodes", expires: now + 15 * day)],
+                certificates: [.init(use: "nodes", expires: now + 28 * day)],
                 snapshotTaken: now - 48 * 3_600 + 1,
                 database: .init(bytes: 799, quotaBytes: 1_000))
             node.report?.freeBytes = 256 << 20
@@ -128,7 +128,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         Ailment(.clockSkew, .warning, .node("h3")) { $0.nodes[2].clockSkewMs = -1_001 },
         Ailment(.openJoin, .warning, .node("h2")) { $0.nodes[1].report?.isOpenToJoin = true },
         Ailment(.certificateExpires, .warning, .node("h2")) { facts in
-            facts.nodes[1].report?.certificates[0].expires = now + 15 * day - 1
+            facts.nodes[1].report?.certificates[0].expires = now + 28 * day - 1
         },
         Ailment(.certificateExpires, .error, .node("h2")) { facts in
             facts.nodes[1].report?.certificates[0].expires = now + 3 * day - 1

@@ -27,6 +27,13 @@ import Testing
         #expect(later.state.revoked.isEmpty && later.clients.isEmpty)
     }
 
+    @Test func anExpiredClientIsListedUntilItIsRevoked() throws {
+        var later = registry(["a": [0]], now: 100)
+        #expect(NetworkCredentials.clients(later).count == 1)
+        try later.revoke("a")
+        #expect(NetworkCredentials.clients(later).isEmpty)
+    }
+
     @Test func rotationWaitsForAllClients() throws {
         var first = registry(["a": [0], "gone": [0]])
         #expect(throws: GD2Error.self) { try first.finishRotation(force: true) }

@@ -77,6 +77,18 @@ import Testing
         }
     }
 
+    @Test func recordsOfEarlierReleasesAreRedactedWhenListed() async throws {
+        try await RESTFixture.with { rest in
+            var old = AuditInfo(id: "a", time: "2026-01-01T00:00:00.000Z")
+            old.after = ["features.s3plugin-seckey": "x", "token.1": "valid"]
+            let keys = try await rest.store.identity().keys
+            _ = try await rest.store.txn(if: [], then: [old.put(keys)])
+            let records = try await rest.send(.get, "/v1/audit").value([AuditInfo].self)
+            let shown = ["features.s3plugin-seckey": "(hidden)", "token.1": "valid"]
+            #expect(records.first?.after == shown)
+        }
+    }
+
     @Test func deniedRequestsDoNotEvictChanges() {
         var (denied, done) = (AuditInfo(id: "a", time: ""), AuditInfo(id: "b", time: ""))
         (denied.result, done.result) = (.denied, .done)

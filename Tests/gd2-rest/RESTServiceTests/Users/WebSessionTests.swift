@@ -1,4 +1,5 @@
 import FoundationEssentials
+import GlusterModel
 import HTTPTypes
 import RESTAPI
 import StoreAPI
@@ -74,6 +75,23 @@ extension RESTFixture {
         }
     }
 
+    @Test(arguments: ["revoke", "delete", "demote"])
+    func sessionAsAnotherUserEndsWithItsCreator(change: String) async throws {
+        try await RESTFixture.with { rest in
+            let bob = try await rest.addUser("bob", .admin)
+            _ = try await rest.addUser("ann", .admin)
+            let session = try await rest.signIn(
+                rest.send(as: bob, .post, "/v1/web/links", body: #"{"user": "ann"}"#))
+            #expect(try await rest.send(with: session, .get, "users").status == 200)
+            switch change {
+            case "revoke": _ = try await rest.send(.delete, "/v1/users/bob/tokens/\(bob.id)")
+            case "delete": _ = try await rest.send(.delete, "/v1/users/bob")
+            default: _ = try await rest.addUser("bob", .viewer)
+            }
+            #expect(try await rest.send(with: session, .get, "users").status == 401)
+        }
+    }
+
     @Test func newUserWithTheSameNameInheritsNoSession() async throws {
         try await RESTFixture.with { rest in
             // A user may have the name of a Unix account.
@@ -103,7 +121,7 @@ extension RESTFixture {
         #expect(throws: (any Error).self) { try record.addLink(link, parent: nil, at: 40_000) }
         try record.addLink(link, parent: nil, at: 600 + 43_200)
         #expect(record.entries.count == 1)
-        #expect(!"POST /v1/jobs/\(session.text)".withoutSecrets.contains(session.text.suffix(64)))
+        #expect(!Redaction.text("/v1/jobs/\(session.text)").contains(session.text.suffix(64)))
     }
 
     @Test func pageIsPublicAndRevalidated() async throws {

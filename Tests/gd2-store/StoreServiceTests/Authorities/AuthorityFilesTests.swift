@@ -52,6 +52,20 @@ import X509
         }
     }
 
+    @Test func memberCertificateIsRenewedOnItsOwnDate() throws {
+        let day = { (days: Double) in Date(timeIntervalSince1970: 2_000_000_000 + days * 86_400) }
+        try Self.with(now: day(0)) { certificates in
+            // The node becomes a member on day 100, and renews its other certificate on day 340.
+            try TextFile.remove(certificates.path("peer.pem"))
+            for days in [100.0, 340.0] {
+                _ = try certificates.prepare(
+                    peer: PeerID(high: 2, low: 2), hosts: ["h1"], isFounding: false, now: day(days))
+            }
+            #expect(!certificates.needsRenewal(now: day(430)))
+            #expect(certificates.needsRenewal(now: day(440)))
+        }
+    }
+
     @Test func switchingToTheNewKeysLeavesNothingBehind() throws {
         try Self.with { certificates in
             let old = certificates.heldKeys.now

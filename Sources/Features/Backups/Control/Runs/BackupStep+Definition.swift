@@ -9,7 +9,7 @@ import GlusterModel
 /// Applies a backup's options and quota to the volume that it is restored into.
 extension BackupStep {
     /// Options that would keep the files from being written. Access options are not among them,
-    /// because the restored files must never be open to more clients than the originals were.
+    /// because the restored files must never be open to more clients than the originals are.
     private static let lateOptions = ["features.read-only", "features.worm"]
     /// Options whose features have state that a backup does not contain.
     private static let lostOptions = ["geo-replication.", "changelog.", "features.barrier"]
@@ -75,7 +75,11 @@ extension BackupStep {
     {
         let volume = try await existingVolume()
         let reserved = Features.all.flatMap(\.options).filter(\.values.isEmpty).map(\.key)
-        let options = (definition?.options ?? [:]).filter { key, _ in
+        let origin = try await RestoredAccess.origin(run.restore?.origin, core)
+        let saved: [String: String]? = definition.map {
+            RestoredAccess.options($0.options, origin: origin, target: volume)
+        }
+        let options = (saved ?? [:]).filter { key, _ in
             (hasFiles || !Self.lateOptions.contains(where: key.hasPrefix))
                 && ![QuotaOption.enabled, QuotaOption.objects].contains(key)
         }

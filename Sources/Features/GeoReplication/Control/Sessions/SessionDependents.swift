@@ -3,6 +3,7 @@ import FeatureAPI
 import FeatureModel
 import GD2Error
 import GlusterModel
+import RESTAPI
 
 /// The sessions from a volume, and the sessions that other sites have to it.
 struct SessionDependents: Dependents {
@@ -14,6 +15,20 @@ struct SessionDependents: Dependents {
         }
         if sessions.isSecondary == true || sessions.users != nil {
             found.append(Self.secondary(volume.name))
+        }
+        return found
+    }
+
+    func access(to volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [AccessInfo] {
+        let sessions = GeoSessions(of: volume)
+        try sessions.requireReadable(of: volume)
+        var found: [AccessInfo] = sessions.all.map {
+            AccessInfo("geo-session", $0.remote, admits: "the clients of that secondary volume")
+        }
+        if sessions.isSecondary == true || sessions.users != nil {
+            let accounts: [String] = ["root"] + (sessions.users ?? [])
+            let admits = "sites with an SSH key accepted for " + accounts.joined(separator: " or ")
+            found.append(AccessInfo("geo-secondary", "\(volume.name)", admits: admits))
         }
         return found
     }

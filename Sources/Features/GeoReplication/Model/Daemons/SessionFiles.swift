@@ -48,14 +48,18 @@ package struct SessionFiles {
         return "\(status(of: session))/brick_\(name.joined()).status"
     }
 
-    /// The first login records the host key, and later logins verify it. ssh also offers the
-    /// node's key from `gsec_create` or `gluster-georep-sshkey`, if there is one.
+    /// ssh also offers the node's key from `gsec_create` or `gluster-georep-sshkey`, if any.
     package var sshOptions: [String] {
+        loginOptions(key: key)
+            + ["-oIdentityFile=\(directories.gluster)/geo-replication/secret.pem"]
+    }
+
+    /// The first login records the host key, and later logins verify it.
+    package func loginOptions(key: String) -> [String] {
         [
             "-oBatchMode=yes", "-oStrictHostKeyChecking=accept-new",
             "-oUserKnownHostsFile=\(own)/known_hosts", "-oConnectTimeout=10",
             "-oServerAliveInterval=15", "-i", key,
-            "-oIdentityFile=\(directories.gluster)/geo-replication/secret.pem",
         ]
     }
 }

@@ -54,12 +54,12 @@ extension SnapshotChange {
     }
 
     private func hiddenClone() async throws(GD2Error) -> SnapshotClone {
-        let origin = try await core.volume("\(snapshot.head.id)")
         var clone = try await SnapshotClone(
             SnapCloneReq(name: snapshot.servingName), of: snapshot, name, core)
-        clone.volume.head.snapshot = ServedSnapshot(name: name, id: snapshot.id, origin: origin.id)
+        clone.volume.head.snapshot = ServedSnapshot(
+            name: name, id: snapshot.id, origin: snapshot.head.id)
         clone.volume.head.tasks = nil
-        clone.volume.options = Self.servingOptions(then: clone.volume.options, now: origin.options)
+        clone.volume.options = Self.servingOptions(clone.volume.options)
         for (place, brick) in clone.placed.topology.bricks.enumerated()
         where clone.placed.disks?[brick.index] == nil {
             let path = brick.copyPath(of: clone.volume.id, on: nil)
@@ -72,16 +72,9 @@ extension SnapshotChange {
         return clone
     }
 
-    /// Applies the volume's current access options, so that a client that has lost access to the
-    /// volume cannot read the snapshot.
-    static func servingOptions(then: [String: String], now: [String: String]) -> [String: String] {
-        let access = ["auth.", "ssl.", "server.", "client.ssl"]
-        let dropped =
-            access + ["features.uss", "features.bitrot", "features.scrub", "features.barrier"]
-        var options = then.filter { option in !dropped.contains { option.key.hasPrefix($0) } }
-        for (key, value) in now where access.contains(where: { key.hasPrefix($0) }) {
-            options[key] = value
-        }
+    private static func servingOptions(_ cloned: [String: String]) -> [String: String] {
+        let dropped = ["features.uss", "features.bitrot", "features.scrub", "features.barrier"]
+        var options = cloned.filter { option in !dropped.contains { option.key.hasPrefix($0) } }
         options["features.read-only"] = "on"
         options["cluster.self-heal-daemon"] = "off"
         options["cluster.disperse-self-heal-daemon"] = "off"

@@ -1,5 +1,6 @@
 public import GD2Error
 public import GlusterModel
+public import RESTAPI
 
 /// Lists what a feature has attached to volumes, nodes and devices.
 ///
@@ -10,6 +11,8 @@ public protocol Dependents: Sendable {
     func of(_ volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [VolumeDependent]
     func of(_ node: PeerID, _ core: any VolumeCore) async throws(GD2Error) -> [NodeDependent]
     func of(_ device: DeviceUse, _ core: any VolumeCore) async throws(GD2Error) -> [DeviceDependent]
+    /// The ways in which the feature exposes the volume's files, or copies of them.
+    func access(to volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [AccessInfo]
 }
 
 /// A device, and the bricks of volumes that are on it.

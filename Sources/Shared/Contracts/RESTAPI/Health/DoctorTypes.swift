@@ -25,7 +25,7 @@ public struct FindingInfo: Hashable, Sendable, Codable {
     /// `error` if something is failing now, or `warning` if one more fault would cause a failure.
     /// A suggestion has `note`.
     public var severity: String
-    /// Type of the affected object: `cluster`, `node`, `volume`, `brick` or `job`.
+    /// Type of the affected object: `cluster`, `node`, `volume`, `brick`, `job` or `credential`.
     public var kind: String
     /// Name of the affected object. Absent for the cluster.
     public var name: String?

@@ -23,6 +23,8 @@ extension API {
     public static let exchangeAuthorities = APIRoute<Void, Void, OutcomeInfo>(
         "ExchangeAuthorities", .post, "/v1/cluster/authorities/exchange",
         "Start rotating the cluster's CAs.", status: [202])
+    public static let getHTTPSTrust = APIRoute<Void, Void, HTTPSTrustInfo>(
+        "GetHTTPSTrust", .get, "/v1/cluster/https-ca", "Get the CA file for HTTPS clients.")
     public static let clusterRoles = APIRoute<Void, Void, RolesInfo>(
         "ClusterRoles", .get, "/v1/cluster/roles",
         "Show which node runs each per-volume task, such as scheduled snapshots or a full heal.")

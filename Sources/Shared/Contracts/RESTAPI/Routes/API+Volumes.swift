@@ -18,6 +18,9 @@ extension API {
     public static let volumeDependents = APIRoute<String, Void, [DependentInfo]>(
         "VolumeDependents", .get, "/v1/volumes/{volume}/dependents",
         "List what uses a volume, and the effect of each kind of change.")
+    public static let volumeAccess = APIRoute<String, Void, [AccessInfo]>(
+        "VolumeAccess", .get, "/v1/volumes/{volume}/access",
+        "List every way to reach a volume's files.", access: RouteAccess(.admin, isScoped: false))
     public static let volumeCreate = APIRoute<Void, VolCreateReq, VolumeInfo>(
         "VolumeCreate", .post, "/v1/volumes", "Create a volume.", status: [201],
         access: RouteAccess(.admin), traits: [.job])

@@ -12,6 +12,8 @@ public struct SnapshotVolume: Hashable, Sendable, Codable {
     public var volfileName: VolumeName
     public var bricks: [BrickID]
     public var isSharded: Bool
+    /// Nil if gd2-store is older.
+    public var accessRules: AccessRules?
 
     public init(_ volume: Volume) {
         id = volume.id
@@ -19,5 +21,6 @@ public struct SnapshotVolume: Hashable, Sendable, Codable {
         volfileName = volume.head.volfileName
         bricks = volume.topology.allBricks.map(\.id)
         isSharded = volume.options["features.shard"] == "on"
+        accessRules = volume.accessRules
     }
 }

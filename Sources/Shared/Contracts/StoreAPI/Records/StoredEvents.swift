@@ -44,7 +44,7 @@ public struct StoredEvent: Hashable, Sendable, Codable {
         id = TransactionID(using: &generator).description
         self.name = name
         self.gluster = gluster
-        self.data = data
+        self.data = Redaction.event(data)
     }
 }
 

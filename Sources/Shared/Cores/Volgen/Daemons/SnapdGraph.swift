@@ -17,15 +17,8 @@ extension GraphBuilder {
         server["transport-type"] = "tcp"
         if isOn("server.ssl") { server["transport.socket.ssl-enabled"] = "true" }
         applyTLS(to: &server)
-        applyServedName(top.name, to: &server)
-        // It has no second port, so networks that require TLS are kept out.
-        let allow = value("auth.allow") ?? "*"
-        let ranges = isOn("server.ssl") ? nil : context.tls.plaintextSubnets
-        server["auth.addr.\(top.name).allow"] =
-            ranges.map { ClientAddresses.limited(allow, to: $0) }
-            ?? ClientAddresses.withoutNetworks(allow)
-        server["auth.addr.\(top.name).reject"] = set("auth.reject")
-            .map(ClientAddresses.withoutNetworks)
+        applyLogin(for: top.name, to: &server)
+        applyAccess(for: top.name, isDaemon: true, to: &server)
         add(server)
     }
 }

@@ -5,6 +5,7 @@ public struct ClusterOptions: Hashable, Sendable {
     public static let multiplexKey = "cluster.brick-multiplex"
     public static let quorumActionKey = "cluster.server-quorum-action"
     public static let quorumTypeKey = "cluster.server-quorum-type"
+    public static let defaultAllowKey = "auth.default-allow"
     public static let opVersionKey = "cluster.op-version"
     public static let maxOpVersionKey = "cluster.max-op-version"
 
@@ -21,6 +22,9 @@ public struct ClusterOptions: Hashable, Sendable {
     }
 
     static let bricksPerProcessMax = 2_000
+
+    /// The `auth.allow` of new volumes.
+    public var defaultClients: String? { self.set[Self.defaultAllowKey] }
 
     public var daemonLogLevel: String? { self.set["cluster.daemon-log-level"] }
     public var logsLocalTime: Bool { isOn("cluster.localtime-logging") }

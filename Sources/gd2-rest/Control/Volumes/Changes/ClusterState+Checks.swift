@@ -83,7 +83,7 @@ extension ClusterState {
         throw GD2Error(
             .conflict,
             "\(refusal): the cluster configuration was restored from a backup "
-                + "that has an outdated brick list for this volume; "
+                + "that has outdated bricks or options for this volume; "
                 + "to update the list, run glustercli volume attach \(volume.name)")
     }
 

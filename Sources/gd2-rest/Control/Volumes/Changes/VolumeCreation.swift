@@ -75,6 +75,9 @@ struct VolumeCreation: Sendable {
                 .create, "volume/\(volume.name)",
                 "volume \(volume.name) would be created with \(count)", to: "created")
         ]
+        if let clients = volume.options[AccessRules.allowKey] {
+            changes[0].text += " and auth.allow \(clients)"
+        }
         changes += bricks.map { brick in
             let place = state.place(of: brick)
             return PendingChange(
@@ -110,6 +113,10 @@ struct VolumeCreation: Sendable {
             Set(volume.topology.allBricks.map(\.peer)), state,
             "cannot create volume \(volume.name)")
         var volume = volume
+        // An imported volume is not new, and keeps its clients.
+        if step == .cloneBricks {
+            volume.options = try state.addingDefaultClients(to: volume.options, of: volume)
+        }
         volume.head.digest = try TopologyDigest.hex(of: volume.topology)
         try await core.spaces.admitting(volume, as: volume.name, changeRequest) { changeRequest in
             let steps = Step.perNode(step, volume.topology.allBricks, volume, BrickFlags(), input)
@@ -225,6 +232,7 @@ struct VolumeCreation: Sendable {
         }
         try options.current.checkOpVersion(of: values.keys, state)
         volume.options.merge(values) { $1 }
+        volume.options = try state.addingDefaultClients(to: volume.options, of: volume)
         volume.noteSpellings(options.current.typed(desired))
         try state.networks.check(volume)
         return volume
