@@ -11,7 +11,8 @@ for i in 1 2; do on $i mount -t glusterfs localhost:/gv0 /run/mnt || fail "mount
 on 2 bash -c 'mkdir /run/old && cat /run/mnt/.meta/graphs/active/volfile >/run/old.vol' || fail volfile
 on 2 sed -i -n '/^volume gv0-client-0$/,/^end-volume/p' /run/old.vol
 on 2 sed -i -E '/option/{/remote-|transport-type|username|password/!d}' /run/old.vol
-mount_old() { on 2 glusterfs -f /run/old.vol -l /run/old.log /run/old && on 2 ls /run/old; }
+mount_old() { on 2 glusterfs -f /run/old.vol -l /run/old.log /run/old && on 2 test -e /run/old/private; }
+on 1 touch /run/mnt/private || fail write
 mount_old || fail "the copied credentials do not work: $(on 2 tail /run/old.log)"
 on 1 python3 Tests/e2e/writer.py /run/mnt/w /run/stop &
 writer=$!
@@ -38,7 +39,8 @@ wait_for 60 replacement shows '^done$' || fail "$(progress)"
 
 say "the old credentials are rejected"
 wait_for 30 rejection on 2 grep -q "Authentication failed" /run/old.log || fail "the old client is still connected"
-not on 2 touch /run/old/file || fail "the old client can write"
+wait_for 30 unmount not on 2 grep -q " /run/old " /proc/self/mounts || fail "the old client is still mounted"
+if mount_old; then fail "the old credentials still work"; fi
 
 say "trusted clients continue"
 refused BlockingIOError on 2 python3 -c 'import fcntl; fcntl.lockf(open("/run/mnt/lock", "a"), fcntl.LOCK_EX | fcntl.LOCK_NB)'
