@@ -9,7 +9,11 @@ copy=$E2E_DISK/copy keys=$E2E_DISK/keys
 reported() { cli_on 1 doctor -o json | jq -r --arg code "$1" '[.findings[] | select(.code == $code) | .name // "cluster" | split("/")[0]] | sort | join(" ")'; }
 reports() { local found; found=$(reported "$1") && [ "$found" = "$2" ]; }
 await() { wait_for 90 "$1" reports "$@" || fail "expected $1 for \"$2\": $(cli_on 1 doctor; cli_on 1 cluster ca show)"; }
-remote() { cli_on 3 volume list --endpoint "http://10.9.0.$1:24007" --secret-file "$2"; }
+remote() { # NODE FILE
+    local flag=--secret-file
+    [[ $2 != *.token ]] || flag=--token-file
+    cli_on 3 volume list --endpoint "http://10.9.0.$1:24007" $flag "$2"
+}
 scan() { PEER=$peer on 3 python3 Tests/hosts/scan.py "$keys" "$@"; }
 reads() { # NAME: reads a file on h3 with the copied volfile
     on 3 bash -c "mkdir /run/mnt/$1 && glusterfs -f $copy/gv0.vol -l $E2E_DISK/$1.log /run/mnt/$1 && cat /run/mnt/$1/file && umount /run/mnt/$1"
@@ -47,7 +51,7 @@ on 3 python3 Tests/e2e/getspec.py gv0 >"$copy/gv0.vol" || fail "no volfile"
 must cluster https-ca >"$copy/https-ca.pem"
 peer=$(cli_on 1 peer show h1 -o json | jq -er .id) || fail "no ID of h1"
 off 3
-on 3 cp -a --parents /var/lib/gd2 /var/lib/glusterd /etc/gd2 "$copy" || fail "cannot copy the disk"
+on 3 env -C / cp -a --parents var/lib/gd2 var/lib/glusterd etc/gd2 "$copy" || fail "cannot copy the disk"
 mend 3
 state=$copy/var/lib/gd2
 pki=$state/store/pki/$(jq -r .cluster "$state/store/identity.json")
@@ -121,6 +125,7 @@ is_possible() { cli_on 1 cluster snapshot restore "$snapshot" --dry-run; [ $? = 
 wait_for 30 "lost quorum" is_possible || fail "the restore is refused"
 must cluster snapshot restore "$snapshot" --yes
 wait_for 30 "the restored store" on 1 takes_changes || fail "the store accepts no changes"
-await CREDENTIAL_EXPOSED "backup-password network-ca smb-password volume-secret webhook"
+# The nodes write their newer HTTPS CA and volume secret back.
+await CREDENTIAL_EXPOSED "backup-password network-ca smb-password webhook"
 for file in "${secrets[@]}"; do refused revoked remote 1 "$file"; done
 say "done"
