@@ -30,7 +30,9 @@ import Testing
     func otherProgramsAreNotToldToUseFlags(reason: String) throws {
         let message = try #require(
             TLSFailure.message(Self.boringSSL(reason), "https://h:24007", setting: "ca-file"))
-        #expect(message.hasSuffix("specify the CA certificate with ca-file"))
+        let source = ". To get the CA certificate, run glustercli cluster https-ca on a node"
+        let end = reason == "CERTIFICATE_VERIFY_FAILED" ? source : ""
+        #expect(message.hasSuffix("specify the CA certificate with ca-file" + end))
         #expect(!message.contains("--"))
     }
 

@@ -48,9 +48,10 @@ struct HTTPSFiles: Sendable {
         if let pair, try Self.keeps(pair, spec, now: now) { return pair }
         let signer = try spec.authority?.signer() ?? Authority(named: "gd2 temporary CA", now: now)
         let key = KeyPair.newKey()
-        let certificate = try signer.issue(
+        let issued = try signer.issue(
             to: key.publicKey, commonName: spec.hosts.first ?? "localhost", hosts: spec.hosts,
             now: now)
+        let certificate = try Self.limited(issued, by: signer)
         let new = KeyPair(certificate: certificate, key: key)
         try TextFile.write(directory + "/https.key", new.keyPEM)
         // Scripts pass this file to --cacert, so it includes the CA.
@@ -91,5 +92,17 @@ struct HTTPSFiles: Sendable {
         var seen: Set<String> = []
         return all.compactMap { HostAddress(typed: $0)?.description.lowercased() }
             .filter { seen.insert($0).inserted }
+    }
+
+    /// ``Authority`` backdates to a fixed day, but Apple's systems reject a server certificate that
+    /// is valid for more than 825 days (https://support.apple.com/en-us/HT210176).
+    private static func limited(_ leaf: Certificate, by signer: Authority) throws -> Certificate {
+        let earliest = leaf.notValidAfter.addingTimeInterval(-800 * 86_400)
+        return try Certificate(
+            version: .v3, serialNumber: leaf.serialNumber, publicKey: leaf.publicKey,
+            notValidBefore: max(leaf.notValidBefore, earliest), notValidAfter: leaf.notValidAfter,
+            issuer: leaf.issuer, subject: leaf.subject, signatureAlgorithm: .ecdsaWithSHA256,
+            extensions: leaf.extensions,
+            issuerPrivateKey: Certificate.PrivateKey(pemEncoded: signer.keyPEM))
     }
 }
