@@ -5,6 +5,7 @@ cluster_start 2
 shared=/run/gluster/shared_storage
 must volume create gv0 replica 2 h{1,2}:/run/bricks/a force --create-brick-dir
 must volume set gv0 auth.allow 10.9.0.99
+must volume set gv0 config.gfproxyd on
 must volume start gv0
 must volume set all cluster.enable-shared-storage enable
 for i in 1 2; do on $i mount -t glusterfs localhost:/gv0 /run/mnt || fail "mount on h$i"; done
@@ -24,6 +25,10 @@ open("/run/locked", "w")
 while not os.path.exists("/run/stop"):
     time.sleep(0.2)' &
 wait_for 30 lock on 1 test -e /run/locked || fail "no lock"
+on 1 bash -c 'mkdir /run/thin && glusterfs --thin-client -s localhost --volfile-id gv0 /run/thin' || fail "thin mount"
+on 1 bash -c 'exec 3>/run/mnt/temp; rm /run/mnt/temp; touch /run/deleted; until [ -e /run/finish ]; do sleep 0.2; done; echo x >&3' &
+temporary=$!
+wait_for 30 deletion on 1 test -e /run/deleted || fail "no deleted file"
 processes() { for i in 1 2; do on $i pgrep -f "glusterfsd |glusterfs .* $shared\$"; done; }
 before=$(processes)
 progress() { on 1 curl -sf --unix-socket /run/gd2/rest.sock http://x/v1/credentials | jq -r '.credentials[] | select(.name == "volume-secret") | .progress // "done"'; }
@@ -35,6 +40,9 @@ on 2 node_hold gd2-brickd
 must credential replace volume-secret --yes
 wait_for 30 blocker shows "phase 1.*on h2" || fail "$(progress)"
 on 2 node_release gd2-brickd
+wait_for 30 blocker shows "on h1, process .* deleted file" || fail "$(progress)"
+on 1 touch /run/finish
+wait $temporary || fail "the deleted file was lost"
 wait_for 60 replacement shows '^done$' || fail "$(progress)"
 
 say "the old credentials are rejected"
@@ -43,6 +51,7 @@ wait_for 30 unmount not on 2 grep -q " /run/old " /proc/self/mounts || fail "the
 if mount_old; then fail "the old credentials still work"; fi
 
 say "trusted clients continue"
+wait_for 30 gfproxyd on 1 test -e /run/thin/lock || fail "the thin mount has failed"
 refused BlockingIOError on 2 python3 -c 'import fcntl; fcntl.lockf(open("/run/mnt/lock", "a"), fcntl.LOCK_EX | fcntl.LOCK_NB)'
 on 1 touch $shared/file && on 2 test -e $shared/file || fail "shared storage"
 equal "bricks and shared storage clients" "$before" "$(processes)"
@@ -58,3 +67,18 @@ for i in 1 2; do
 done
 on 1 touch /run/stop
 wait $writer || fail "the writer failed"
+
+say "a damaged record is repaired"
+key=/gluster/$(on 1 jq -r .cluster /var/lib/gd2/store/identity.json)/options/volume-secret
+on 1 env ETCDCTL_API=3 etcdctl --endpoints=unix:///run/gd2/store.sock put "$key" damaged || fail put
+wait_for 30 repair shows '^done$' || fail "the record stays damaged"
+
+end_if_short
+say "a node that missed a forced switch restarts its daemons"
+healer=$(on 2 pgrep -f shd/gv0) || fail "no self-heal daemon"
+on 2 node_hold gd2-brickd
+must credential replace volume-secret --force --yes
+wait_for 120 "phase 3" shows "phase 3" || fail "$(progress)"
+on 2 node_release gd2-brickd
+wait_for 60 replacement shows '^done$' || fail "$(progress)"
+[ "$(on 2 pgrep -f shd/gv0)" != "$healer" ] || fail "the self-heal daemon keeps the old credentials"

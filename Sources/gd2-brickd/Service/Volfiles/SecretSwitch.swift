@@ -10,7 +10,7 @@ import Synchronization
 final class SecretSwitch: Sendable {
     private struct Progress {
         var step: Int
-        /// A time at which gd2-pmap was already serving the step.
+        /// A time at which gd2-pmap was already serving this step's client credentials.
         var began: Duration
         /// Since when all mounts have had their new volfiles.
         var fetched: Duration?
@@ -24,6 +24,19 @@ final class SecretSwitch: Sendable {
     private static let wakeScript = """
         { printf '%s\\n' "$@"; findmnt -ln -t fuse.glusterfs -o TARGET; } |
             xargs -d '\\n' -n 1 -P 16 timeout -s KILL 2 stat -f -- >/dev/null 2>&1
+        exit 0
+        """
+
+    /// Prints a process that has a deleted file open for writing. A new graph cannot find that
+    /// file, so its data is lost (fuse-bridge.c, `fuse_migrate_fd`).
+    private static let deletedFileScript = """
+        find /proc/[0-9]*/fd -perm -200 -lname '/* (deleted)' ! -lname '/memfd:*' 2>/dev/null |
+            while IFS=/ read -r _ _ pid _ fd; do
+                id=$(awk '$1 == "mnt_id:" { print $2 }' "/proc/$pid/fdinfo/$fd" 2>/dev/null)
+                grep -qs "^$id .* - fuse.glusterfs " "/proc/$pid/mountinfo" || continue
+                echo "$pid"
+                break
+            done
         exit 0
         """
 
@@ -54,20 +67,39 @@ final class SecretSwitch: Sendable {
         let current = progress.withLock { known -> Progress in
             var next = known ?? first
             if next.step != stage.step { next = first }
+            if stage.isLast, let known, known.step == stage.step - 1 { next.began = known.began }
             next.fetched = clients.isEmpty ? next.fetched ?? now : nil
             known = next
             return next
         }
         guard stage.switchesClients else {
             let servers = await current.check.outdatedServers()
-            return clients + servers
+            guard stage.isLast else {
+                let writers = try await Self.deletedFileWriters(on: node)
+                return clients + servers + writers
+            }
+            // A forced replacement may have skipped the previous phase on this node.
+            let daemons = await supervisor.restartDaemons(startedBefore: current.began)
+            return clients + servers + daemons
         }
-        let daemons = await supervisor.restartDaemons(startedBefore: current.began)
         let paths = await offEventLoops { Self.mountPaths() }
         _ = try await node.runChecked(
             "/bin/sh", ["-c", Self.wakeScript, "sh"] + paths, within: Limits.mountWakeTime)
         let isConnected = now - (current.fetched ?? now) >= Limits.graphConnectTime
-        return clients + daemons + (isConnected ? [] : ["mounts are reconnecting"])
+        guard isConnected else { return clients + ["mounts are reconnecting"] }
+        // Last, because gfproxyd can deadlock if both graphs of a mount reconnect at once. Each
+        // handshake blocks an event thread (server-handshake.c, `server_first_lookup`).
+        return await supervisor.restartDaemons(startedBefore: current.began)
+    }
+
+    private static func deletedFileWriters(on node: any NodeTools) async throws(GD2Error)
+        -> [String]
+    {
+        let run = try await node.runChecked(
+            "/bin/sh", ["-c", deletedFileScript], within: Limits.mountWakeTime)
+        return run.output.split(separator: "\n").map {
+            "process \($0) would lose a deleted file that it has open (let it finish, or stop it)"
+        }
     }
 
     private static func mountPaths() -> [String] {
@@ -76,6 +108,11 @@ final class SecretSwitch: Sendable {
             return "/proc/\(process.pid)/root\(path)"
         }
     }
+}
+
+extension DataPathCalls.Stage {
+    /// Each replacement takes four steps, and servers drop the old credentials in the third.
+    fileprivate var isLast: Bool { step % 4 == 3 }
 }
 
 extension Supervisor {

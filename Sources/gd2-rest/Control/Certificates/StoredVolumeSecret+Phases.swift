@@ -25,6 +25,10 @@ extension StoredVolumeSecret {
         }
     }
 
+    func coordinator(among online: Set<PeerID>) -> PeerID? {
+        online.first { $0 == coordinator } ?? online.min()
+    }
+
     mutating func begin(salt: String, imported: Set<VolumeID>) {
         previous = newest
         newest = Version(number: newest.number + 1, salt: salt, imported: imported)

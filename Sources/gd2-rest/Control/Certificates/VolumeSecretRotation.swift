@@ -40,12 +40,12 @@ final class VolumeSecretRotation: Sendable {
         let view = cluster.mirror.view
         guard let identity = view.identity else { return [] }
         let known = view.values[identity.keys.volumeSecret]
-        let stored = try StoredVolumeSecret.read(known)
+        // The copy also replaces a damaged record, without which gd2-pmap has no volfiles.
+        let stored = (try? StoredVolumeSecret.read(known)) ?? StoredVolumeSecret()
         var peers: Set<PeerID> = []
         if stored.phase != .settled {
             let all = Set(try cluster.current().peers.values.filter { !$0.isWitness }.map(\.id))
-            let coordinator = all.first { $0 == stored.coordinator } ?? all.min()
-            if coordinator == context.node { peers = all }
+            if stored.coordinator(among: all.filter(view.isAlive)) == context.node { peers = all }
         }
         guard !peers.isEmpty || copied.withLock({ $0 != stored }) else { return [] }
         let file = "\(directory)/volume-secret-\(identity.cluster)"

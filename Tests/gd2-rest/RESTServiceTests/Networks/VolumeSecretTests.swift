@@ -1,3 +1,4 @@
+import GlusterModel
 import StoreAPI
 import TemporaryFolder
 import Testing
@@ -15,6 +16,14 @@ import Testing
         #expect(stored.previous != nil && !stored.isForced)
         stored.advance()
         #expect(stored.previous == nil && stored.progress == nil)
+    }
+
+    @Test func anotherNodeTakesOverFromAnOfflineCoordinator() {
+        let (first, second) = (PeerID(high: 0, low: 1), PeerID(high: 0, low: 2))
+        var stored = StoredVolumeSecret()
+        stored.coordinator = second
+        #expect(stored.coordinator(among: [first, second]) == second)
+        #expect(stored.coordinator(among: [first]) == first)
     }
 
     @Test func theCopyOutranksARestoredStore() throws {
