@@ -61,6 +61,13 @@ struct HTTPSAuthority: Hashable, Sendable, Codable, CustomStringConvertible {
         return next
     }
 
+    /// A reinstalled node creates another first CA if it restores a snapshot that has none. Clients
+    /// trust the earlier one.
+    func outranks(_ other: HTTPSAuthority) -> Bool {
+        changedSeconds == other.changedSeconds
+            ? expires < other.expires : changedSeconds > other.changedSeconds
+    }
+
     private func changeTime(_ now: Date) -> Int64 {
         max(changedSeconds &+ 1, Int64(now.timeIntervalSince1970))
     }

@@ -108,7 +108,7 @@ package struct HTTPSNode: Sendable {
         let stored = try? HTTPSRecords(view: view).authority()
         guard let copy = files.authority, copy.cluster == view.identity?.cluster ?? copy.cluster
         else { return stored }
-        guard let stored, stored.changedSeconds >= copy.changedSeconds else { return copy }
+        guard let stored, !copy.outranks(stored) else { return copy }
         return stored
     }
 

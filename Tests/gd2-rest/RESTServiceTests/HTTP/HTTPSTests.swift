@@ -38,6 +38,14 @@ import X509
         }
     }
 
+    @Test func certificateMeetsApplesLimit() throws {
+        try TemporaryFolder.with { directory in
+            let files = HTTPSFiles(directory: directory)
+            let leaf = try files.prepare(Self.spec(), now: Self.day(0)).certificate
+            #expect(leaf.notValidAfter.timeIntervalSince(leaf.notValidBefore) < 825 * 86_400)
+        }
+    }
+
     @Test func certificateFollowsTheHostsAndTheCA() throws {
         try TemporaryFolder.with { directory in
             let files = HTTPSFiles(directory: directory)
@@ -61,6 +69,14 @@ import X509
             let issued = try days.map { try Self.issues(files, spec, on: $0) }
             #expect(issued == [false, false, true])
         }
+    }
+
+    @Test func theEarlierOfTwoFirstCAsWins() throws {
+        let first = try #require(try Self.spec().authority)
+        let second = try HTTPSAuthority(cluster: first.cluster, now: Self.day(1))
+        let successor = try first.successor(now: Self.day(2))
+        #expect(first.outranks(second) && !second.outranks(first))
+        #expect(successor.outranks(first) && !first.outranks(first))
     }
 
     @Test func restoredStoreGetsTheNewestCABack() async throws {
