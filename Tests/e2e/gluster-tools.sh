@@ -88,3 +88,5 @@ say "a node that does not respond"
 on 2 bash -c 'touch "$RUN/gd2-brickd.hold"; . Tests/e2e/node.sh; node_hold gd2-brickd'
 prints "DOWN |.*NOT OK" on 1 gluster-eventsapi status
 refused h2 g system:: execute gsec_create
+prints "revoked glusterfind-key/" cli_on 1 credential report-stolen h2 --yes
+omits glusterfind-key/ cli_on 1 credential list -o name

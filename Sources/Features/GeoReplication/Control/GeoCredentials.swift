@@ -49,7 +49,7 @@ struct GeoCredentials: Credentials {
     {
         guard change.credential.kind == Self.own else {
             return try await AuthorizedKey.remove(
-                change.credential, loss: "sessions that log in with this key would fail",
+                change, loss: "sessions that log in with this key would fail",
                 for: call, core)
         }
         let volume = try await core.volume(change.credential.subject ?? "")

@@ -26,7 +26,7 @@ struct GlusterfindCredentials: Credentials {
         async throws(GD2Error) -> DryRunInfo
     {
         try await AuthorizedKey.remove(
-            change.credential, loss: "the key's session would fail until you run \(Self.creation)",
+            change, loss: "the key's session would fail until you run \(Self.creation)",
             for: call, core)
     }
 }

@@ -27,8 +27,8 @@ struct CredentialRoutes: Sendable {
         let list = API.credentialList.read { _, _ in await inventory.info() }
         let theft = TheftResponse(inventory: inventory)
         let expose = API.credentialReportStolen.change(
-            plan: { body, _, _ in try await theft.report(body, isDryRun: true).plan },
-            answer: { body, _, _ in try await theft.report(body, isDryRun: false).outcome })
+            plan: { body, _, _ in try await theft.report(body, for: nil).plan },
+            answer: { body, call, _ in try await theft.report(body, for: call).outcome })
         return ControlPart(
             Feature(name: Self.name, gate: Self.gate), dependents: nil,
             credentials: nil,

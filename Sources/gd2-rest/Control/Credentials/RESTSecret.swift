@@ -59,6 +59,11 @@ struct RESTSecret: Credentials {
         let new = Array(random.hexadecimal.utf8)
         var retired: [Credential] = revoking ? [Self.credential(new)] : []
         if let old = try await cluster.store.get(keys.restTokenSecret) {
+            // A ``TheftResponse`` that keeps retrying must not fill the ledger.
+            if revoking, ledger.current.isRetired(Self.credential(old.value)) {
+                _ = try await cluster.store.txn(if: [], then: [.deletePrefix(keys.webSessions)])
+                return
+            }
             retired.append(Self.credential(old.value))
         }
         try await cluster.local.updateLedger { $0.retire(retired) }

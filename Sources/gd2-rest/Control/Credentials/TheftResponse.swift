@@ -32,14 +32,16 @@ struct TheftResponse: Sendable {
         }
     }
 
-    func report(_ request: StolenNodeReq, isDryRun: Bool) async throws
+    func report(_ request: StolenNodeReq, for call: RouteCall?) async throws
         -> CredentialRoutes.Effects
     {
         let peer = try await stolenPeer(request)
         let name = peer?.name ?? request.node
         var effects = try await plan(name, isMember: peer != nil)
-        guard !isDryRun else { return effects }
-        effects.outcome.changed = try await core.exclusively(CredentialRoutes.name) {
+        // First, because the record of the theft may start the CA rotation.
+        await revokeRootKeys(for: call, &effects)
+        guard call != nil else { return effects }
+        effects.outcome.changed += try await core.exclusively(CredentialRoutes.name) {
             () async throws -> [String] in
             try await local.updateLedger { ledger in
                 let next = (ledger.theft?.reportedMs ?? 0) &+ 1
@@ -192,6 +194,27 @@ struct TheftResponse: Sendable {
 
     private func adminTokens() throws -> [Credential] {
         try UserTokenCredentials(local: local).tokens { $0.includes(.everything) }
+    }
+
+    /// glusterfind's keys give a root shell on every node, and so access to every new credential.
+    private func revokeRootKeys(for call: RouteCall?, _ effects: inout CredentialRoutes.Effects)
+        async
+    {
+        for source in inventory.stored where source.kinds == ["glusterfind-key"] {
+            do {
+                for key in try await source.list(core) {
+                    let change = CredentialChange(.revoke, key, force: true)
+                    let plan = try await source.apply(change, for: call, core)
+                    effects.plan.changes += plan.changes
+                    for note in plan.notes { effects.note(note) }
+                    effects.outcome.changed.append(key.name)
+                }
+            } catch {
+                effects.outcome.errors.append(
+                    "cannot revoke glusterfind's SSH keys: \(GD2Error(converting: error).message); "
+                        + "run this command again")
+            }
+        }
     }
 
     /// Revokes everything that can add a node, and returns the names.

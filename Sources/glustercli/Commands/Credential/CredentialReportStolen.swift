@@ -8,7 +8,7 @@ struct CredentialReportStolen: AsyncParsableCommand {
         discussion: """
             Example: glustercli credential report-stolen h3
             Run the command on another node. It revokes the cluster secret, admins' tokens, join \
-            tokens and web sessions. glustercli doctor then shows each remaining step.
+            tokens, web sessions and glusterfind keys. glustercli doctor then shows what is left.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

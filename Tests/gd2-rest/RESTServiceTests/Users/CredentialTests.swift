@@ -104,9 +104,20 @@ import Testing
             #expect(try await rest.send(as: planted, .get, "/v1/users").status == 401)
             #expect(try await Self.post("replace", Self.secretBody, rest) == 200)
             let name = "user-token/ann/\(viewer.id)"
-            #expect(await Self.findings(rest) == ["CREDENTIAL_EXPOSED credential \(name)"])
+            let volumes = "CREDENTIAL_EXPOSED credential volume-secret"
+            #expect(
+                await Self.findings(rest) == ["CREDENTIAL_EXPOSED credential \(name)", volumes])
             #expect(try await Self.post("revoke", #"{"name": "\#(name)"}"#, rest) == 200)
-            #expect(await Self.findings(rest) == [])
+            #expect(await Self.findings(rest) == [volumes])
+        }
+    }
+
+    @Test func aRepeatedRevocationDoesNotGrowTheLedger() async throws {
+        try await Self.withSecret { rest in
+            let ledger = rest.credentials.ledger
+            let secret = RESTSecret(cluster: rest.credentials.core.cluster, ledger: ledger)
+            for _ in 0..<3 { try await secret.overwrite(revoking: true) }
+            #expect(ledger.current.retired.count == 2)
         }
     }
 
