@@ -103,7 +103,9 @@ struct CredentialRoutes: Sendable {
             CredentialChange(action, credential, force: force), for: call, inventory.core)
         effects.plan.changes += plan.changes
         for note in plan.notes { effects.note(note) }
-        if action == .replace, plan.notes.isEmpty, let step = credential.elsewhere {
+        if action == .replace, plan.notes.isEmpty, credential.progress == nil,
+            let step = credential.elsewhere
+        {
             effects.note("\(name): \(step)")
         }
         guard call != nil else { return }
