@@ -17,6 +17,8 @@ import Testing
         ("\"-----BEGIN EC PRIVATE KEY-----\nMHcC\": no", "\"(hidden)\": no"),
         ("-----BEGIN PRIVATE KEY-----\nMHcC\n-----END", "(hidden)-----END"),
         ("read RESTIC_PASSWORD=a&b x=1", "read RESTIC_PASSWORD=(hidden) x=1"),
+        ("/root/RESTIC_PASSWORD=a/b", "/root/RESTIC_PASSWORD=(hidden)"),
+        ("/hook?token=a", "/hook?token=(hidden)"),
         ("--password=\"a b\" x", "--password=\"(hidden)\" x"),
         ("https://hooks.example/T0/abc?x=1: refused", "https://hooks.example/(hidden): refused"),
         ("\"ftp://ann:pw@h:21/x\"", "\"ftp://h:21/(hidden)\""),
@@ -32,7 +34,7 @@ import Testing
         "expected https://HOST:PORT/PATH", "https://HOST", "https://a:2379,https://b:2379",
         "s3:https://h/bucket", "sftp://ann@h:22//srv", "unix:///run/csi.sock", "use https://, or",
         "the line RESTIC_PASSWORD=..., which", "--token-file=/run/a", "the whsec_ prefix",
-        "-----BEGIN CERTIFICATE-----",
+        "-----BEGIN CERTIFICATE-----", "heal /data/username=ann/token_id=5/part",
     ]
 
     @Test func eachTypeOfSecretIsHiddenOnce() {

@@ -115,6 +115,11 @@ struct SecretScanner {
     private func assignment(_ index: Int) -> Match? {
         var start = index
         while start > 0, ASCIIByte.isDottedName(bytes[start - 1]) { start -= 1 }
+        // Partitioned tables have directories such as /data/username=ann. A line of a credentials
+        // file that was pasted as a file name is in upper case.
+        if isInFilePath, has("/", at: start - 1), ASCIIByte.lower(bytes[start]) == bytes[start] {
+            return nil
+        }
         guard Redaction.isSecret(name: Array(bytes[start..<index])), !has("file", at: index - 4),
             !has("=...", at: index)
         else { return nil }
