@@ -42,6 +42,9 @@ for volume in gv0 clone restored; do admits 1 $volume; refuses $volume; done
 say "a reset returns to the cluster-wide list"
 must volume reset gv0 auth.allow
 prints 10.9.0.2 cli_on 1 volume get gv0 auth.allow
+must volume group create closed auth.allow none
+must volume set gv0 closed off
+prints 10.9.0.2 cli_on 1 volume get gv0 auth.allow
 admits 2 snaps/s1/gv0
 
 say "bricks with TLS ignore the node's password, but still admit it"
@@ -51,3 +54,4 @@ must volume set clone client.ssl on server.ssl on ssl.own-cert "$E2E_DISK/pem" s
 must volume start clone
 admits 1 clone
 refuses clone
+prints "the nodes' addresses, with a certificate" cli_on 1 volume access clone

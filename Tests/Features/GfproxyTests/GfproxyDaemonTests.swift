@@ -53,6 +53,11 @@ import Testing
         #expect(daemon.servedName(of: served) == "gfproxyd-gv0")
     }
 
+    @Test func restartsToEnableTLS() throws {
+        let (plain, encrypted) = try (variants([:]), variants(["server.ssl": "on"]))
+        #expect(plain != encrypted)
+    }
+
     @Test func restartsOnlyForOptionsThatChangeTheGraph() throws {
         let plain = try variants([:])
         let sharded = try variants(["features.shard": "on"])

@@ -65,6 +65,18 @@ struct SnapshotCloneTests {
         #expect(clone.volume.options == ["auth.allow": "h1"])
     }
 
+    @Test func aCloneOfSharedStorageIsClosed() async throws {
+        let core = try SnapshotVolumes()
+        let name = try VolumeName(validating: SharedStorage.volumeName)
+        core.change { $0.head.name = name }
+        core.change { $0.head.metadata[SharedStorage.metadataKey] = "enable" }
+        let snapshot = Snapshot(
+            core.current.volume, id: VolumeID(high: 0, low: 7), takenMs: 0, description: nil)
+        let clone = try await SnapshotClone(
+            SnapCloneReq(name: "copy"), of: snapshot, VolumeName(validating: "s1"), core)
+        #expect(clone.volume.accessRules.isClosed)
+    }
+
     @Test func keepsTheQuotaVersionToDetectStaleAccounting() async throws {
         let core = try SnapshotVolumes()
         core.change { volume in

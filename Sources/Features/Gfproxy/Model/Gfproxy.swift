@@ -33,7 +33,9 @@ struct GfproxyDaemon: ManagedDaemon {
     }
 
     func parts(of volume: Volume, on peer: PeerID) -> [any ManagedDaemon] {
-        let values = Self.graphKeys.map { volume.options[$0] ?? "" }
+        var values: [String] = Self.graphKeys.map { volume.options[$0] ?? "" }
+        // A server enables TLS only when it starts.
+        if volume.encryptsAll { values.append("tls") }
         return [GfproxyDaemon(variant: values.joined(separator: ","))]
     }
 

@@ -63,6 +63,7 @@ struct SnapshotClone {
             }, former: snapshot.head.volfileName, missing: offline.isEmpty ? nil : offline.sorted())
         // A client that has lost access to the volume must not read its snapshots.
         volume.options = origin.accessRules.applied(to: volume.options)
+        if origin.isSharedStorage { volume.options[AccessRules.allowKey] = AccessRules.noClients }
         if let metadata = spec.metadata { volume.head.metadata = metadata }
         Self.stop(offline, in: &volume)
     }

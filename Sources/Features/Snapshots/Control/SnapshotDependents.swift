@@ -3,6 +3,7 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 import RESTAPI
+import StoreSchema
 
 /// Snapshots and snapshot schedules. Both refer to their volume by ID.
 struct SnapshotDependents: Dependents {
@@ -26,6 +27,11 @@ struct SnapshotDependents: Dependents {
                     ? "the clients of the volume, read-only"
                     : "only the nodes, until it is deactivated and activated again"
                 info.isOpen = follows && volume.accessRules.isOpen && !volume.isSharedStorage
+                // An older gd2-pmap serves the lists that were saved at activation.
+                if serving.isMoreOpen(than: volume), (try? await core.require(.dependents)) == nil {
+                    info.admits = "the clients it had at activation, until all nodes are upgraded"
+                    info.isOpen = serving.accessRules.isOpen
+                }
             } catch {
                 guard error.code == .notFound else { throw error }
             }

@@ -10,9 +10,15 @@ struct SnapshotDaemon: ManagedDaemon {
     let title = "snapshot daemon"
     let logName = "snapd"
     let scope = DaemonScope.volume
+    var variant = ""
 
     func isWanted(by volume: Volume, on peer: PeerID) -> Bool {
         volume.options["features.uss"] == "on"
+    }
+
+    /// A server enables TLS only when it starts.
+    func parts(of volume: Volume, on peer: PeerID) -> [any ManagedDaemon] {
+        [SnapshotDaemon(variant: volume.encryptsAll ? "tls" : "")]
     }
 
     func servedName(of volume: Volume) -> String? { "snapd-\(volume.head.volfileName)" }

@@ -13,8 +13,12 @@ extension ClusterState {
     func withCurrentAccess(_ volume: Volume) -> Volume {
         guard volume.head.snapshot != nil else { return volume }
         var current = volume
-        current.options = volume.accessRules.following(origin(of: volume)?.accessRules)
+        let source: Volume? = origin(of: volume)
+        current.options = volume.accessRules.following(source?.accessRules)
             .applied(to: volume.options)
+        if source?.isSharedStorage == true {
+            current.options[AccessRules.allowKey] = AccessRules.noClients
+        }
         return current
     }
 

@@ -56,6 +56,9 @@ struct AccessSurvey: Sendable {
         }
         // A listed certificate needs no listed address (GlusterFS login.c, `gf_auth`).
         if volume.encryptsAll {
+            if listed != "*" || volume.allowedNetworks != nil {
+                text = (rules.isClosed ? "" : "\(text) and ") + "the nodes' addresses"
+            }
             text = names.map { "certificates \($0) at any host" } ?? "\(text), with a certificate"
         } else if let names, networks.hasTLS {
             text += " without TLS, and certificates \(names) at any host"
@@ -67,6 +70,9 @@ struct AccessSurvey: Sendable {
         if !encrypted.isEmpty { text += "; TLS required in " + encrypted.joined(separator: ", ") }
         for key in ["server.root-squash", "server.all-squash"] where rules.isOn(key) {
             text += "; \(key)"
+        }
+        if rules.options["server.dynamic-auth"] != nil, !rules.isOn("server.dynamic-auth") {
+            text += "; also clients that are already connected (server.dynamic-auth is off)"
         }
         return text
     }

@@ -25,10 +25,25 @@ extension ClusterState {
         return result
     }
 
-    /// Whether gd2 writes the bricks' list of certificate names. An address list removes it, but a
-    /// running brick keeps it (GlusterFS server-handshake.c, `server_setvolume`).
-    func hasGeneratedNames(_ rules: AccessRules) -> Bool {
-        networks.plaintextSubnets != nil && rules.options[AccessRules.namesKey] == nil
-            && (rules.allowsAnyAddress || rules.isClosed)
+    /// Whether a change of `key` removes a list from the bricks' volfiles. A running brick then
+    /// uses the list that it started with (GlusterFS server-handshake.c, `server_setvolume`).
+    func removesList(_ key: String, from old: AccessRules, to new: AccessRules) -> Bool {
+        switch key {
+        case AccessRules.rejectKey: return old.options[key] != nil && new.options[key] == nil
+        case AccessRules.allowKey, AccessRules.namesKey:
+            // With the administrator's CA, nodes that use TLS are admitted by address.
+            let mayUseAddresses: Bool =
+                new.isClosed && networks.serversEncrypt && new.options[AccessRules.namesKey] == nil
+            return hasNames(old) && (!hasNames(new) || mayUseAddresses)
+        default: return false
+        }
+    }
+
+    /// Whether the bricks get a list of certificate names (ServerAccess.swift).
+    private func hasNames(_ rules: AccessRules) -> Bool {
+        if rules.options[AccessRules.namesKey] != nil { return true }
+        let listed: String = rules.options[AccessRules.allowKey] ?? "*"
+        return networks.plaintextSubnets != nil && !rules.isOn("server.ssl")
+            && (listed == "*" || rules.isClosed)
     }
 }

@@ -24,7 +24,7 @@ extension OptionChanges {
         }
         var info = difference(volume.options, new, of: "volume \(volume.name)")
         let keys = Set(new.keys).union(volume.options.keys).filter { new[$0] != volume.options[$0] }
-        let waiting = restarting(keys, of: volume)
+        let waiting = restarting(keys, of: volume, to: new)
         if !waiting.isEmpty {
             info.notes.append(
                 "\(waiting.joined(separator: ", ")) would take effect when the bricks are restarted"

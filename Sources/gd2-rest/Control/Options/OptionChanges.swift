@@ -79,11 +79,16 @@ struct OptionChanges: Sendable {
         let standard = CreateOptions.afterReset(of: volume)
         return { volume in
             var volume = volume
+            let state = cluster.reader.current
+            let hadClients = volume.options[AccessRules.allowKey] != nil
             for key in spec.reset { volume.options[key] = standard[key] }
+            if hadClients {
+                volume.options = try state.addingDefaultClients(to: volume.options, of: volume)
+            }
             let values = try validating { () throws(OptionError) in
                 try table.validate(spec.set, of: volume)
             }
-            try table.checkOpVersion(of: values.keys, cluster.reader.current)
+            try table.checkOpVersion(of: values.keys, state)
             let options = volume.options.merging(values) { $1 }
             try check(resetting: spec.reset, of: volume, leaving: options)
             return Altered(
@@ -164,12 +169,12 @@ struct OptionChanges: Sendable {
         try cluster.reader.current.networks.check(next)
     }
 
-    func restarting(_ keys: Set<String>, of volume: Volume) -> [String] {
+    func restarting(_ keys: Set<String>, of volume: Volume, to new: [String: String]) -> [String] {
         guard volume.head.state == .started else { return [] }
         let isMultiplexed = ClusterOptions(cluster.reader.current.clusterOptions).isMultiplexed
-        let keepsNames = cluster.reader.current.hasGeneratedNames(volume.accessRules)
+        let (before, after) = (volume.accessRules, AccessRules(new))
         return keys.filter {
-            if $0 == AccessRules.allowKey { return keepsNames }
+            if cluster.reader.current.removesList($0, from: before, to: after) { return true }
             return table.needsBrickRestart($0) || isMultiplexed && ProcessGroup.depends(on: $0)
         }.sorted()
     }
@@ -189,7 +194,7 @@ struct OptionChanges: Sendable {
             var current = volume
             (current.options, current.spellings) = (stored.options, stored.spellings ?? [:])
             let altered = try change(current)
-            let waiting = restarting(altered.touched, of: volume)
+            let waiting = restarting(altered.touched, of: current, to: altered.options)
             current.options = altered.options
             current.noteSpellings(altered.typed)
             let value = try RecordCoding.encode(StoredOptions(of: current), updating: known.value)

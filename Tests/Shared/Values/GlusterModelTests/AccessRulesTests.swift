@@ -23,9 +23,14 @@ import Testing
         #expect(AccessRules(after).widerKeys(than: AccessRules(before)) == expected)
     }
 
-    @Test(arguments: ["*", "h1,*", "*.*.*.*", "/a(h1),/b(*)"])
+    @Test(arguments: ["*", "h1,*", "*.*.*.*", "/a(h1),/b(*)", "*:*", "*/8"])
     func aWildcardLeavesTheVolumeOpen(list: String) {
         #expect(AccessRules(["auth.allow": list]).isOpen)
+    }
+
+    @Test func subnetsCanAddUpToEveryAddress() {
+        #expect(AccessRules(["auth.allow": "128.0.0.0/1,0.0.0.0/1"]).isOpen)
+        #expect(!AccessRules(["auth.allow": "128.0.0.0/1,0.0.0.0/2"]).isOpen)
     }
 
     @Test func aSnapshotFollowsItsOriginOrCloses() {
@@ -33,6 +38,6 @@ import Testing
         let origin = AccessRules(["auth.allow": "h1"])
         #expect(saved.following(origin) == origin)
         #expect(saved.following(AccessRules(["server.ssl": "on"])).isClosed)
-        #expect(saved.following(nil).options == ["auth.allow": "none"])
+        #expect(saved.following(nil).options == ["auth.allow": "none", "auth.ssl-allow": "gd2:*"])
     }
 }

@@ -1,6 +1,7 @@
 import GD2Error
 import GlusterModel
 import Networks
+import StoreMirror
 import Testing
 
 @testable import RESTControl
@@ -55,5 +56,22 @@ import Testing
         #expect(refusal(map(.off), map(.required), own) == nil)
         let limited = try volume(six.merging(["auth.networks": "back"]) { $1 })
         #expect(refusal(map(.off), map(.off), limited)?.contains("auth.allow") == true)
+    }
+
+    @Test(
+        arguments: [
+            ("auth.allow", nil, "h1", true), ("auth.allow", nil, "none", false),
+            ("auth.allow", "none", nil, false), ("auth.allow", "none", "h1", true),
+            ("auth.reject", "h1", nil, true), ("auth.ssl-allow", "c1", nil, false),
+        ] as [(String, String?, String?, Bool)])
+    func onlyARemovedListNeedsARestart(key: String, old: String?, new: String?, expected: Bool) {
+        var state = ClusterState()
+        state.networks = NetworkMap([Network(name: "office", subnets: [], tls: .required)])
+        var before: [String: String] = [:]
+        var after: [String: String] = [:]
+        before[key] = old
+        after[key] = new
+        #expect(
+            state.removesList(key, from: AccessRules(before), to: AccessRules(after)) == expected)
     }
 }

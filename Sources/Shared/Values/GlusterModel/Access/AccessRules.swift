@@ -31,7 +31,15 @@ public struct AccessRules: Hashable, Sendable, Codable {
     /// Whether `auth.allow` admits every address, for at least one directory.
     public var allowsAnyAddress: Bool {
         let hosts: [Substring] = (options[Self.allowKey] ?? "*").split { ",(|)".contains($0) }
-        return hosts.isEmpty || hosts.contains(where: Self.isWildcard)
+        if hosts.isEmpty || hosts.contains(where: Self.isWildcard) { return true }
+        // GlusterFS rejects the prefix length 0, but several subnets can add up to it.
+        let ranges: [ClosedRange<UInt64>] = hosts.compactMap(Self.range)
+        var next: UInt64 = 0
+        for part in ranges.sorted(by: { $0.lowerBound < $1.lowerBound })
+        where part.lowerBound <= next {
+            next = max(next, part.upperBound + 1)
+        }
+        return next > UInt64(UInt32.max) || hosts.contains("*:*")
     }
 
     /// Whether these options require neither a listed address, nor a network, nor a certificate.
@@ -84,6 +92,11 @@ public struct AccessRules: Hashable, Sendable, Codable {
             for (key, value) in origin.options where key.hasPrefix("auth.") { result[key] = value }
         } else {
             result[Self.allowKey] = Self.noClients
+            // Without a list of names, a brick uses the one that it started with (GlusterFS
+            // server-handshake.c, `server_setvolume`). Only nodes have names with this prefix.
+            if options[Self.namesKey] != nil || origin?.options[Self.namesKey] != nil {
+                result[Self.namesKey] = "gd2:*"
+            }
         }
         return AccessRules(result)
     }
