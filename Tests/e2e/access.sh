@@ -49,9 +49,11 @@ admits 2 snaps/s1/gv0
 
 say "bricks with TLS ignore the node's password, but still admit it"
 on 1 openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -keyout "$E2E_DISK/key" -out "$E2E_DISK/pem" 2>/dev/null || fail openssl
-must volume stop clone --yes
 must volume set clone client.ssl on server.ssl on ssl.own-cert "$E2E_DISK/pem" ssl.ca-list "$E2E_DISK/pem" ssl.private-key "$E2E_DISK/key"
+prints '^unapplied  *h1  *yes .*must restart' cli_on 1 volume access clone
+must volume stop clone --yes
 must volume start clone
+omits 'must restart' cli_on 1 volume access clone
 admits 1 clone
 refuses clone
 prints "the nodes' addresses, with a certificate" cli_on 1 volume access clone

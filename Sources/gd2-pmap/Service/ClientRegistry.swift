@@ -21,6 +21,8 @@ final class ClientRegistry: Sendable {
         /// Keyed by the volfile ID as requested.
         var fetched: [String: Fetched] = [:]
         var opVersion: Int
+        /// From the first volfile that each of the connection's bricks received.
+        var firstAccess: [String: Set<StartupAccess>] = [:]
         /// True from ``beginRefetch(pid:key:_:)`` until the next fetch.
         var isRefetching = false
     }
@@ -69,6 +71,11 @@ final class ClientRegistry: Sendable {
             }
             let new = Client(connection: connection, opVersion: request.maxOpVersion)
             clients[connection.id, default: new].fetched[request.key] = fetched
+            if case .brick = VolfileID(request.key),
+                clients[connection.id]?.firstAccess[request.key] == nil
+            {
+                clients[connection.id]?.firstAccess[request.key] = rendered?.access
+            }
         }
     }
 
@@ -86,6 +93,7 @@ final class ClientRegistry: Sendable {
                     key, for: client.connection.peer, opVersion: client.opVersion)
             else { return false }
             return new.shape != old.shape
+                || !new.access.isSuperset(of: client.firstAccess[key] ?? [])
                 || new.volume.map { server.isTooOld(client.opVersion, for: $0) } == true
         }
         if !needsRestart { clients.withLock { $0[client.connection.id]?.isRefetching = true } }
@@ -114,6 +122,7 @@ final class ClientRegistry: Sendable {
                 guard let group = VolfileID(key).group, key.hasSuffix(".\(group).\(path.dashed)")
                 else { continue }
                 clients[connection.id]?.fetched[key] = nil
+                clients[connection.id]?.firstAccess[key] = nil
             }
         }
     }

@@ -25,6 +25,7 @@ final class VolfileServer: Sendable {
         let replyAgain: [UInt8]
         /// A hash of the xlator names, types and children, which a running brick cannot change.
         let shape: Int
+        let access: Set<StartupAccess>
         /// The minimum op-version of a client. All clients that meet it get the same text.
         let opVersion: Int
         /// Whether the volfile is for a brick in a shared process.
@@ -40,6 +41,7 @@ final class VolfileServer: Sendable {
             reply = GetSpecReply.volfile(volfile.text, servers: servers).bytes
             replyAgain = isBrick ? GetSpecReply.volfile(volfile.text + "\n").bytes : reply
             shape = VolfileServer.shape(of: volfile)
+            access = isBrick ? StartupAccess.all(in: volfile) : []
             self.opVersion = opVersion
         }
     }

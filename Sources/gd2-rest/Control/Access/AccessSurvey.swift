@@ -16,6 +16,13 @@ struct AccessSurvey: Sendable {
         let state = try core.cluster.current()
         try state.requireNetworks(to: "list the clients of volume \(volume.name)")
         var found: [AccessInfo] = Self.mounts(of: volume, state.networks)
+        if volume.head.state == .started {
+            let check = VolfileProblems(cluster: core.cluster, nodes: core.nodes)
+            for problem in try await check.problems(of: name) {
+                let admits = "possibly its earlier clients: \(problem.message)"
+                found.append(AccessInfo("unapplied", problem.node, admits: admits, isOpen: true))
+            }
+        }
         for part in core.features {
             if let gate = part.feature.gate, !core.isOpen(gate) { continue }
             guard let source = part.dependents else { continue }
