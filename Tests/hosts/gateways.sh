@@ -273,7 +273,8 @@ power_failure() {
 }
 if long power; then power_failure power; fi
 if long without-etcd; then power_failure without-etcd gd2-etcd; fi
-if wanted without-gd2; then power_failure without-gd2 gd2.target 'gd2-*'; fi
+# Only gd2-links keeps running. kernel-clients.sh covers the longer stall without it.
+if wanted without-gd2; then power_failure without-gd2 'gd2-[!l]*'; fi
 
 if long partition; then
     all_ready; old=$(active); watch_start; writers_start partition

@@ -84,6 +84,7 @@ case_power() {
     old=$(active)
     power_off "$old"; progress; power_on "$old"
 }
+case_without_links() { each systemctl stop gd2-links; case_power; each systemctl start gd2-links; }
 under_load() { # COMMAND...
     local name
     for name in nfs smb; do locker_start "$name-load" flood "/run/$name/load"; done
