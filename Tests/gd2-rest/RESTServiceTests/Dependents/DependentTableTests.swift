@@ -58,9 +58,10 @@ import Testing
             _ = try await rest.addUser("bob", .admin, volumes: "web")
             let path = "/v1/volumes/gv0/access"
             let found = try await rest.send(.get, path).value([AccessInfo].self)
+            // The fixture's brick never confirms its rules, so they are unknown.
             let expected: [String] = [
-                "mount", "nodes", "snapshot", "geo-session", "geo-secondary", "smb", "backup",
-                "claim-pool", "claim", "user",
+                "mount", "nodes", "unapplied", "snapshot", "geo-session", "geo-secondary", "smb",
+                "backup", "claim-pool", "claim", "user",
             ]
             #expect(found.map(\.kind) == expected)
             #expect(try await rest.send(as: ann, .get, path).status == 403)
