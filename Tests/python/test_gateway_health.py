@@ -58,7 +58,7 @@ class HoldTests(AgentCase):
     def test_a_series_of_graph_changes_or_outages_never_reaches_the_clients(self):
         volume = mounts.Volume("office", "gv0", None, None, None)
         for graph, has_quorum in [(name, True) for name in "abcde"] + [("e", False), ("e", True)] * 5:
-            volume.mount.has_quorum = lambda: has_quorum
+            volume.is_whole = has_quorum
             self.start()
             self.assertEqual(self.modes(), [holds.SERVE] * 2)
             self.lose_bricks()
@@ -97,6 +97,15 @@ class HealthTests(AgentCase):
         self.agent.deadline = 1000
         self.assertEqual(self.tick(60), ("active", ["a"], []))
         self.agent.election.state = "BACKUP"
+        self.tick()
+        self.assertRaises(host.Failure, self.tick, agent.GRACE_SECONDS + 1)
+
+    def test_an_outranked_node_releases_the_address_only_if_it_has_lost_a_set(self):
+        self.resume()
+        self.agent.deadline, self.agent.election.state = 1000, "BACKUP"
+        self.tick()
+        self.assertEqual(self.tick(agent.GRACE_SECONDS + 1), ("active", [], []))
+        self.agent.volumes["gv0"].is_whole = False
         self.tick()
         self.assertRaises(host.Failure, self.tick, agent.GRACE_SECONDS + 1)
 

@@ -17,6 +17,7 @@ EXPORT = {"id": 1, "name": "a", "volume": "gv0", "path": {"description": "/"}, "
 
 class FakeVolume:
     is_finished = is_connected = False
+    is_whole = True
     failures = 0
 
     def __init__(self, *_):
