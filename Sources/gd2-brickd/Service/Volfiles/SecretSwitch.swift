@@ -1,5 +1,6 @@
 import EventLoops
 import Feature
+import Formats
 import GD2Error
 import GlusterModel
 import Processes
@@ -97,7 +98,7 @@ final class SecretSwitch: Sendable {
     {
         let run = try await node.runChecked(
             "/bin/sh", ["-c", deletedFileScript], within: Limits.mountWakeTime)
-        return run.output.split(separator: "\n").map {
+        return run.output.nonEmptyLines.map {
             "process \($0) would lose a deleted file that it has open (let it finish, or stop it)"
         }
     }
