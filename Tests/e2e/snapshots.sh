@@ -139,6 +139,8 @@ for n in 3 1; do
 done
 # Two bricks of a set are enough to read, so the client may not have reconnected to h3 yet.
 wait_for 30 "all bricks" on 2 connected_to_all /run/mnt || fail "the client has not reconnected to all bricks"
+# A layout that the client read while one set was still down has a gap until the next lookup (dht-common.c, `dht_do_revalidate`).
+wait_for 10 "the layout" on 2 getfattr -n dht.file.hashed-subvol.new /run/mnt || fail "the root's layout has a gap"
 on 2 sh -c 'echo new >/run/mnt/new' || fail "no write after the restore"
 [ "$(on 3 cat $B/a/new $B/b/new 2>/dev/null)" = new ] || fail "a write after the restore did not reach h3"
 cli_on 1 volume heal gv0 info
