@@ -35,7 +35,7 @@ say "recovery"
 cli_on 2 cluster recover --dry-run; [ $? = 3 ] || fail "dry run of a recovery"
 cli_on 2 cluster recover </dev/null 2>"$E2E_DISK/err"; [ $? = 2 ] || fail "recovered without being asked to"
 cat "$E2E_DISK/err"
-grep -q "would not resume" "$E2E_DISK/err" && [ "$(wc -l <"$E2E_DISK/err")" = 5 ] || fail "expected the plan, three notes and the prompt"
+grep -q "would not resume" "$E2E_DISK/err" && [ "$(wc -l <"$E2E_DISK/err")" = 6 ] || fail "expected the plan, four notes and the prompt"
 cli_on 2 cluster recover --yes || fail recover
 settle 2
 cli_on 2 volume set gv0 user.a 3 || { cli_on 2 cluster status; fail "no change after the recovery"; }
