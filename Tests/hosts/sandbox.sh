@@ -153,7 +153,8 @@ denied gd2-rest del "$prefix/alive/$peer"
 denied gd2-rest put "$prefix/peers/$peer" x
 denied gd2-rest put "$prefix/cluster/epoch" x
 denied gd2-rest put "$prefix/reported/$peer/volumes/x" x
-denied gd2-rest put "$prefix/secrets/gd2-rest/token" x
+denied gd2-rest put "$prefix/secrets/gd2-pmap/volume-auth" x
+denied gd2-pmap put "$prefix/secrets/gd2-rest/token" x
 denied gd2-rest get "$prefix/secrets/gd2-pmap/volume-auth"
 denied gd2-rest put /elsewhere x
 granted gd2-pmap get --prefix "$prefix/volumes/"
