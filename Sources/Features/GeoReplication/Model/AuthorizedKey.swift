@@ -4,8 +4,8 @@ package import Feature
 package struct AuthorizedKey: Hashable, Sendable, Codable {
     /// The argument is unused.
     package static let list = NodeQuery<Bool, [AuthorizedKey]>("ssh-keys.list")
-    /// Takes an ``id``.
-    package static let revoke = NodeAction<String, Bool>("ssh-keys.revoke", timeout: .seconds(30))
+    /// Takes an ``id``. A theft report waits this long for each key if a node hangs.
+    package static let revoke = NodeAction<String, Bool>("ssh-keys.revoke", timeout: .seconds(10))
 
     package var user: String
     /// The public key in Base64.
