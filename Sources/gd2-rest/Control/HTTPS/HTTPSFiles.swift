@@ -60,7 +60,7 @@ struct HTTPSFiles: Sendable {
         return new
     }
 
-    /// Only earlier versions create self-signed certificates, which clients have to pin.
+    /// Only earlier versions create self-signed certificates, which clients must pin.
     static func isPinned(_ pair: KeyPair) -> Bool {
         pair.certificate.issuer == pair.certificate.subject
     }
