@@ -16,10 +16,10 @@ CLANG = $$(swiftc -print-target-info | sed -n 's|.*"runtimeResourcePath": "\(.*\
 TESTS = NO_COLOR=1 $(BIN)/gd2PackageTests.xctest --testing-library swift-testing
 BIN = $(CURDIR)/.build/$(CONFIGURATION)
 PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd gd2-links
-BUILD_PACKAGES = g++ libc6-dev libcap-dev libjs-dygraphs libssl-dev libsystemd-dev pkg-config zlib1g-dev
+BUILD_PACKAGES = g++ libc6-dev libcap-dev libjs-dygraphs libssl-dev libsystemd-dev libyaml-dev pkg-config zlib1g-dev
 DEMO_PACKAGES = $(BUILD_PACKAGES) curl etcd-client etcd-server glusterfs-client glusterfs-server iproute2 jq openssl procps util-linux
 PACKAGES = $(DEMO_PACKAGES) acl attr btrfs-progs chrpath dbus kmod lvm2 openssh-server pyflakes3 python3 rsync shellcheck systemd \
-	thin-provisioning-tools user-mode-linux xfsprogs xxd
+	thin-provisioning-tools tzdata user-mode-linux xfsprogs xxd
 PACKAGES += iptables keepalived libnfs-dev libnfs-utils nfs-ganesha nfs-ganesha-gluster samba samba-vfs-modules smbclient
 # An SMTP server for the tests of e-mail.
 PACKAGES += python3-aiosmtpd
@@ -243,6 +243,8 @@ install:
 	# gd2-rest embeds dygraphs, whose licence must accompany it.
 	install -m 644 $(firstword $(wildcard Sources/gd2-rest/Web/LICENSE.txt) /usr/share/doc/libjs-dygraphs/copyright) $(DESTDIR)$(DOC)/dygraphs.copyright
 	install -D -m 644 -t $(DESTDIR)$(PREFIX)/share/gd2 packaging/monitoring/*
+	install -D -m 644 -t $(DESTDIR)$(PREFIX)/share/glustercli/examples packaging/examples/*
+	install -m 644 packaging/cluster.schema.json packaging/libyaml.copyright $(DESTDIR)$(PREFIX)/share/glustercli/
 	for file in $(COMPLETIONS); do install -D -m 644 /dev/null $(DESTDIR)$(PREFIX)/share/$$file && \
 		$(BIN)/glustercli --generate-completion-script $${file%%[-/]*} >$(DESTDIR)$(PREFIX)/share/$$file || exit 1; done
 	@echo 'next: systemd-sysusers && systemd-tmpfiles --create && systemctl daemon-reload &&'
@@ -291,7 +293,7 @@ uninstall:
 	for p in $(PROGRAMS); do rm -f $(DESTDIR)$(PREFIX)/sbin/$$p; done
 	rm -rf $(DESTDIR)$(PREFIX)/{sbin,lib}/gd2-{csi,docker,links} $(DESTDIR)$(PREFIX)/lib/systemd/system/gd2-docker* \
 		$(DESTDIR)/etc/containers/containers.conf.d/gd2.conf $(DESTDIR)$(DOC)-{docker,links}
-	rm -rf $(DESTDIR)$(PREFIX)/bin/glustercli $(DESTDIR)$(LIBRARIES) $(DESTDIR)$(PREFIX)/share/gd2
+	rm -rf $(DESTDIR)$(PREFIX)/bin/glustercli $(DESTDIR)$(LIBRARIES) $(DESTDIR)$(PREFIX)/share/{gd2,glustercli}
 	for u in units/*.service units/*.socket units/*.path units/*.target units/*.slice; do rm -f $(DESTDIR)$(PREFIX)/lib/systemd/system/$${u##*/}; done
 	for d in $(DESTDIR)$(PREFIX)/lib/systemd/system/{etcd,glustereventsd}.service.d; do \
 		rm -f $$d/gd2.conf; rmdir --ignore-fail-on-non-empty $$d 2>/dev/null || true; done

@@ -65,7 +65,7 @@ let features: KeyValuePairs<String, [String]> = [
 let featureParts = ["API", "Model", "Control", "Node", "Commands"]
 
 /// A shim or a system library that Swift cannot import by itself.
-func system(_ name: String, pkgConfig: String, apt: String) -> Target {
+func system(_ name: String, pkgConfig: String?, apt: String) -> Target {
     .systemLibrary(
         name: name, path: "Sources/Shared/Machinery/\(name)", pkgConfig: pkgConfig,
         providers: [.apt([apt])])
@@ -251,6 +251,7 @@ let package = Package(
         system("CCap", pkgConfig: "libcap", apt: "libcap-dev"),
         system("COpenSSL", pkgConfig: "openssl", apt: "libssl-dev"),
         system("CSystemd", pkgConfig: "libsystemd", apt: "libsystemd-dev"),
+        system("CYaml", pkgConfig: nil, apt: "libyaml-dev"),
         system("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev"),
         machinery("BrickFormat", ["GlusterModel", "HostSystem"]),
         machinery("Certificates", ["Formats", "HostSystem", "Networks", asn1, crypto, x509]),
@@ -334,7 +335,11 @@ let package = Package(
         service(
             "CLIClient", at: "glustercli/Client",
             ["GD2Client", "HostSystem", argumentParser, signals]),
-        service("CLICommands", at: "glustercli/Commands", ["FeatureCommands"]),
+        service(
+            "ClusterFormat", at: "glustercli/ClusterFormat", ["CYaml", "FeatureAPI", "Networks"]),
+        service(
+            "CLICommands", at: "glustercli/Commands",
+            ["ClusterFormat", "EventLoops", "FeatureCommands", "VolumeOptions"]),
         service(
             "GlusterFront", at: "glustercli/Gluster",
             ["CLICommands", "EventLoops", "GlusterRPC", "VolumeOptions"]),
@@ -440,6 +445,7 @@ let package = Package(
         tests("LinkServiceTests", in: "gd2-links", ["LinkService"]),
         tests("CLIClientTests", in: "glustercli", ["CLIClient"]),
         tests("CLICommandsTests", in: "glustercli", ["CLICommands"]),
+        tests("ClusterFormatTests", in: "glustercli", ["ClusterFormat", "Seeded"]),
         tests("GlusterFrontTests", in: "glustercli", ["GlusterFront", "Seeded"]),
         .testTarget(
             name: "FeaturesTests",

@@ -2,14 +2,21 @@ package import ArgumentParser
 
 /// The commands that features add to glustercli.
 package enum FeatureCommands {
-    /// Subcommands of `glustercli`.
-    package static var top: [any ParsableCommand.Type] {
-        [
-            BlockCommand.self, DeviceCommand.self, GeoReplicationCommand.self, ImportCommand.self,
-            RepairCommand.self, RolloutCommand.self, SnapshotsCommand.self, TrashCommand.self,
-            WhatIfCommand.self, GatewayCommand.self, ExportCommand.self, SMBUserCommand.self,
-            BackupCommand.self,
-        ]
+    // Subcommands of `glustercli`, by their section in its help.
+    package static var daily: [any ParsableCommand.Type] {
+        [SnapshotsCommand.self, BackupCommand.self, QuotaCommand.self]
+    }
+
+    package static var sharing: [any ParsableCommand.Type] {
+        [ExportCommand.self, GatewayCommand.self, SMBUserCommand.self, BlockCommand.self]
+    }
+
+    package static var cluster: [any ParsableCommand.Type] {
+        [DeviceCommand.self, RolloutCommand.self, ImportCommand.self]
+    }
+
+    package static var recovery: [any ParsableCommand.Type] {
+        [TrashCommand.self, RepairCommand.self, WhatIfCommand.self, GeoReplicationCommand.self]
     }
 
     /// Subcommands of `glustercli volume`.

@@ -16,6 +16,14 @@ import Testing
         #expect(Set(explained) == Set(known + features))
     }
 
+    @Test func everyFindingHasARemedy() throws {
+        let page = try SourceTree.text("docs/operators/doctor.md")
+        for section in page.split(separator: "\n### ").dropFirst() {
+            let code = section.prefix { $0 != "\n" }
+            #expect(section.contains("\n**Remedy:** "), "\(code) has no remedy")
+        }
+    }
+
     /// A problem with an undeclared code would count as resolved whenever its check fails.
     @Test func theChecksOfFeaturesDeclareEveryCode() throws {
         let lines = try SourceTree.files(below: "Sources/Features").flatMap(\.lines)

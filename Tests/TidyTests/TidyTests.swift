@@ -113,7 +113,7 @@ import Testing
         "CSIService": ["Claims"],
         "DockerService": ["Claims"],
         "FeatureCommands": ["CLIClient"],
-        "CLICommands": ["CLIClient", "FeatureCommands"],
+        "CLICommands": ["CLIClient", "ClusterFormat", "FeatureCommands"],
         "GlusterFront": ["CLIClient", "CLICommands", "FeatureCommands"],
     ]
 

@@ -46,7 +46,7 @@ test_mistakes() {
     umount /usr/bin/restic
     prints "is on volume $V" target "$M/repository"
     refused "is on the volume being backed up" backup
-    exits 1 "glustercli backup unschedule $V" cli doctor
+    exits 1 "glustercli backup schedule delete $V" cli doctor
     refused "there is no successful backup" drill
     refused "password is wrong" cli backup target set "$V" --credentials <(echo RESTIC_PASSWORD=other)
     refused "same repository" cli backup target add twin "$M/repository" --credentials "$CREDENTIALS"
@@ -356,7 +356,7 @@ test_tls() {
             -addext subjectAltName=IP:127.0.0.1 -keyout "$B/$name.key" -out "$B/$name.pem" || fail "no certificate"
     done
     volume; s3_start 127.0.0.1 -s3.port.https=8443 -s3.cert.file="$B/server.pem" -s3.key.file="$B/server.key"
-    refused "TLS connection failed.*--ca-cert" target $url
+    refused "TLS connection failed.*--server-ca" target $url
     refused "TLS connection failed" target $url --ca-cert "$B/other.pem"
     target $url --ca-cert <(sed 's/$/\r/' "$B/server.pem")
     backup && drill || fail "backup and drill"

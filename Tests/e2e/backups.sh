@@ -49,6 +49,7 @@ end_if_short
 
 say "a schedule backs up, drills and prunes"
 must backup schedule gv0 --every 1d --keep-last 1
+exits 0 "^gv0 .*every 1d" cli backup schedule list
 is_pruned() { cli task run backups && cli job list -o json | jq -e 'any(.operation == "backup-prune" and .state == "done")'; }
 wait_for 40 prune is_pruned || fail "no prune: $(cli job list)"
 exits '[01]' "backup of gv0 to disk: last success: .* ago; last test restore: .* ago" cli status

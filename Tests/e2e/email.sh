@@ -25,7 +25,7 @@ exits 5 disabled cli_on 1 events email test
 configure smtp://127.0.0.1:2525; rejected no-tls
 configure smtp://127.0.0.1:2525 --no-tls; delivered
 configure smtp://127.0.0.1:2525 --no-tls --to unknown@example.com; rejected 550
-configure smtps://127.0.0.1:2465; rejected smtp-ca
+configure smtps://127.0.0.1:2465; rejected server-ca
 configure smtps://127.0.0.1:2465 --smtp-ca "$D/ca.pem"; delivered
 configure "${LOGIN[@]}" <"$D/password.txt"; delivered
 omits Sesame cli_on 1 events email status -o json

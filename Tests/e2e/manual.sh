@@ -36,11 +36,11 @@ help_is_rejected() { # PATTERN JQ: the generator must reject glustercli's help a
     output=$(packaging/man/generate "$E2E_DISK/bin" "$E2E_DISK/none" 2>&1) && fail "$2 is not refused"
     grep -q "$1" <<<"$output" || fail "$2: does not say $1: $output"
 }
-help_is_rejected "secret-file has no help\|file has no help" 'del(.command.subcommands[0].subcommands[0].arguments[].abstract)'
-help_is_rejected "is not a sentence" '.command.subcommands[0].abstract = ""'
-help_is_rejected "has no example" '.command.subcommands[0].subcommands[1].discussion = ""'
-help_is_rejected "there is no glustercli volume crate" '.command.subcommands[0].discussion = "Example: glustercli volume crate gv0"'
-help_is_rejected "has no --fourse" '.command.subcommands[0].subcommands[1].discussion = "Example: glustercli volume delete gv0 --fourse"'
+help_is_rejected "secret-file has no help\|file has no help" 'del(.command.subcommands[1].subcommands[0].arguments[].abstract)'
+help_is_rejected "is not a sentence" '.command.subcommands[1].abstract = ""'
+help_is_rejected "has no example" '.command.subcommands[1].subcommands[1].discussion = ""'
+help_is_rejected "there is no glustercli volume crate" '.command.subcommands[1].discussion = "Example: glustercli volume crate gv0"'
+help_is_rejected "has no --fourse" '.command.subcommands[1].subcommands[1].discussion = "Example: glustercli volume delete gv0 --fourse"'
 
 say "settings that are shown can be read"
 for name in store rest pmap brickd links; do

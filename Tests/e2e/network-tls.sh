@@ -30,7 +30,9 @@ for i in 1 2 3; do
     wait_for 60 "TLS of h$i" served $i || fail "h$i does not serve TLS"
 done
 cli_on 2 certificate create client1 --folder "$E2E_DISK/client1" && cp -a "$E2E_DISK/client1" /run/client-20/ssl || fail "no certificate for the client"
-exits 6 "cannot write the certificate" cli_on 2 certificate create client2 --folder "$E2E_DISK/client1"
+exits 6 "glusterfs.key already exists" cli_on 2 certificate create client2 --folder "$E2E_DISK/client1"
+exits 5 "cannot find" cli_on 2 certificate show client2
+must certificate create client2 --directory "$E2E_DISK/client2"
 client 20 bash -c '. Tests/e2e/pki.sh; use_certificate /run/client-20/ssl' && encrypt || fail "no folder of certificates"
 python3 Tests/e2e/capture.py k20 /run/capture & capture=$!
 wait_for 20 "capture" test -e /run/capture || fail "the capture does not start"

@@ -14,7 +14,7 @@ on 1 bash -c 'mkdir -p "/run/mnt/home/ann b" /run/mnt/home/bob && for f in $(seq
 say "enabled"
 exits 6 "is not enabled" quota list
 cli_on 1 volume set gv0 features.quota on 2>"$E2E_DISK/out" && fail "volume set enables it"
-grep -q "glustercli volume quota gv0 enable" "$E2E_DISK/out" || fail "no way out: $(cat "$E2E_DISK/out")"
+grep -q "glustercli quota enable gv0" "$E2E_DISK/out" || fail "no way out: $(cat "$E2E_DISK/out")"
 quota enable --dry-run; [ $? = 3 ] || fail "enable --dry-run"
 quota enable || fail enable
 on 2 bash -c "kill -9 \$(cat /run/gd2-node/gd2-brickd.pid)" || fail "no gd2-brickd on h2"
@@ -36,6 +36,10 @@ used() { quota list "/home/ann b" -o json | jq -e ".[0] | .size == 2048000 and .
 wait_for 30 usage used || { quota list; fail "the directory is not counted"; }
 quota list
 quota list-objects
+cli_on 1 quota set gv0 /home --size 1G --files 1000 || fail "quota set"
+exits 0 '^/home$' cli_on 1 quota list gv0 --files -o name
+cli_on 1 quota delete gv0 /home && cli_on 1 quota delete gv0 /home --files || fail "quota delete"
+no_match '^/home$' cli_on 1 quota list gv0 -o name || fail "the limit on /home remains"
 on 1 df "/run/mnt/home/ann b"
 [ "$(on 1 df --output=size -B1 "/run/mnt/home/ann b" | tail -n 1 | tr -d ' ')" = 4194304 ] || fail "df does not show the limit"
 full() { on 1 bash -c 'cd "/run/mnt/home/ann b" && for f in $(seq 100); do head -c 100K /dev/urandom >more$f || exit 1; done' 2>&1 | grep -q "Disk quota exceeded"; }

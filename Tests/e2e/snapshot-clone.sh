@@ -59,6 +59,8 @@ wait_for 20 usage used || fail "$(cli_on 1 volume quota copy list /d -o json)"
 
 say "each can be deleted without the other, and a schedule goes on"
 schedule() { cli_on 1 snapshot schedule "$@"; }
+exits 0 "T17:30:00Z" schedule set often gv0 --every 1d --at 02:30 --time-zone Asia/Tokyo --keep 1
+exits 0 "^time-zone: Asia/Tokyo" schedule show often
 exits 2 "invalid interval" schedule set often gv0 --every 7m --keep 1
 schedule set often gv0 --every 1m --keep 1 && schedule list || fail schedule
 cli_on 1 snapshot delete s1 --yes || fail "delete the snapshot"

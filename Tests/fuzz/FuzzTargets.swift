@@ -10,6 +10,7 @@ struct FuzzTarget {
         "addresses": FuzzTarget(seeds: AddressTarget.seeds, run: AddressTarget.run),
         "backups": FuzzTarget(seeds: BackupTarget.seeds, run: BackupTarget.run),
         "claims": FuzzTarget(seeds: ClaimTarget.seeds, run: ClaimTarget.run),
+        "cluster-file": FuzzTarget(seeds: ClusterFileTarget.seeds, run: ClusterFileTarget.run),
         "dict": FuzzTarget(seeds: DictTarget.seeds, run: DictTarget.run),
         "fetch-log": FuzzTarget(seeds: FetchLogTarget.seeds, run: FetchLogTarget.run),
         "first-bytes": FuzzTarget(seeds: FirstBytesTarget.seeds, run: FirstBytesTarget.run),

@@ -1,3 +1,4 @@
+import ClusterFormat
 import FeatureAPI
 import GlusterModel
 import RESTAPI
@@ -281,6 +282,26 @@ enum InputTarget {
         if let secret = SecretText(bytes) {
             check(!secret.line.utf8.contains(0), "a secret has no NUL")
             check(secret.hasByteOrderMark || Array(secret.text.utf8) == bytes, "UTF-8 is unchanged")
+        }
+    }
+}
+
+/// The input of `glustercli apply`.
+enum ClusterFileTarget {
+    static func seeds() -> [[UInt8]] {
+        [Array("volumes:\n  a: &a {size: 1G, options: {x: \"\\n\"}}\n  b: {<<: [*a]}\n".utf8)]
+    }
+
+    static func run(_ bytes: [UInt8]) {
+        guard let source = try? ClusterSource(bytes, path: "f") else { return }
+        let written = Array(source.file.yaml.utf8)
+        // The written file has its aliases expanded.
+        guard written.count <= ClusterSource.bytesMax else { return }
+        do {
+            let again = try ClusterSource(written, path: "f")
+            check(again.file == source.file, "the written file has the same contents")
+        } catch {
+            never(error, "the written file is valid")
         }
     }
 }

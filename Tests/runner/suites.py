@@ -44,7 +44,8 @@ def script_step(names: list[str], environment: dict[str, str]) -> Step:
     # Only a debug build has fail points.
     if "BIN" in environment and re.search(r"\.point\b|GD2_FAIL_POINT", code):
         environment = {**environment, "BIN": str(ROOT / ".build/debug")}
-    return Step(" ".join(names), [f"Tests/{directory}/run", *shared, *paths], alone, environment, scripts, names == ["e2e/manual"])
+    reads_docs = names == ["e2e/manual"] or "Tests/hosts/manual" in code
+    return Step(" ".join(names), [f"Tests/{directory}/run", *shared, *paths], alone, environment, scripts, reads_docs)
 
 
 def steps_of(suite: str, programs: str) -> list[Step]:

@@ -46,6 +46,19 @@ def time_status():
     assert subprocess.run([os.environ["BIN"] + "/glustercli", "status"], stdout=subprocess.DEVNULL).returncode <= 1
     return (time.monotonic() - began) * 1000
 
+def time_apply(count):
+    """Compares the cluster with its own dump."""
+    glustercli = os.environ["BIN"] + "/glustercli"
+    dump = subprocess.check_output([glustercli, "cluster", "dump"])
+    assert dump.count(b"/run/bricks/v") == count, "the dump is incomplete"
+    times = []
+    for _ in range(5):
+        began = time.monotonic()
+        subprocess.run([glustercli, "apply", "-f", "-", "--dry-run"], input=dump, stdout=subprocess.DEVNULL, check=True)
+        times.append((time.monotonic() - began) * 1000)
+    print(f"ms for glustercli apply with {count} unchanged volumes, median / p99: {spread(times)}", flush=True)
+    assert max(times) < 2000, "the comparison took over 2 s"
+
 def get_volfile():
     """GETSPEC (GlusterFS protocol-common.h)."""
     call = struct.pack(">12I", 1, 0, 2, 14398633, 2, 2, 0, 0, 0, 0, 0, 2) + b"v1\0\0" + struct.pack(">I", 0)
@@ -73,7 +86,10 @@ def restart(name, serves):
 count, churn = map(int, sys.argv[1:])
 fill(1, 100)
 measure("100 volumes")
-fill(101, count)
+compared = min(max(count, 100), 1000)
+fill(101, compared)
+time_apply(compared)
+fill(compared + 1, count)
 measure(f"{count} volumes")
 print(f"  ms for a list: all {api.call('GET', '/volumes')[1]:.0f}, again {api.call('GET', '/volumes')[1]:.0f}, a page {api.call('GET', '/volumes?limit=100')[1]:.0f}")
 api.call("POST", "/volumes/v1/start", {})

@@ -109,4 +109,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.path }} in volume {{ $labels.volume }} has used over 90% of its quota"
-          description: "See glustercli volume quota {{ $labels.volume }} list"
+          description: "See glustercli quota list {{ $labels.volume }}"

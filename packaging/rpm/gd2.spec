@@ -13,7 +13,7 @@ Version: %{gd2_version}
 Release: 1%{?dist}
 Summary: Management plane for GlusterFS
 License: Apache-2.0
-Requires: glusterfs-server >= 10, glusterfs-fuse, etcd >= 3.4, openssl >= 3, procps-ng, systemd
+Requires: glusterfs-server >= 10, glusterfs-fuse, etcd >= 3.4, openssl >= 3, procps-ng, systemd, tzdata
 Requires(post): systemd
 Provides: gd2-links = %{version}-%{release}
 Recommends: curl, libcurl-full, python3, restic >= 0.14
@@ -151,6 +151,7 @@ if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then systemctl disable --quiet --
 /usr/lib/sysusers.d/gd2.conf
 /usr/lib/tmpfiles.d/gd2.conf
 /usr/share/gd2
+/usr/share/glustercli
 /usr/share/bash-completion/completions/glustercli
 /usr/share/fish/vendor_completions.d/glustercli.fish
 /usr/share/zsh/site-functions/_glustercli

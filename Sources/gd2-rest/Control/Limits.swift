@@ -94,6 +94,8 @@ enum Limits {
     /// How long to wait for a new node to be ready for bricks, and how often to check.
     static let newPeerReady: Duration = .seconds(15)
     static let newPeerEvery: Duration = .milliseconds(25)
+    /// A node that is not ready this long after the start of gd2-rest has a fault.
+    static let startupTime: Duration = .seconds(30)
     /// A gd2-brickd that does not respond within this time is down, not just restarting.
     static let brickdStart: Duration = .seconds(5)
     /// If a step takes longer than this, check whether gd2-brickd is still responding.

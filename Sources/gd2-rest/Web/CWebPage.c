@@ -10,6 +10,12 @@ static const gd2_web_file files[] = {
     {"activity/activity.js", TEXT {
 #embed "Page/activity/activity.js"
     , 0}},
+    {"activity/event-texts.js", TEXT {
+#embed "Page/activity/event-texts.js"
+    , 0}},
+    {"activity/events.js", TEXT {
+#embed "Page/activity/events.js"
+    , 0}},
     {"activity/feeds.js", TEXT {
 #embed "Page/activity/feeds.js"
     , 0}},
@@ -18,6 +24,18 @@ static const gd2_web_file files[] = {
     , 0}},
     {"app.js", TEXT {
 #embed "Page/app.js"
+    , 0}},
+    {"backups/backups.js", TEXT {
+#embed "Page/backups/backups.js"
+    , 0}},
+    {"backups/changes.js", TEXT {
+#embed "Page/backups/changes.js"
+    , 0}},
+    {"backups/schedule.js", TEXT {
+#embed "Page/backups/schedule.js"
+    , 0}},
+    {"backups/tables.js", TEXT {
+#embed "Page/backups/tables.js"
     , 0}},
     {"frame/frame.js", TEXT {
 #embed "Page/frame/frame.js"
@@ -79,6 +97,9 @@ static const gd2_web_file files[] = {
     {"nodes/what-if.js", TEXT {
 #embed "Page/nodes/what-if.js"
     , 0}},
+    {"overview/fixes.js", TEXT {
+#embed "Page/overview/fixes.js"
+    , 0}},
     {"overview/overview.js", TEXT {
 #embed "Page/overview/overview.js"
     , 0}},
@@ -99,6 +120,9 @@ static const gd2_web_file files[] = {
     , 0}},
     {"style/widgets.css", TEXT {
 #embed "Page/style/widgets.css"
+    , 0}},
+    {"trash/trash.js", TEXT {
+#embed "Page/trash/trash.js"
     , 0}},
     {"users/users.js", TEXT {
 #embed "Page/users/users.js"

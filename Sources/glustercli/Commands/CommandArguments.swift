@@ -57,19 +57,30 @@ package enum CommandArguments {
         var (options, rest) = leadingOptions(arguments)
         var command: any ParsableCommand.Type = Glustercli.self
         var path: [String] = []
+        var help: [String] = []
         while !command.configuration.subcommands.isEmpty, let word = rest.first {
-            if word == "help", !path.isEmpty { return ["help"] + path + rest.dropFirst() }
-            guard let next = subcommand(word, of: command) else {
-                guard !word.hasPrefix("-"), word != "help",
+            let names: [String]
+            if Aliases.omitsSet(rest, after: path) {
+                names = ["set"]
+            } else if word == "help", help.isEmpty {
+                help = [rest.removeFirst()]
+                continue
+            } else if let found = resolve(word, below: command, path) {
+                names = found.split(separator: " ").map(String.init)
+                rest.removeFirst()
+            } else {
+                guard !word.hasPrefix("-"), help.isEmpty,
                     command.configuration.defaultSubcommand == nil
                 else { break }
                 throw unknown(word, in: command, path)
             }
-            command = next
-            path.append(next.isCalled(word) ? word : next.configuration.commandName ?? word)
-            rest.removeFirst()
+            for name in names {
+                command = command.configuration.subcommands.first { $0.isCalled(name) } ?? command
+            }
+            path += names
         }
-        return path + options + rest
+        if !help.isEmpty { return help + path + Array(rest) }
+        return path + options + Aliases.renamingFlags(rest, of: path)
     }
 
     /// Returns the full command name, such as `glustercli volume create`.
@@ -81,20 +92,19 @@ package enum CommandArguments {
         return (path(from: Glustercli.self) ?? []).joined(separator: " ")
     }
 
-    /// Finds a subcommand by its name or, as in gluster, by a prefix: `vol info`.
-    private static func subcommand(
-        _ word: String, of command: any ParsableCommand.Type
-    ) -> (any ParsableCommand.Type)? {
+    /// Returns the subcommand that a name, an alias or, as in gluster, a prefix selects.
+    private static func resolve(
+        _ word: String, below command: any ParsableCommand.Type, _ path: [String]
+    ) -> String? {
         let all = command.configuration.subcommands
-        if let called = all.first(where: { $0.isCalled(word) }) { return called }
-        if let name = preferred[word], let called = all.first(where: { $0.isCalled(name) }) {
-            return called
-        }
-        var begun = all.filter { $0.configuration.commandName?.hasPrefix(word) == true }
-        if begun.isEmpty {
-            begun = all.filter { $0.configuration.aliases.contains { $0.hasPrefix(word) } }
-        }
-        return begun.count == 1 && word.utf8.count >= 3 && word != "help" ? begun[0] : nil
+        if all.contains(where: { $0.isCalled(word) }) { return word }
+        let aliases = Aliases.commands(below: path)
+        if let name = aliases[word] { return name }
+        let names: [String] = all.compactMap { $0.configuration.commandName }
+        if let name = preferred[word], names.contains(name) { return name }
+        var begun = Set(names.filter { $0.hasPrefix(word) })
+        if begun.isEmpty { begun = Set(aliases.filter { $0.key.hasPrefix(word) }.values) }
+        return begun.count == 1 && word.utf8.count >= 3 ? begun.first : nil
     }
 
     private static func leadingOptions(
@@ -121,7 +131,8 @@ package enum CommandArguments {
         if missing.contains(typed) {
             return GD2Error(.invalid, "gluster's \"\(typed)\" is not available in gd2 yet")
         }
-        let names = command.configuration.subcommands.map { $0.configuration.commandName ?? "" }
+        let names = command.configuration.subcommands.filter { $0.configuration.shouldDisplay }
+            .map { $0.configuration.commandName ?? "" }
         return GD2Error(
             .invalid,
             "unknown command \"\(typed)\"; valid commands: "
@@ -131,6 +142,6 @@ package enum CommandArguments {
 
 extension ParsableCommand {
     static func isCalled(_ word: String) -> Bool {
-        configuration.commandName == word || configuration.aliases.contains(word)
+        configuration.commandName == word
     }
 }

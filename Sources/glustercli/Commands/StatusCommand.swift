@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
 import FeatureAPI
+import GD2Error
 import RESTAPI
 
 struct StatusCommand: AsyncParsableCommand {
@@ -11,6 +12,7 @@ struct StatusCommand: AsyncParsableCommand {
             Example:
               glustercli status
               glustercli status --watch
+            If the node is still starting, the command waits for up to 30 seconds.
             Exit status: 0 no problems, 1 warnings or errors. For other exit statuses, see \
             glustercli --help.
             """)
@@ -20,6 +22,7 @@ struct StatusCommand: AsyncParsableCommand {
     func run() async throws {
         try await watch.running(common) {
             let client = try common.client
+            try await waitForStart(client)
             async let peers = client.peers()
             async let doctor = client.get(API.doctor())
             // These fail with an older gd2-rest, and without the store, which the doctor reports.
@@ -49,5 +52,28 @@ struct StatusCommand: AsyncParsableCommand {
             }
             guard overview.problems.isEmpty else { throw ExitCode(ExitStatus.failed.rawValue) }
         }
+    }
+
+    private func waitForStart(_ client: APIClient) async throws {
+        // Fail here if gd2-rest is unreachable, so that the connection is not retried twice.
+        try await client.send(API.ping())
+        guard await isStarting(client) else { return }
+        writeError("waiting for this node to start")
+        let pause = Duration.milliseconds(250)
+        let startup = Polling(limit: .seconds(common.timeout), pause: pause)
+        let hasEnded = try await startup.wait { await isStarting(client) == false }
+        guard hasEnded else { return }
+        // The other daemons connect to the store on their own, a moment before or after gd2-rest.
+        _ = try await Polling(limit: .seconds(3), pause: pause).wait {
+            try await client.get(API.doctor()).findings.isEmpty
+        }
+    }
+
+    /// The overview itself reports any other reason why the node is not ready.
+    private func isStarting(_ client: APIClient) async -> Bool {
+        do {
+            try await client.send(API.ready().query("current", "true"))
+            return false
+        } catch { return (error as? GD2Error)?.fields[startingField] != nil }
     }
 }

@@ -31,12 +31,23 @@ import Testing
         let stored = BackupPlan.Schedule(
             spec: BackupSchedule(every: "1M"), intervalSeconds: 60, drillIntervalSeconds: nil,
             sinceSeconds: 0)
-        #expect(stored.turn(at: 6_030) == 6_000)
+        #expect(stored.turn(at: 6_030).start == 6_000)
     }
 
     @Test func theFirstBackupIsDueAtOnceUnlessATimeIsGiven() throws {
         #expect(try plan().backupDue(at: now) == now)
         #expect(try plan(at: "2:00").backupDue(at: now) == now + 14 * hour)
+    }
+
+    @Test func backupsAreDueInTheirTimeZone() throws {
+        var spec = BackupSchedule(every: "1d")
+        (spec.at, spec.timeZone) = ("2:00", "Asia/Tokyo")
+        var plan = BackupPlan(volume: volume.id, target: "offsite")
+        plan.schedule = try BackupPlan.Schedule(spec, now: now)
+        let first = now + 5 * hour
+        #expect(plan.backupDue(at: now) == first)
+        plan.startedSeconds = first
+        #expect(plan.backupDue(at: first) == first + 86_400)
     }
 
     @Test func missedIntervalsCauseOneBackup() throws {

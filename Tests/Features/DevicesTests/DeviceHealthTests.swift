@@ -1,6 +1,7 @@
 import Feature
 import FeatureModel
 import GlusterModel
+import RESTAPI
 import Synchronization
 import Testing
 
@@ -26,6 +27,7 @@ import Testing
         let first = try #require(try await findings(withFirst: failed).first)
         #expect(first.code == "DEVICE_FAILED" && first.next.contains("a new disk"))
         #expect(first.command == "glustercli device replace n1 /d1")
+        #expect(first.fix == FixInfo(action: "move-bricks", arguments: ["node": "n1"]))
         #expect(first.bricks == Set(volume.bricks(of: DeviceSite.id(1)).map(\.id)))
         try await site.add(1, "/d2", 10 * gib)
         let commands = try await findings(withFirst: failed).map(\.command)
@@ -38,7 +40,7 @@ import Testing
     @Test func aWorkingDeviceThatIsMarkedAsFailedCanBeEnabled() async throws {
         try await site.add(1, "/d1", 10 * gib) { $0.state = .failed }
         let commands = try await DeviceHealth.examine(site).map(\.command)
-        #expect(commands == ["glustercli device edit n1 /d1 --state enabled"])
+        #expect(commands == ["glustercli device set n1 /d1 --state enabled"])
     }
 
     @Test func aNodeWithoutBricksReportsAFailingDisk() async throws {

@@ -64,7 +64,7 @@ struct QuotaRoutesTests {
     func itHasToBeEnabled(name: String) async throws {
         let core = try QuotaVolumes(options: [:])
         let error = await #expect(throws: GD2Error.self) { try await call(name, core) }
-        #expect(error?.message.contains("glustercli volume quota gv0 enable") == true)
+        #expect(error?.message.contains("glustercli quota enable gv0") == true)
     }
 
     @Test func thePlanOfDisableNamesEachLimit() async throws {

@@ -156,6 +156,9 @@ import Testing
         #expect(pending.first?.node == (isNode ? "n3" : nil))
         try await site.pass(60, runners)
         #expect(try await RepairHealth.examine(site).map(\.command) == ["glustercli \(command)"])
+        let fixes: [FixInfo] = try await RepairHealth.examine(site).compactMap(\.fix)
+        let move = FixInfo(action: "move-bricks", arguments: ["node": "n3"])
+        #expect(fixes == (isNode ? [] : [move]))
     }
 
     @Test func aNewBrickThatFailsIsRebuiltAgain() async throws {

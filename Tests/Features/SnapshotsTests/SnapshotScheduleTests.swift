@@ -43,6 +43,33 @@ struct SnapshotScheduleTests {
         #expect(throws: GD2Error.self) { try schedule(every, at: at) }
     }
 
+    @Test func aNodeWithoutTheTimeZoneUsesTheStoredRule() throws {
+        var spec = SnapSchedule(volume: "gv0", name: "s", every: "1d", at: "10:00", keep: 1)
+        spec.timeZone = "Asia/Tokyo"
+        var schedule = try SnapshotSchedule(spec, now: christmasEve)
+        #expect(schedule.next(after: christmasEve) == christmasEve + 3_600)
+        schedule.timeZone = "Not/Installed"
+        #expect(schedule.next(after: christmasEve) == christmasEve + 3_600)
+    }
+
+    @Test(arguments: ["", "Berlin", "Europe", "localtime", "Europe/../UTC", "+02:00"])
+    func rejectsUnknownTimeZones(name: String) {
+        #expect(throws: GD2Error.self) { _ = try ScheduleZone.validated(name) }
+    }
+
+    @Test func onlyUTCIsAcceptedBesideOlderNodes() async throws {
+        let core = try SnapshotVolumes()
+        var spec = SnapSchedule(volume: "gv0", name: "s", every: "1d", keep: 1)
+        spec.timeZone = "UTC"
+        #expect(try await ScheduleChange.setting(spec, core).schedule.timeZone == nil)
+        spec.timeZone = "Asia/Tokyo"
+        let zoned = spec
+        let error = await #expect(throws: GD2Error.self) {
+            _ = try await ScheduleChange.setting(zoned, core)
+        }
+        #expect(error?.code == .conflict)
+    }
+
     @Test func rejectsAKeepCountOutOfRange() throws {
         for keep in [-1, 0, 257] {
             #expect(throws: GD2Error.self) { try schedule("1d", keep: keep) }

@@ -21,18 +21,18 @@ import Testing
         ("volume help", "help volume"), ("volume help create", "help volume create"),
         ("volume group help", "help volume group"), ("volume set help", "volume set help"),
         ("volume set help user.a b", "volume set help user.a b"),
-        ("help volume creat", "help volume creat"), ("--help", "--help"), ("", ""),
+        ("help volume info", "help volume show"), ("--help", "--help"), ("", ""),
         ("volume --help", "volume --help"), ("volume start help", "volume start help"),
-        ("vol info gv0", "volume info gv0"), ("volume stat gv0", "volume status gv0"),
+        ("vol info gv0", "volume show gv0"), ("volume stat gv0", "volume status gv0"),
         ("--mode", "--mode"),
-        ("peer probe h2", "peer probe h2"),
+        ("peer probe h2", "peer add h2"),
     ])
     func movesOptionsAfterTheCommand(line: String, parsed: String) throws {
         #expect(try CommandArguments.ordered(Self.arguments(line)) == Self.arguments(parsed))
     }
 
     @Test(arguments: [
-        ("bogus", "unknown command \"bogus\"; valid commands: volume, job, peer"),
+        ("bogus", "unknown command \"bogus\"; valid commands: status, volume, doctor"),
         (
             "volume craete gv0 h:/b",
             "unknown command \"volume craete\"; valid commands: create, delete"

@@ -13,14 +13,14 @@ import Testing
             FindingInfo(
                 code: "SNAPSHOT_OLD", severity: "warning", kind: "cluster", name: nil,
                 why: "the newest snapshot of the store is 50 h old", next: "take one now",
-                command: "glustercli cluster snapshot save"),
+                command: "glustercli cluster snapshot create"),
         ]
         #expect(
             DoctorText.text(DoctorInfo(node: "h1", checks: 47, findings: findings)) == """
                 error PEER_SILENT node h3: it does not answer since 12 s
                     look at the node: glustercli peer status
                 warning SNAPSHOT_OLD cluster: the newest snapshot of the store is 50 h old
-                    take one now: glustercli cluster snapshot save
+                    take one now: glustercli cluster snapshot create
                 1 error and 1 warning (47 checks, as seen by h1)
 
                 """)

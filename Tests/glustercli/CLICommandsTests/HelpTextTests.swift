@@ -20,6 +20,14 @@ import Testing
         }
     }
 
+    @Test func topLevelHelpStartsWithDailyWorkAndHidesAliases() {
+        #expect(HelpText.top.contains("EVERYDAY SUBCOMMANDS:\n  status "))
+        #expect(!HelpText.top.contains("\n  pool "))
+        for command in Self.commands() {
+            #expect(command.configuration.aliases.isEmpty, "move \(command)'s to Aliases.swift")
+        }
+    }
+
     @Test func commandSpecificOptionsAreStillListed() throws {
         let command = try #require(
             Self.commands().first { CommandArguments.name(of: $0) == "glustercli peer replace" })

@@ -12,7 +12,8 @@ from cluster import NET, api, attempt, cli, healed, kill_brick, mount, remove, r
 
 MARKUP = """<img src=x> "a" 'b' $(c)"""
 TABS = ["", "/heal", "/options", "/snapshots", "/quota", "/clients", "/exports", "/backups", "/geo-replication"]
-VIEWS = ["", "volumes", *[f"volumes/photos{tab}" for tab in TABS], "nodes", "nodes/h2", "activity/jobs", "activity/events"]
+VIEWS = ["", "volumes", *[f"volumes/photos{tab}" for tab in TABS], "nodes", "nodes/h2", "backups", "trash",
+         "activity/jobs", "activity/events"]
 
 
 def status(token, request, host=1):
@@ -72,6 +73,43 @@ def by_size():
     change("Delete volume", name="logs")
     shows("h1", "Volumes")
     lacks(card("All volumes"), "logs")
+
+
+def trash():
+    cli("trash empty")
+    cli("volume create notes --size 1G replica 3")
+    cli("volume start notes")
+    run(f"echo kept >{mount('notes')}/file")
+    remove("notes")
+    cli("volume create notes --size 1G replica 3")
+    visit("trash")
+    shows(card("Deleted volumes and bricks"), "3 bricks")
+    look("trash")
+    push("Restore notes")
+    refused({}, "notes")
+    change("Restore volume", {"Name": "old-notes"}, then="Start volume…")
+    change("Start")
+    shows("h1", "old-notes")
+    assert run(f"cat {mount('old-notes')}/file") == "kept"
+    remove("old-notes")
+    remove("notes")
+    until("both volumes in the trash", lambda: len(api("trash")["bricks"]) == 6)
+
+    visit("trash")
+    push("Set retention")
+    refused({"Keep bricks for": "7"}, "a unit")
+    preview({"Keep bricks for": "0"})
+    shows("dialog.dangerous", "would be deleted immediately")
+    push("Back")
+    change("Set retention", {"Keep bricks for": "36h"})
+    shows("main", "36 hours")
+    push("Delete old-notes")
+    change("Delete permanently", name="old-notes")
+    assert {brick["volume"] for brick in api("trash")["bricks"]} == {"notes"}
+    push("Empty trash")
+    change("Delete permanently", name="trash")
+    shows("main", "The trash is empty")
+    cli("trash retention 24h")
 
 
 def dependents():
@@ -323,9 +361,19 @@ def maintenance():
     push("Start maintenance")
     change("Start maintenance")
     shows(".title-line", "Maintenance")
+    # The button must not depend on the text of the command.
+    script("""
+        const real = fetch;
+        window.fetch = async (url, ...rest) => {
+            const response = await real(url, ...rest);
+            return url.includes("doctor") ? new Response((await response.text()).replaceAll("glustercli", "reworded")) : response;
+        };""")
+    visit("users")
     visit("")
+    shows(card("Problems"), "reworded")
     push("End maintenance h3")
     change("End maintenance")
+    driver.refresh()
     shows(card("Volumes"), "1 of 1 healthy")
 
 
@@ -389,6 +437,8 @@ def outage():
     subprocess.run(["Tests/hosts/boot", "cut", "h2"], check=True)
     shows(card("Nodes"), "h2 unreachable")
     shows(card("Problems"), "PEER_SILENT")
+    problems, errors, warnings = map(int, re.findall(r"\d+", text(card("Health"))))
+    assert problems == errors + warnings
     for view in VIEWS + ["activity/history"]:
         visit(view)
         look(f"broken-{view or 'overview'}")
@@ -399,6 +449,8 @@ def outage():
     visit("volumes/photos")
     shows(".picture .brick.bad", "Unreachable")
     shows(card("Throughput"), "Excludes h2")
+    visit("trash")
+    shows("main", "h2 did not respond")
     subprocess.run(["Tests/hosts/boot", "heal", "h2"], check=True)
     visit("")
     shows(card("Nodes"), "3 of 3 up")
@@ -431,12 +483,42 @@ def backups():
     change("Start drill")
     lacks(card("Targets"), "Never", 90)
     earlier = api("volumes/papers/backups")[0]["id"]
+    backup_schedules()
     visit("volumes")
     remove("papers")
     cli("volume create papers --size 1G replica 3")
     visit("volumes/papers/backups")
     shows(card("Backups in usb from other volumes that were also named papers"), earlier, 90)
+    visit("backups")
     remove("papers")
+    push("usb")
+    shows(card("Backups"), earlier, 90)
+    look("backup-target")
+    push(f"Restore {earlier}")
+    preview()
+    assert stage() == "review" and "papers" in text("dialog .plan"), text("dialog")
+    press(Keys.ESCAPE)
+
+
+def backup_schedules():
+    """Part of `backups`, which provides the volume papers and the target usb."""
+    # No scheduled backup may start during the test. Tokyo is 9 hours ahead of UTC.
+    start = time.strftime("%H:00", time.gmtime())
+    cli(f"backup schedule set papers --every 1d --at {start} --time-zone Asia/Tokyo --drill-every never --limit 1500K")
+    before = api("backups")[0]["schedule"]
+    visit("backups")
+    shows(card("Schedules and results"), f"{start} Asia/Tokyo")
+    look("all-backups")
+    push("Schedule papers to usb")
+    refused({"Daily backups to keep": "0"}, "above 0")
+    change("Save schedule", {"Daily backups to keep": "", "Interval": "2d"})
+    assert api("backups")[0]["schedule"] == {**before, "every": "2d"}
+    push("Add schedule")
+    change("Save schedule", {"Back up the configuration store instead": True, "Start time": start, "Time zone": "Asia/Tokyo"})
+    for subject in ("Configuration store", "papers"):
+        push(f"Remove {subject} to usb")
+        change("Stop backing up")
+    shows(card("Schedules and results"), "No volume is being backed up")
 
 
 def geo_replication():
@@ -475,14 +557,26 @@ def exports():
     until("NFS", lambda: attempt(f"timeout 20 nfs-ls 'nfs://{NET}.50/photos?version=4'").returncode == 0, 60)
     push("Delete photos")
     change("Delete export", name="photos")
+    visit("activity/events")
+    fill({"Search events": "gateway.active"})
+    shows(card("Events"), "Gateway office became active on node h")
+
+
+def event_texts():
+    """Each event that the other cases caused has the fields that its sentence needs."""
+    events = api("events")
+    unreadable = driver.execute_async_script("""
+        const [events, done] = arguments;
+        import(new URL("ui/activity/events.js", location.href))
+            .then(code => events.filter(event => !code.knownEventText(event))).catch(String).then(done);""", events)
+    assert events and unreadable == [], unreadable
 
 
 def main():
     resize(1360)
     sign_in()
-    for case in [links, by_size, from_bricks, options, mistakes, graphs, snapshots, quota, split_brain, disks, hardware,
-                 maintenance, users,
-                 dependents, outage, backups, geo_replication, nodes, exports]:
+    for case in [links, by_size, trash, from_bricks, options, mistakes, graphs, snapshots, quota, split_brain, disks, hardware,
+                 maintenance, users, dependents, outage, backups, geo_replication, nodes, exports, event_texts]:
         if re.search(os.environ.get("CASES") or ".", case.__name__):
             print(time.strftime("%H:%M:%S"), case.__name__, flush=True)
             idle()

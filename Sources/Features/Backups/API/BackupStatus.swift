@@ -77,9 +77,11 @@ public struct BackupScheduleReq: Hashable, Sendable, Codable {
 public struct BackupSchedule: Hashable, Sendable, Codable {
     /// Interval, such as `6h`, `1d` or `1w`. It must divide a day evenly or be whole days.
     public var every: String
-    /// Time of the day's first backup, as `HH:MM` in UTC. If absent, that is `00:00`, and one
+    /// Time of the day's first backup, as `HH:MM`. If absent, that is `00:00`, and one
     /// backup also starts immediately.
     public var at: String?
+    /// IANA time zone of the schedule, such as `Europe/Berlin`. Absent for UTC.
+    public var timeZone: String?
     /// Interval between drills, or `never`. Default `1w`.
     public var drillEvery: String?
     /// If absent or empty, all backups are kept.
@@ -94,6 +96,7 @@ public struct BackupSchedule: Hashable, Sendable, Codable {
     enum CodingKeys: String, CodingKey {
         case every, at, keep, limit
         case drillEvery = "drill-every"
+        case timeZone = "time-zone"
     }
 }
 

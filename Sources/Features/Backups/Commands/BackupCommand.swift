@@ -9,15 +9,15 @@ struct BackupCommand: AsyncParsableCommand {
         commandName: "backup", abstract: "Back up volumes and the configuration store with restic.",
         discussion: """
             Example:
-              glustercli backup target add offsite s3:https://s3.example.net/gluster \
+              glustercli backup target create offsite s3:https://s3.example.net/gluster \
             --credentials FILE
-              glustercli backup schedule gv0 --target offsite --every 1d --keep-daily 7
+              glustercli backup schedule set gv0 --target offsite --every 1d --keep-daily 7
               glustercli backup restore offsite gv0 --path /home/ann
             To stop a backup or a restore, run glustercli job cancel.
             """,
         subcommands: [
             BackupTargetCommand.self, BackupCreate.self, BackupScheduleCommand.self,
-            BackupUnschedule.self, BackupStatusCommand.self, BackupList.self, BackupRestore.self,
+            BackupStatusCommand.self, BackupList.self, BackupShow.self, BackupRestore.self,
             BackupDrill.self, BackupPrune.self,
         ])
 
@@ -170,7 +170,9 @@ struct BackupPrune: AsyncParsableCommand {
 
     @OptionGroup var common: CommonOptions
     @OptionGroup var job: BackupJobOptions
-    @Argument(help: "The target's name.", completion: .backupTargets) var target: String
+    @Argument(
+        help: "The backup target (required if there are several).", completion: .backupTargets)
+    var target: String?
     @Option(
         help: ArgumentHelp(
             "Let this volume's backups expire again after a sharp drop in files or bytes.",
@@ -180,9 +182,24 @@ struct BackupPrune: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
+            let target = try await common.backupTarget(self.target)
             let request = try API.backupPrune(target).query("confirm-drop", confirmDrop)
             try await job.run(request, common, mayLose: true)
         }
+    }
+}
+
+extension CommonOptions {
+    /// Returns `name`, or else the name of the cluster's only target.
+    func backupTarget(_ name: String?) async throws -> String {
+        if let name { return name }
+        let names = try await client.get(API.backupTargetList()).map(\.name)
+        if names.count == 1 { return names[0] }
+        throw GD2Error(
+            .invalid,
+            names.isEmpty
+                ? "no backup target is configured; add one with glustercli backup target create"
+                : "specify a backup target; choose from: \(names.joined(separator: ", "))")
     }
 }
 

@@ -39,11 +39,14 @@ struct BackupList: AsyncParsableCommand {
             """)
 
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The target's name.", completion: .backupTargets) var target: String
+    @Argument(
+        help: "The backup target (required if there are several).", completion: .backupTargets)
+    var target: String?
     @Argument(help: "List only this volume.", completion: .volumes) var volume: String?
 
     func run() async throws {
         try await running {
+            let target = try await common.backupTarget(self.target)
             let request = try API.backupList(target)
             let all = try await common.client.get(
                 volume.map { request.query("volume", $0) } ?? request)
@@ -56,6 +59,24 @@ struct BackupList: AsyncParsableCommand {
                 }
                 return Table(headers: headers, rows: all.map(\.row)).text + doubts.joined()
             }
+        }
+    }
+}
+
+struct BackupShow: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "show", abstract: "Show a backup.",
+        discussion: "Example: glustercli backup show 4f2a91c0")
+    @OptionGroup var common: CommonOptions
+    @Argument(help: "The backup's ID.") var id: String
+    @Option(help: "The backup target (required if there are several).", completion: .backupTargets)
+    var target: String?
+
+    func run() async throws {
+        try await running {
+            let target = try await common.backupTarget(self.target)
+            let all = try await common.client.get(API.backupList(target))
+            try common.showItem("backup", id, in: all) { $0.id }
         }
     }
 }
@@ -79,9 +100,9 @@ extension BackupStatus {
             + (lastDrill?.age ?? "never")
     }
 
-    fileprivate var subject: String { volume ?? "the store" }
+    var subject: String { volume ?? "the store" }
 
-    fileprivate var details: String {
+    var details: String {
         let drills = schedule?.drillEvery.map {
             $0 == "never" ? ", no drills" : ", drill every \($0)"
         }

@@ -11,7 +11,8 @@ struct BackupTargetCommand: AsyncParsableCommand {
         commandName: "target", abstract: "Manage the repositories that hold backups.",
         discussion: "Example: glustercli backup target list",
         subcommands: [
-            BackupTargetAdd.self, BackupTargetList.self, BackupTargetSet.self,
+            BackupTargetAdd.self, BackupTargetList.self, BackupTargetShow.self,
+            BackupTargetSet.self,
             BackupTargetRemove.self,
         ])
 
@@ -50,7 +51,7 @@ struct BackupTargetFlags: ParsableArguments {
         help: ArgumentHelp(
             "For an S3 target, the CA certificate used to verify the server.", valueName: "file"),
         completion: .file())
-    var caCert: String?
+    var serverCa: String?
     @Option(
         help: ArgumentHelp(
             "The nodes that can reach the target, separated by commas. Defaults to all nodes, "
@@ -74,7 +75,7 @@ struct BackupTargetFlags: ParsableArguments {
             options.secrets = options.secrets ?? BackupSecrets()
             options.secrets?.sshKey = try Self.read(sshKey, "--ssh-key").text
         }
-        if let caCert { options.caCertificates = try Self.read(caCert, "--ca-cert").text }
+        if let serverCa { options.caCertificates = try Self.read(serverCa, "--server-ca").text }
         options.nodes = nodes?.split { $0 == "," || $0.isWhitespace }.map(String.init)
         return options
     }
@@ -101,15 +102,15 @@ struct BackupTargetFlags: ParsableArguments {
 
 struct BackupTargetAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "add",
+        commandName: "create",
         abstract: "Add a backup target, and create its restic repository if needed.",
         discussion: """
             Example:
-              glustercli backup target add offsite s3:https://s3.example.net/gluster \
+              glustercli backup target create offsite s3:https://s3.example.net/gluster \
             --credentials FILE
-              glustercli backup target add nas sftp:backup@nas:/srv/gluster --credentials FILE \
+              glustercli backup target create nas sftp:backup@nas:/srv/gluster --credentials FILE \
             --ssh-key KEY
-              glustercli backup target add usb /mnt/usb/gluster --credentials FILE
+              glustercli backup target create usb /mnt/usb/gluster --credentials FILE
             To specify an SSH port, use sftp://backup@nas:2222//srv/gluster. The server's host key \
             is saved, and must not change. If several nodes use a directory target, they must all \
             mount the same directory, for example over NFS.
@@ -192,8 +193,8 @@ struct BackupTargetSet: AsyncParsableCommand {
 
 struct BackupTargetRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "remove", abstract: "Remove a target, but not its backups.",
-        discussion: "Example: glustercli backup target remove offsite", aliases: ["delete"])
+        commandName: "delete", abstract: "Remove a target, but not its backups.",
+        discussion: "Example: glustercli backup target delete offsite")
 
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -206,6 +207,22 @@ struct BackupTargetRemove: AsyncParsableCommand {
                 confirming: "Remove backup target \(name)? Its backups are kept, but gd2 deletes "
                     + "its copy of the repository password, which you need to read them.",
                 outcome: "backup target \(name) removed")
+        }
+    }
+}
+
+struct BackupTargetShow: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "show", abstract: "Show a target, without its secrets.",
+        discussion: "Example: glustercli backup target show offsite")
+    @OptionGroup var common: CommonOptions
+    @Argument(help: "The target's name.", completion: .names(in: API.backupTargetList())) var name:
+        String
+
+    func run() async throws {
+        try await running {
+            let all = try await common.client.get(API.backupTargetList())
+            try common.showItem("backup target", name.lowercased(), in: all) { $0.name }
         }
     }
 }

@@ -13,7 +13,7 @@ struct BackupCredentials: Credentials {
 
     private static func credentials(of target: BackupTarget) -> [Credential] {
         let (secrets, command) = (target.secrets, "glustercli backup target set \(target.name)")
-        let removal = Credential.Procedure.command("glustercli backup target remove \(target.name)")
+        let removal = Credential.Procedure.command("glustercli backup target delete \(target.name)")
         var password = Credential(
             kind: "backup-password", subject: target.name,
             grants: "decryption of the backups in target \(target.name)",

@@ -48,8 +48,8 @@ enum BackupHealth {
                 why: "all nodes that used backup target \(target.name) were removed, so no backup "
                     + "to it can run",
                 next: "make \(target.url) available on another node and assign that node; if the "
-                    + "backups are gone, run glustercli backup unschedule for each schedule, then "
-                    + "glustercli backup target remove \(target.name)",
+                    + "backups are gone, run glustercli backup schedule delete for each "
+                    + "schedule, then glustercli backup target delete \(target.name)",
                 command: target.moveCommand)
         }
         for (plan, volume) in try await records.existingPlans(core) where lost[plan.target] == nil {
@@ -119,8 +119,9 @@ enum BackupHealth {
         guard let spec = plan.schedule?.spec, let newer = plan.schedule?.newerKeep else {
             return []
         }
-        var command = ["glustercli backup schedule \(arguments) --every \(spec.every)"]
+        var command = ["glustercli backup schedule set \(arguments) --every \(spec.every)"]
         if let at = spec.at { command.append("--at \(at)") }
+        if let zone = spec.timeZone { command.append("--time-zone \(zone)") }
         if let drills = spec.drillEvery { command.append("--drill-every \(drills)") }
         if let limit = spec.limit { command.append("--limit \(limit)") }
         let stored = (spec.keep?.flags ?? []).joined(separator: " ")

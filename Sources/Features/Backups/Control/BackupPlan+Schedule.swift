@@ -9,6 +9,8 @@ extension BackupPlan.Schedule {
         let turns = try Self.turns(request.every, at: request.at)
         var spec = BackupSchedule(every: turns.every)
         spec.at = request.at?.filter { !$0.isWhitespace }
+        let zone = try ScheduleZone.validated(request.timeZone)
+        spec.timeZone = zone?.name
         spec.limit = try BackupRun.valid(limit: request.limit)
         let drillText = request.drillEvery ?? "1w"
         let drills =
@@ -26,14 +28,15 @@ extension BackupPlan.Schedule {
         self.init(
             spec: spec, intervalSeconds: interval,
             drillIntervalSeconds: drills.map { Int64($0.minutes) * 60 }, sinceSeconds: now)
-        if spec.at != nil { sinceSeconds = turn(at: now) + interval }
+        zoneRule = zone?.rule
+        if spec.at != nil { sinceSeconds = turn(at: now).end }
     }
 
-    /// The start of the interval that contains `now`.
-    func turn(at now: Int64) -> Int64 {
+    /// The interval that contains `now`.
+    func turn(at now: Int64) -> (start: Int64, end: Int64) {
         let offset = spec.at.flatMap { Recurrence.minuteOfDay($0) } ?? 0
         return Recurrence(minutes: Int(intervalSeconds / 60), offsetMinutes: offset)
-            .start(containing: now)
+            .turn(containing: now, in: ScheduleZone.rules(spec.timeZone, storedRule: zoneRule))
     }
 
     private static func turns(_ every: String, at: String? = nil) throws(GD2Error) -> Recurrence {
@@ -53,8 +56,8 @@ extension BackupPlan {
         guard let started = startedSeconds, started >= schedule.sinceSeconds,
             started < now + interval
         else { return schedule.sinceSeconds }
-        guard started >= turn else { return turn }
-        return min(turn + interval, Self.retry(backupFailure, started, interval) ?? .max)
+        guard started >= turn.start else { return turn.start }
+        return min(turn.end, Self.retry(backupFailure, started, interval) ?? .max)
     }
 
     /// A drill can fail because a file's contents changed without its times.

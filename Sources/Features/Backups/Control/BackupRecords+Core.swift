@@ -73,7 +73,7 @@ extension BackupRecords {
         guard !names.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "no backup target is configured; add one with glustercli backup target add")
+                "no backup target is configured; add one with glustercli backup target create")
         }
         guard names.count == 1, volume != nil || !used.isEmpty else {
             throw GD2Error(

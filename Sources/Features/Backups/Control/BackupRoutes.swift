@@ -183,6 +183,7 @@ enum BackupRoutes {
     ) async throws(GD2Error) -> (BackupPlan, Volume?) {
         try requireOneSubject(request.volume, store: request.store == true)
         let schedule = try BackupPlan.Schedule(request.schedule, now: .unixSeconds)
+        if schedule.spec.timeZone != nil { try await core.require(ScheduleZone.gate) }
         let volume = try await subject(request.volume, core)
         var plan = records[volume?.id, try records.target(request.target, for: volume).name]
         plan.replaceSchedule(with: schedule, now: .unixSeconds)

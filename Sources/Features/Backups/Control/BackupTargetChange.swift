@@ -196,7 +196,7 @@ struct BackupTargetChange {
             try require(
                 location.kind == .s3 && certificates.contains("BEGIN CERTIFICATE")
                     && certificates.utf8.count <= BackupLimits.certificatesBytes,
-                "--ca-cert requires an S3 target and a PEM certificate file of at most 64 KiB")
+                "--server-ca requires an S3 target and a PEM certificate file of at most 64 KiB")
         }
         let values = [
             secrets.password, secrets.accessKeyID, secrets.secretAccessKey, secrets.sshKey,

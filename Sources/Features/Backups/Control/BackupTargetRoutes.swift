@@ -138,7 +138,7 @@ enum BackupTargetRoutes {
             throw GD2Error(
                 .conflict,
                 "\(refusal): it is used by the backup schedule for \(volume.backupSubject); "
-                    + "run glustercli backup unschedule "
+                    + "run glustercli backup schedule delete "
                     + "\(volume?.name.description ?? "--store") --target \(name)")
         }
         return name

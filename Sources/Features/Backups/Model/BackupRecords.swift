@@ -68,6 +68,8 @@ package struct BackupPlan: BackupRecord {
         package var confirmedSeconds: Int64?
         /// The retention of later backups, if it keeps some that this one would delete.
         package var newerKeep: BackupRetention?
+        /// The POSIX rule of the time zone, for nodes on which the zone is not installed.
+        package var zoneRule: String?
 
         package init(
             spec: BackupSchedule, intervalSeconds: Int64, drillIntervalSeconds: Int64?,
@@ -136,7 +138,9 @@ package struct BackupPlan: BackupRecord {
         guard let schedule, isPaused != true else { return false }
         let excused = (resumedSeconds ?? 0) - schedule.intervalSeconds
         let last = max(good?.seconds ?? 0, schedule.sinceSeconds, excused)
-        return Self.isOverdue(last, schedule.intervalSeconds, now)
+        // The end of daylight saving time adds an hour to one interval.
+        let canGrow = schedule.zoneRule != nil && schedule.intervalSeconds > 3_600
+        return Self.isOverdue(last, schedule.intervalSeconds, canGrow ? now - 3_600 : now)
     }
 
     package func isDrillOverdue(at now: Int64) -> Bool {

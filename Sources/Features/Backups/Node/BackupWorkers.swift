@@ -85,8 +85,12 @@ struct BackupWorkers {
             }
             return try await prepare(spec, as: name)
         }
-        _ = try await node.runChecked(
-            Self.python, arguments, within: .seconds(BackupLimits.callSeconds + 6))
+        // A repeated request must not find a half-created repository, or initialize it again.
+        let key: String = spec.creation == nil ? name : "\(base) \(spec.target.url)"
+        try await Self.lock.run(for: key) { () throws(GD2Error) in
+            _ = try await node.runChecked(
+                Self.python, arguments, within: .seconds(BackupLimits.callSeconds + 6))
+        }
         return directory(name).report()
     }
 

@@ -11,7 +11,7 @@ struct BlockCommand: AsyncParsableCommand {
             Example:
               glustercli block create db1 --size 10G
               glustercli block list
-            """, subcommands: [BlockCreate.self, BlockList.self, BlockDelete.self])
+            """, subcommands: [BlockCreate.self, BlockList.self, BlockShow.self, BlockDelete.self])
 
     static let provider = "virtblock"
 }
@@ -86,6 +86,21 @@ struct BlockDelete: AsyncParsableCommand {
                 API.blockDelete(BlockCommand.provider, name), change,
                 confirming: "Permanently delete block volume \(name) and its data?",
                 outcome: "block volume \(name) deleted")
+        }
+    }
+}
+
+struct BlockShow: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "show", abstract: "Show a block volume.",
+        discussion: "Example: glustercli block show vm1")
+    @OptionGroup var common: CommonOptions
+    @Argument(help: "The block volume's name.") var name: String
+
+    func run() async throws {
+        try await running {
+            let all = try await common.client.get(API.blockList(BlockCommand.provider))
+            try common.showItem("block", name, in: all) { $0.name }
         }
     }
 }

@@ -20,7 +20,7 @@ struct VolumeStatusCommand: AsyncParsableCommand {
               inode         the number of inodes that each brick keeps in memory
               callpool      the pending file operations on each brick
               tasks         the rebalance or remove-brick task
-            """, aliases: ["bricks"])
+            """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var watch: WatchOption
     @Argument(help: "The name of the volume, or all.", completion: .volumes) var name = "all"

@@ -13,6 +13,7 @@ struct CapacityLimitCommand: AsyncParsableCommand {
             """,
         subcommands: [
             CapacityLimitSetCommand.self, CapacityLimitListCommand.self,
+            CapacityLimitShowCommand.self,
             CapacityLimitDeleteCommand.self,
         ])
 }
@@ -93,6 +94,23 @@ struct CapacityLimitDeleteCommand: AsyncParsableCommand {
             try await common.apply(
                 API.capacityLimitDelete(volumes), change,
                 outcome: "capacity limit deleted for \(volumes)")
+        }
+    }
+}
+
+struct CapacityLimitShowCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "show", abstract: "Show a capacity limit and its usage.",
+        discussion: "Example: glustercli device limit show 'web-*'")
+    @OptionGroup var common: CommonOptions
+    @Argument(
+        help: "The limit's pattern of volume names.",
+        completion: .names(in: API.capacityLimitList(), field: "volumes")) var volumes: String
+
+    func run() async throws {
+        try await running {
+            let all = try await common.client.get(API.capacityLimitList())
+            try common.showItem("device limit", volumes, in: all) { $0.volumes }
         }
     }
 }

@@ -41,7 +41,7 @@ struct DeviceArguments: ParsableArguments {
     }
 }
 
-/// The settings that `device add` and `device edit` share.
+/// The settings that `device add` and `device set` share.
 struct DeviceSettings: ParsableArguments {
     @Option(help: ArgumentHelp("Comma-separated tags, such as ssd,rack1.", valueName: "list"))
     var tags: String?
@@ -68,7 +68,7 @@ struct DeviceList: AsyncParsableCommand {
             Example: glustercli device list h1
             FREE is the space available for new bricks. FULL is the percentage of the \
             device that is actually in use, including snapshots.
-            """, aliases: ["info"])
+            """)
     @OptionGroup var common: CommonOptions
     @Argument(help: "List only the devices of this node.", completion: .peers) var node: String?
 
@@ -121,11 +121,11 @@ struct DeviceDependentsCommand: AsyncParsableCommand {
 
 struct DeviceEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit", abstract: "Change the state, tags or overcommit factor of a device.",
+        commandName: "set", abstract: "Change the state, tags or overcommit factor of a device.",
         discussion: """
             Example:
-              glustercli device edit h1 /dev/sdb --state disabled
-              glustercli device edit h1 /dev/sdb --tags ssd --overcommit 1.5
+              glustercli device set h1 /dev/sdb --state disabled
+              glustercli device set h1 /dev/sdb --tags ssd --overcommit 1.5
             Only enabled devices get new bricks. If bricks are being moved off the device \
             (glustercli device evacuate), enabling the device cancels the evacuation.
             """)

@@ -172,7 +172,7 @@ struct DeviceEvacuate: AsyncParsableCommand {
             migrated instead. The moves continue if this command exits; see glustercli device \
             moves. If the node is unreachable, power it off or block all clients from reaching it, \
             then add --fence HOST.
-            """, aliases: ["drain"])
+            """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var fences: FenceOption

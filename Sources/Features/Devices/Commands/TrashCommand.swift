@@ -110,7 +110,7 @@ struct TrashRetention: AsyncParsableCommand {
             their volume. This is unrelated to the features.trash volume option.
             The default is 24h. The new duration also applies to bricks already in the trash. \
             Bricks are deleted earlier if their device runs low on space or is removed.
-            """, aliases: ["keep"])
+            """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "A duration such as 30m, 48h or 7d, or 0 to delete bricks immediately.")

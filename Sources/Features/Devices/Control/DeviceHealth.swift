@@ -6,7 +6,7 @@ import GlusterModel
 
 /// Reports devices that are nearly full or have failed, under the first volume on each device.
 struct DeviceHealth {
-    private typealias Advice = (next: String, command: String)
+    private typealias Advice = (next: String, remedy: Remedy)
 
     private static let highPercent = 80
     static let fullPercent = 95
@@ -51,7 +51,7 @@ struct DeviceHealth {
             var finding = FeatureFinding(
                 code: "DEVICE_FAILED", isError: true, volume: volume,
                 why: "\(device) is unusable: \(problem)", next: advice.next,
-                command: advice.command)
+                remedy: advice.remedy)
             finding.bricks = Set(entry.bricks.map(\.brick.id))
             return finding
         }
@@ -67,7 +67,7 @@ struct DeviceHealth {
         let advice = await spaceAdvice()
         return FeatureFinding(
             code: "DEVICE_FILLS", isError: usage.percent >= Self.fullPercent, volume: volume,
-            why: "\(device) is \(usage.percent)% full", next: advice.next, command: advice.command)
+            why: "\(device) is \(usage.percent)% full", next: advice.next, remedy: advice.remedy)
     }
 
     /// True if the node should run bricks but runs none, which is reported in a separate finding.
@@ -90,14 +90,14 @@ struct DeviceHealth {
         if canHeal, entry.usage?.problem != nil, moves.contains(where: { $0.to == nil }) {
             return (
                 "\(mount), or put a new disk in its place and run",
-                "glustercli device replace \(arguments)"
+                Remedy.moveBricks(on: entry.node, with: "device replace \(arguments)")
             )
         }
         if entry.usage?.problem == nil, moves.contains(where: { $0.to == nil }) {
             return (
                 "put a new disk in its place and run glustercli device replace \(arguments); "
                     + "if the old disk is sound, enable the device instead",
-                "glustercli device edit \(arguments) --state enabled"
+                Remedy(command: "glustercli device set \(arguments) --state enabled")
             )
         }
         let recovery =
@@ -107,19 +107,19 @@ struct DeviceHealth {
             return (
                 "the brick of volume \(move.volume.name) cannot be rebuilt on another device "
                     + "(\(move.blocker ?? "")); \(recovery)",
-                showCommand
+                Remedy(command: showCommand)
             )
         }
         if let move = moves.first(where: { !isRestOfSetOnline($0.brick, of: $0.volume) }) {
             return (
                 "other bricks of volume \(move.volume.name) are offline, "
                     + "so this disk may have the only current copy of some files; "
-                    + recovery, showCommand
+                    + recovery, Remedy(command: showCommand)
             )
         }
         return (
             "\(mount), or rebuild its bricks on other devices",
-            "glustercli device remove \(arguments) --failed"
+            Remedy.moveBricks(on: entry.node, with: "device remove \(arguments) --failed")
         )
     }
 
@@ -134,7 +134,7 @@ struct DeviceHealth {
             return (
                 "old bricks of volume \(volume.name) are using space in gd2's brick trash; "
                     + "if you no longer need their files, run",
-                "glustercli trash empty \(volume.id)"
+                Remedy.emptyTrash(ofVolumeID: "\(volume.id)")
             )
         }
         // A move helps only if the target stays below the threshold even when its bricks fill up.
@@ -146,12 +146,12 @@ struct DeviceHealth {
         guard hasCapacity else {
             return (
                 "check the device's usage, then delete snapshots or files, or add a larger device",
-                showCommand
+                Remedy(command: showCommand)
             )
         }
         return (
             "delete snapshots or files, or move the bricks to devices with more space",
-            "glustercli device evacuate \(arguments)"
+            Remedy.moveBricks(on: entry.node, with: "device evacuate \(arguments)")
         )
     }
 

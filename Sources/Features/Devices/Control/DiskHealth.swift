@@ -72,7 +72,7 @@ enum DiskHealth {
             code: "DISK_FAILED", isError: true, volume: volume.name,
             why: "\(name) is unusable: \(failure.problem)",
             next: "remount the disk, or mount a new disk in its place and run",
-            command: "glustercli device replace \(place)")
+            remedy: .moveBricks(on: node, with: "device replace \(place)"))
         if volumes.allSatisfy({ $0.topology.layout == .distribute }) {
             found.next = "the disk has the only copy of its files; repair and remount it, then run"
             found.command = "glustercli volume status \(volume.name)"

@@ -12,7 +12,9 @@ struct ExportCommand: AsyncParsableCommand {
               glustercli export create gv0 --gateway office --nfs --clients 192.168.7.0/24
               glustercli export create gv0/projects --gateway office --smb --name projects
             """,
-        subcommands: [ExportCreate.self, ExportList.self, ExportSet.self, ExportDelete.self])
+        subcommands: [
+            ExportCreate.self, ExportList.self, ExportShow.self, ExportSet.self, ExportDelete.self,
+        ])
 
     fileprivate static func apply(
         _ request: APIRequest<ExportInfo>, _ verb: String, _ common: CommonOptions,
@@ -211,5 +213,20 @@ extension ExportInfo {
             clients.isEmpty ? "any" : clients.joined(separator: ","),
             flags.isEmpty ? "-" : flags.joined(separator: " "),
         ]
+    }
+}
+
+struct ExportShow: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "show", abstract: "Show an export.",
+        discussion: "Example: glustercli export show gv0")
+    @OptionGroup var common: CommonOptions
+    @Argument(help: "The export's name.", completion: .names(in: API.exportList())) var name: String
+
+    func run() async throws {
+        try await running {
+            let all = try await common.client.get(API.exportList())
+            try common.showItem("export", name, in: all) { $0.name }
+        }
     }
 }

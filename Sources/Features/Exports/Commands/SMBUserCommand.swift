@@ -13,7 +13,8 @@ struct SMBUserCommand: AsyncParsableCommand {
             Passwords are read from the terminal, or from the first line of standard input.
             """,
         subcommands: [
-            SMBUserCreate.self, SMBUserList.self, SMBUserSet.self, SMBUserPassword.self,
+            SMBUserCreate.self, SMBUserList.self, SMBUserShow.self, SMBUserSet.self,
+            SMBUserPassword.self,
             SMBUserDelete.self,
         ])
 
@@ -157,6 +158,21 @@ struct SMBUserDelete: AsyncParsableCommand {
                 API.smbUserDelete(name), change,
                 confirming: "Delete SMB user \(name)? The user's files are kept.",
                 outcome: "SMB user \(name) deleted")
+        }
+    }
+}
+
+struct SMBUserShow: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "show", abstract: "Show an SMB user.",
+        discussion: "Example: glustercli smb-user show ann")
+    @OptionGroup var common: CommonOptions
+    @Argument(help: "The user's name.", completion: .names(in: API.smbUserList())) var name: String
+
+    func run() async throws {
+        try await running {
+            let all = try await common.client.get(API.smbUserList())
+            try common.showItem("smb-user", name, in: all) { $0.name }
         }
     }
 }

@@ -119,6 +119,11 @@ enum ExportHealth {
         let slow = FailoverOptions.slow(in: volume)
         guard !slow.isEmpty else { return [] }
         let pairs = slow.map { "\($0) \(FailoverOptions.timeouts[$0] ?? "")" }
+        var remedy = Remedy(
+            command: "glustercli volume set \(volume.name) " + pairs.joined(separator: " "))
+        if slow.count == 1, let value = FailoverOptions.timeouts[slow[0]] {
+            remedy = .setOption(slow[0], to: value, of: "\(volume.name)")
+        }
         return [
             FeatureFinding(
                 code: "FAILOVER_SLOW", isError: false, volume: volume.name,
@@ -126,7 +131,7 @@ enum ExportHealth {
                     + "so NFS and SMB clients can stall when a node fails",
                 next: "new timeouts take effect when a gateway moves to another node (glustercli "
                     + "gateway move). To shorten the timeouts, run",
-                command: "glustercli volume set \(volume.name) " + pairs.joined(separator: " "))
+                remedy: remedy)
         ]
     }
 }

@@ -31,7 +31,7 @@ enum OpenVolumes {
                 + "\(restricted.listed) with a GlusterFS mount",
             next: "list the hosts that mount the volume in auth.allow or, if only gateways "
                 + "need it, run",
-            command: "\(close) \(AccessRules.noClients)")
+            remedy: .setOption("auth.allow", to: AccessRules.noClients, of: "\(volume.name)"))
         // The volume plugins are ordinary clients, which that command would disconnect.
         if volume.head.metadata.keys.contains(where: { $0.hasPrefix("claim.") }) {
             finding.next =

@@ -5,13 +5,13 @@ import RESTAPI
 
 struct GeoConfigCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "config", abstract: "Show or change the options of a session.",
+        commandName: "set", abstract: "Change an option of a session.",
         discussion: """
             Example:
-              glustercli geo-replication config gv0 far1::copy
-              glustercli geo-replication config gv0 far1::copy rsync-options --value="--bwlimit=5m"
-              glustercli geo-replication config gv0 far1::copy checkpoint now
-              glustercli geo-replication config gv0 far1::copy sync-jobs --reset
+              glustercli geo-replication set gv0 far1::copy rsync-options --value="--bwlimit=5m"
+              glustercli geo-replication set gv0 far1::copy checkpoint now
+              glustercli geo-replication set gv0 far1::copy sync-jobs --reset
+            The command prints all options that differ from their defaults.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -13,7 +13,8 @@ struct GeoReplicationCommand: AsyncParsableCommand {
             """,
         subcommands: [
             GeoKeyCommand.self, GeoAcceptCommand.self, GeoCreateCommand.self,
-            GeoStatusCommand.self, GeoConfigCommand.self, GeoStartCommand.self,
+            GeoStatusCommand.self, GeoListCommand.self, GeoShowCommand.self, GeoGetCommand.self,
+            GeoConfigCommand.self, GeoStartCommand.self,
             GeoStopCommand.self, GeoPauseCommand.self, GeoResumeCommand.self,
             GeoResyncCommand.self, GeoDeleteCommand.self, GeoFailoverCommand.self,
             GeoFailbackCommand.self,

@@ -12,7 +12,7 @@ struct ImportBackCommand: AsyncParsableCommand {
               glustercli import rollback
             Bricks that glusterd started keep running. After all nodes have been rolled back, \
             gd2 removes the imported volumes from its own configuration.
-            """, aliases: ["back"])
+            """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Flag(help: "Roll back all nodes at once, instead of only this node.") var all = false

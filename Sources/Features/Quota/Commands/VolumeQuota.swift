@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
 
+/// gluster's form of ``QuotaCommand``.
 struct VolumeQuota: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "quota",
@@ -27,7 +28,7 @@ struct VolumeQuota: AsyncParsableCommand {
                                         how long bricks cache a directory's usage while it
                                         is below (soft) or above (hard) its soft limit
               alert-time TIME           how often the warning is repeated
-            """)
+            """, shouldDisplay: false)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The volume's name.", completion: .volumes) var name: String

@@ -138,7 +138,7 @@ enum LimitRoutes {
         GD2Error(
             .notFound,
             "\(path) in volume \(volume.name) has no quota limit of the requested type (size or "
-                + "objects); see glustercli volume quota \(volume.name) list")
+                + "objects); see glustercli quota list \(volume.name)")
     }
 
     // MARK: Dry runs

@@ -102,7 +102,7 @@ enum QuotaRoutes {
                 "cannot enable quota on volume \(volume.name): old quota metadata is still being "
                     + "removed from \(removals.map(\.brick).joined(separator: ", ")); "
                     + "wait for the cleanup to finish "
-                    + "(glustercli volume quota \(volume.name) status), "
+                    + "(glustercli quota status \(volume.name)), "
                     + "then try again"
             )
         }
@@ -117,7 +117,7 @@ enum QuotaRoutes {
             throw GD2Error(
                 .conflict,
                 "quota is not enabled on volume \(volume.name); run "
-                    + "glustercli volume quota \(volume.name) enable")
+                    + "glustercli quota enable \(volume.name)")
         }
         return volume
     }

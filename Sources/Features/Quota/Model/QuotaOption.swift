@@ -7,8 +7,8 @@ package enum QuotaOption {
     package static let objects = "features.inode-quota"
 
     static let owned = [
-        OwnedOption(enabled, command: "volume quota NAME enable"),
-        OwnedOption(objects, command: "volume quota NAME enable"),
+        OwnedOption(enabled, command: "quota enable NAME"),
+        OwnedOption(objects, command: "quota enable NAME"),
     ]
 
     package static func isOn(_ volume: Volume) -> Bool { volume.options[enabled] == "on" }

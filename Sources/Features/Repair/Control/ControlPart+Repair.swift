@@ -45,10 +45,11 @@ enum RepairHealth {
         }
         guard let volume = volumes.first(where: { $0.id == stop.volume })
         else { return [] }
-        let stopped = FeatureFinding(
+        var stopped = FeatureFinding(
             code: "REPAIR_STOPPED", isError: false, volume: volume.name,
             why: "automatic repair has stopped: \(stop.blocker.reason)", next: stop.blocker.next,
             command: stop.blocker.command)
+        stopped.fix = stop.blocker.fix
         return [stopped]
     }
 

@@ -1,5 +1,7 @@
+import Feature
 import Formats
 import GlusterModel
+import RESTAPI
 
 /// Why a brick is not rebuilt automatically, and what the administrator can do.
 struct RebuildBlocker: Hashable, Sendable, Codable {
@@ -32,9 +34,12 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             return "If the disk is dead, put a new disk at \(node):\(device), then run"
         }
 
-        fileprivate var replacement: String {
-            device.map { "device replace \(node.shellWord) \($0.shellWord)" }
-                ?? "peer replace \(node.shellWord) \(node.shellWord) --code CODE"
+        fileprivate var replacement: Remedy {
+            let name = node.shellWord
+            guard let device else {
+                return Remedy(command: "glustercli peer replace \(name) \(name) --code CODE")
+            }
+            return .moveBricks(on: node, with: "device replace \(name) \(device.shellWord)")
         }
 
         fileprivate var evacuation: String {
@@ -47,6 +52,8 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     var reason: String
     var next: String
     var command: String
+    /// Stored from schema 5 on.
+    var fix: FixInfo?
 
     private init(
         _ kind: Kind, _ reason: String, next: String, command: String,
@@ -54,6 +61,12 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     ) {
         (self.kind, self.reason, self.next) = (kind, reason, next)
         self.command = "\(program) \(command)"
+    }
+
+    private init(_ kind: Kind, _ reason: String, next: String, remedy: Remedy) {
+        (self.kind, self.reason, self.next) = (kind, reason, next)
+        command = remedy.command
+        fix = remedy.fix
     }
 
     // MARK: The whole cluster
@@ -67,14 +80,14 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
         Self(
             .maintenance, "node \(node) is in maintenance",
             next: "end the maintenance when the node is ready",
-            command: "peer maintenance exit \(node.shellWord)")
+            remedy: .endMaintenance(of: node))
     }
 
     static func tooManyNodes(_ count: Int, of total: Int, first: Part) -> Self {
         Self(
             .tooManyFailures, "too many failures at once (\(count) of \(total) nodes are down)",
             next: "check the power and network of the nodes. " + first.advice,
-            command: first.replacement)
+            remedy: first.replacement)
     }
 
     static func tooManyDevices(_ count: Int, of total: Int, first: Part) -> Self {
@@ -82,7 +95,7 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             .tooManyFailures,
             "too many failures at once (\(count) of \(total) devices have failed)",
             next: "check the disk controllers and mounts. " + first.advice,
-            command: first.replacement)
+            remedy: first.replacement)
     }
 
     // MARK: One brick
@@ -90,7 +103,7 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
     static func notStarted(_ volume: VolumeName) -> Self {
         Self(
             .manual, "volume \(volume) is not started", next: "start the volume",
-            command: "volume start \(volume)")
+            remedy: .startVolume("\(volume)"))
     }
 
     static func healDisabled(_ volume: VolumeName) -> Self {
@@ -104,7 +117,7 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             .noCopy, "volume \(volume) has no redundancy",
             next: "restore the files from a backup, or bring the failed node or disk back online "
                 + "and start its brick",
-            command: "volume start \(volume) force")
+            remedy: .startBricks(of: "\(volume)"))
     }
 
     static func noCopy(_ volume: VolumeName) -> Self {
@@ -113,13 +126,13 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
             "a replica set or disperse set of volume \(volume) has too few up-to-date bricks "
                 + "online to rebuild from",
             next: "bring the failed nodes or disks back online, then start their bricks",
-            command: "volume start \(volume) force")
+            remedy: .startBricks(of: "\(volume)"))
     }
 
     static func notOnDevice(_ volume: VolumeName, _ part: Part) -> Self {
         Self(
             .manual, "a failed brick of volume \(volume) is not on a device that gd2 manages",
-            next: "bring the node back online. " + part.advice, command: part.replacement)
+            next: "bring the node back online. " + part.advice, remedy: part.replacement)
     }
 
     static func unconfirmedWrites(_ volume: VolumeName, _ part: Part) -> Self {
@@ -129,7 +142,7 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
                 + "so a failed brick may have the only copy of some changes",
             next: "bring the failed brick back online. If its disk is dead, rebuild the brick, "
                 + "which loses any changes that exist only on that disk",
-            command: part.evacuation + " --failed")
+            remedy: .moveBricks(on: part.node, with: part.evacuation + " --failed"))
     }
 
     static func otherBrick(_ name: String, isOffline: Bool, _ volume: VolumeName) -> Self {
@@ -139,30 +152,31 @@ struct RebuildBlocker: Hashable, Sendable, Codable {
         guard isOffline else {
             return Self(
                 .manual, "\(reason) may still be healing",
-                next: "start a heal, and wait for it to finish", command: "volume heal \(volume)")
+                next: "start a heal, and wait for it to finish", remedy: .heal("\(volume)"))
         }
         return Self(
             .manual, "\(reason) is offline",
             next: "bring the replica's node or disk back online, then start its brick",
-            command: "volume start \(volume) force")
+            remedy: .startBricks(of: "\(volume)"))
     }
 
     static func noSpace(_ reason: String, _ part: Part) -> Self {
         Self(
             .noSpace, reason,
             next: "add or enable a suitable device, or delete unused volumes. " + part.advice,
-            command: part.replacement)
+            remedy: part.replacement)
     }
 
     static func severalFences(_ nodes: [String]) -> Self {
-        Self(
+        let fences: String = nodes.map { " --fence \($0.shellWord)" }.joined()
+        return Self(
             .fence,
             "several nodes that host the same volume are down (\(nodes.joined(separator: ", "))), "
                 + "but automatic repair can handle only one failed node per volume",
             next: "bring the nodes back online. If they are lost, power them off, then rebuild "
                 + "the bricks of each node, starting with",
-            command: "device evacuate \(nodes[0].shellWord)"
-                + nodes.map { " --fence \($0.shellWord)" }.joined())
+            remedy: .moveBricks(
+                on: nodes[0], with: "device evacuate \(nodes[0].shellWord)\(fences)"))
     }
 
     /// `evidence` follows the node's name, such as "still responds at 10.0.0.3".

@@ -4,6 +4,7 @@ import FeatureAPI
 import GD2Error
 import GlusterModel
 import RESTAPI
+import StoreSchema
 import Synchronization
 
 /// Rebuilds the bricks of nodes and devices that have failed for long enough.
@@ -115,6 +116,10 @@ final class RepairRunner: Sendable {
         _ stop: RepairRecord.Stop?, _ survey: FailureSurvey, on node: PeerID,
         over old: RepairRecord.Status?, _ core: any VolumeCore
     ) async throws(GD2Error) {
+        var stop = stop
+        if stop?.blocker.fix != nil {
+            do { try await core.require(.dependents) } catch { stop?.blocker.fix = nil }
+        }
         let known = memory.withLock { $0 }
         let failures = survey.failures.map { part, bricks in
             let (name, cause) = survey.describe(part)
@@ -136,7 +141,7 @@ final class RepairRunner: Sendable {
             guard let new else {
                 return try await RepairRecord.remove([RepairRecord.statusKey], core)
             }
-            if let blocker = stop?.blocker, blocker.kind != old?.stop?.blocker.kind {
+            if let blocker = new.stop?.blocker, blocker.kind != old?.stop?.blocker.kind {
                 let data = ["reason": blocker.reason]
                 let event = FeatureEvent("repair.stopped", gluster: nil, data: data)
                 try await core.emit([event], of: nil)

@@ -94,7 +94,7 @@ enum WhatIf {
                 let known = Set(zones.values.compactMap(\.self)).sorted().joined(separator: ", ")
                 let next =
                     known.isEmpty
-                    ? "assign zones with glustercli peer edit NODE --zone ZONE"
+                    ? "assign zones with glustercli peer set NODE --zone ZONE"
                     : "known zones: \(known)"
                 throw GD2Error(.notFound, "zone \(zone.prefix(100)) does not exist; \(next)")
             }

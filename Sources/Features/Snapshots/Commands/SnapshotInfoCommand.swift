@@ -5,9 +5,9 @@ import RESTAPI
 
 struct SnapshotInfoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "info",
+        commandName: "show",
         abstract: "Show a snapshot's details, including where its bricks are stored.",
-        discussion: "Example: glustercli snapshot info before-upgrade")
+        discussion: "Example: glustercli snapshot show before-upgrade")
     @OptionGroup var common: CommonOptions
     @Argument(help: "The snapshot's name.", completion: .snapshots) var name: String
 

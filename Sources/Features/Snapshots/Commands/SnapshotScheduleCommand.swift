@@ -12,7 +12,8 @@ struct SnapshotScheduleCommand: AsyncParsableCommand {
               glustercli snapshot schedule list
             """,
         subcommands: [
-            ScheduleSetCommand.self, ScheduleListCommand.self, ScheduleDeleteCommand.self,
+            ScheduleSetCommand.self, ScheduleListCommand.self, ScheduleShowCommand.self,
+            ScheduleDeleteCommand.self,
         ])
 }
 
@@ -23,9 +24,9 @@ struct ScheduleSetCommand: AsyncParsableCommand {
             Example:
               glustercli snapshot schedule set hourly gv0 --every 1h --keep 24
               glustercli snapshot schedule set nightly gv0 --every 1d --at 02:30 --keep 7
-              glustercli snapshot schedule set weekly gv0 --every 1w --keep 4
-            Times are in UTC, and weeks begin on Sunday. Each snapshot is named after the schedule \
-            and the time when it was due. Snapshots beyond the --keep limit are deleted, \
+              glustercli snapshot schedule set weekly gv0 --every 1w --keep 4 --time-zone Asia/Tokyo
+            Weeks begin on Sunday. Each snapshot is named after the schedule \
+            and the UTC time when it was due. Snapshots beyond the --keep limit are deleted, \
             oldest first.
             """)
     @OptionGroup var common: CommonOptions
@@ -33,15 +34,18 @@ struct ScheduleSetCommand: AsyncParsableCommand {
     @Argument(help: "The schedule's name.") var name: String
     @Argument(help: "The volume's name.", completion: .volumes) var volume: String
     @Option(help: "The interval between snapshots, such as 15m, 6h, 1d or 1w.") var every: String
-    @Option(help: "The time of the day's first snapshot, as HH:MM in UTC. Defaults to 00:00.")
+    @Option(help: "The time of the day's first snapshot, as HH:MM. Defaults to 00:00.")
     var at: String?
+    @OptionGroup var zone: TimeZoneOption
     @Option(help: "The number of snapshots to keep.") var keep: Int
 
     func run() async throws {
         try await running {
-            let spec = SnapSchedule(volume: volume, name: name, every: every, at: at, keep: keep)
+            var spec = SnapSchedule(volume: volume, name: name, every: every, at: at, keep: keep)
+            spec.timeZone = zone.timeZone
             let operation = ChangeOperation(API.snapshotScheduleSet(body: spec)).confirmingLosses()
             guard let made = try await common.apply(operation, change)?.value else { return }
+            zone.warnIfIgnored(stored: made.timeZone)
             try common.printOutcome(
                 "schedule \(name) set for volume \(volume): every \(made.every), "
                     + "keeping \(made.keep); next snapshot at \(made.next ?? "")")
@@ -83,6 +87,22 @@ struct ScheduleDeleteCommand: AsyncParsableCommand {
                 outcome: name == "all"
                     ? "all schedules of volume \(volume) deleted; their snapshots were kept"
                     : "schedule \(name) of volume \(volume) deleted; its snapshots were kept")
+        }
+    }
+}
+
+struct ScheduleShowCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "show", abstract: "Show a schedule.",
+        discussion: "Example: glustercli snapshot schedule show nightly")
+    @OptionGroup var common: CommonOptions
+    @Argument(help: "The schedule's name.", completion: .names(in: API.snapshotScheduleList()))
+    var name: String
+
+    func run() async throws {
+        try await running {
+            let all = try await common.client.get(API.snapshotScheduleList())
+            try common.showItem("snapshot schedule", name, in: all) { $0.name }
         }
     }
 }

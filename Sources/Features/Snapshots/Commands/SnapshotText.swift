@@ -14,12 +14,19 @@ enum SnapshotText {
     }
 
     static func table(_ schedules: [SnapSchedule]) -> String {
-        Table(
+        var table = Table(
             headers: ["SCHEDULE", "VOLUME", "EVERY", "AT", "KEEP", "NEXT"],
             rows: schedules.map {
                 [$0.name, $0.volume, $0.every, $0.at ?? "", "\($0.keep)", $0.next ?? ""]
+            })
+        // Scripts that do not use time zones rely on the columns above.
+        if schedules.contains(where: { $0.timeZone != nil }) {
+            table.headers.append("TIME ZONE")
+            for (row, schedule) in schedules.enumerated() {
+                table.rows[row].append(schedule.timeZone ?? "UTC")
             }
-        ).text
+        }
+        return table.text
     }
 
     static func details(_ snapshot: SnapInfo) -> String {

@@ -17,7 +17,8 @@ struct SnapshotsCommand: AsyncParsableCommand {
             SnapshotCreateCommand.self, SnapshotListCommand.self, SnapshotInfoCommand.self,
             SnapshotRestoreCommand.self, SnapshotCloneCommand.self, SnapshotDeleteCommand.self,
             SnapshotActivateCommand.self, SnapshotDeactivateCommand.self,
-            SnapshotStatusCommand.self, SnapshotConfigCommand.self, SnapshotScheduleCommand.self,
+            SnapshotStatusCommand.self, SnapshotSettingsCommand.self, SnapshotConfigCommand.self,
+            SnapshotScheduleCommand.self,
         ])
 }
 

@@ -13,7 +13,7 @@ extension PoolClaims {
             throw ClaimError(
                 .refused,
                 "invalid \(Self.retentionKey) \"\(text)\" on pool volume \(pool.name): expected a "
-                    + "whole number; correct it with glustercli volume edit-metadata")
+                    + "whole number; correct it with glustercli volume set-metadata")
         }
         guard hours > 0 else { return }
         let record = TrashedClaim.Record(

@@ -126,7 +126,11 @@ public struct FeatureFinding: Hashable, Sendable {
     /// A clause that can follow the volume's name and a colon.
     public var why: String
     public var next: String
-    public var command: String
+    /// Assigning a command clears ``fix``, which described the previous command.
+    public var command: String {
+        didSet { fix = nil }
+    }
+    public var fix: FixInfo?
     /// The bricks that this problem takes offline. Their findings are listed as its consequences.
     public var bricks: Set<BrickID> = []
     /// True if the problem belongs to no volume. ``volume`` then only orders the findings.
@@ -148,9 +152,19 @@ public struct FeatureFinding: Hashable, Sendable {
         self.next = next
         self.command = command
     }
+
+    public init(
+        code: String, isError: Bool, volume: VolumeName, why: String, next: String, remedy: Remedy
+    ) {
+        self.init(
+            code: code, isError: isError, volume: volume, why: why, next: next,
+            command: remedy.command)
+        fix = remedy.fix
+    }
 }
 
-/// An event that a feature emits. Add new events to docs/operators/events.md.
+/// An event that a feature emits. Add new events to docs/operators/events.md and to the web page's
+/// activity/event-texts.js.
 public struct FeatureEvent: Hashable, Sendable {
     /// A GlusterD2-style name: `snapshot.created`.
     public var name: String

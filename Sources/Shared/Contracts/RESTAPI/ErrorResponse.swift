@@ -72,3 +72,6 @@ extension ErrorCode {
         self = exact ?? ((400..<500).contains(httpStatus) ? .invalid : .internal)
     }
 }
+
+/// An error field of `GET /ready`. It is present while the node is still starting.
+public let startingField = "starting"

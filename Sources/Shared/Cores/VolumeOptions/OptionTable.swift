@@ -1,3 +1,4 @@
+import Formats
 public import GlusterModel
 
 /// Why an option is refused.
@@ -230,25 +231,9 @@ public struct OptionTable: Sendable {
         let isShort = !name.contains(".")
         let near = byKey.keys.filter { key in
             if key.hasSuffix("." + tail) { return true }
-            return Self.isNear(isShort ? String(key.drop { $0 != "." }.dropFirst()) : key, name)
+            let compared = isShort ? String(key.drop { $0 != "." }.dropFirst()) : key
+            return compared.isSpelled(like: name)
         }
         return Array(near.sorted().prefix(3))
-    }
-
-    /// Whether the edit distance between the strings is at most two.
-    private static func isNear(_ left: String, _ right: String) -> Bool {
-        let (a, b) = (Array(left.utf8), Array(right.utf8))
-        guard abs(a.count - b.count) <= 2 else { return false }
-        var row = Array(0...b.count)
-        for (i, x) in a.enumerated() {
-            var previous = row[0]
-            row[0] = i + 1
-            for (j, y) in b.enumerated() {
-                let substituted = previous + (x == y ? 0 : 1)
-                previous = row[j + 1]
-                row[j + 1] = min(substituted, row[j] + 1, previous + 1)
-            }
-        }
-        return row[b.count] <= 2
     }
 }

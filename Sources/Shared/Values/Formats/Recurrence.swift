@@ -1,4 +1,4 @@
-/// The intervals of a schedule. They are aligned to midnight UTC, and whole weeks to Sunday, so
+/// The intervals of a schedule. They are aligned to midnight, and whole weeks to Sunday, so
 /// they start at the same times on all nodes.
 package struct Recurrence: Hashable, Sendable {
     package struct Failure: Error, Hashable {
@@ -28,7 +28,7 @@ package struct Recurrence: Hashable, Sendable {
         let time = at ?? "00:00"
         guard let offset = Self.minuteOfDay(time) else {
             throw Failure(
-                message: "invalid time of day \"\(time.prefix(100))\": expected HH:MM, in UTC")
+                message: "invalid time of day \"\(time.prefix(100))\": expected HH:MM")
         }
         guard offset < length else {
             throw Failure(
@@ -55,6 +55,24 @@ package struct Recurrence: Hashable, Sendable {
         let minute = Int(seconds) / 60 - shift
         let first = minute / minutes * minutes + shift
         return Int64(first) * 60
+    }
+
+    /// Returns the interval that contains a time, aligned to midnight in `zone`, or in UTC if that
+    /// is nil. Intervals of up to an hour ignore daylight saving time, which would leave a gap.
+    package func turn(containing seconds: Int64, in zone: ZoneRules?) -> (start: Int64, end: Int64)
+    {
+        let length = Int64(minutes) * 60
+        guard let zone, minutes > 60 else {
+            let offset: Int64 = zone?.standardOffset ?? 0
+            let first = start(containing: seconds + offset) - offset
+            return (first, first + length)
+        }
+        let local = start(containing: seconds + zone.offset(at: seconds))
+        let steps: ClosedRange<Int64> = -3...3
+        let starts: [Int64] = steps.map { zone.time(ofLocal: local + $0 * length) }
+        let first: Int64 = starts.filter { $0 <= seconds }.max() ?? seconds
+        let next: Int64? = starts.filter { $0 > seconds }.min()
+        return (first, next ?? first + length)
     }
 
     /// Parses `HH:MM`.

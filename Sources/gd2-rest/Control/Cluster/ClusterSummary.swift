@@ -170,7 +170,7 @@ struct ClusterSummary {
         guard hours >= Limits.snapshotOldHours else { return damaged }
         return damaged + [
             "the newest store (etcd) snapshot on this node is \(hours) h old; "
-                + "take a new one with glustercli cluster snapshot save"
+                + "take a new one with glustercli cluster snapshot create"
         ]
     }
 }

@@ -283,5 +283,6 @@ extension FindingInfo {
             name: name, why: finding.why, next: finding.next, command: finding.command)
         volume = volume ?? finding.volume
         node = node ?? finding.node
+        fix = finding.fix
     }
 }

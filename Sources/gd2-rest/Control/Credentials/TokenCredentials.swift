@@ -111,8 +111,8 @@ struct ReceiverCredentials: Credentials {
                 subject: String(record.key.dropFirst(keys.webhookList.count).prefix(12)),
                 grants: "sending events to \(server)",
                 versions: secrets.isEmpty ? [hook.url] : secrets,
-                replacement: .command("glustercli events webhook-add URL --secret -"),
-                revocation: .command("glustercli events webhook-delete URL"))
+                replacement: .command("glustercli events webhook create URL --secret -"),
+                revocation: .command("glustercli events webhook delete URL"))
             credential.elsewhere =
                 "change the token, secret or URL at the receiver, and delete the old webhook"
             found.append(credential)

@@ -103,5 +103,6 @@ extension FindingInfo {
             next: finding.next,
             command: finding.command)
         node = finding.node
+        fix = finding.fix
     }
 }

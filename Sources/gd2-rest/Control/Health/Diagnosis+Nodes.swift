@@ -1,4 +1,5 @@
 import Daemon
+import Feature
 import Formats
 import GlusterModel
 
@@ -55,7 +56,7 @@ extension Diagnosis {
             code: .peerInMaintenance, severity: .warning, object: .node(name),
             why: "the node is in maintenance, so its bricks are stopped",
             next: "when the node is ready, take it out of maintenance",
-            command: "glustercli peer maintenance exit \(name)")
+            remedy: .endMaintenance(of: name))
     }
 
     private func unreachable(_ program: String, on node: String) -> Finding {

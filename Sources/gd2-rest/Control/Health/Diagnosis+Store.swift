@@ -1,3 +1,4 @@
+import Feature
 import Formats
 
 extension Diagnosis {
@@ -188,7 +189,7 @@ extension Diagnosis {
                 + names.joined(separator: ", "),
             next:
                 "check the disk, delete the damaged files and take a new snapshot with "
-                + "glustercli cluster snapshot save; to list the files, run",
+                + "glustercli cluster snapshot create; to list the files, run",
             command: "glustercli cluster snapshot list")
     }
 
@@ -202,7 +203,7 @@ extension Diagnosis {
             next:
                 "check the gd2-store log for snapshot failures; "
                 + "to take a snapshot now, run this command on a node that is an etcd voter",
-            command: "glustercli cluster snapshot save")
+            remedy: .saveStore)
     }
 
     private func twoNodes(_ nodes: [HealthFacts.Node]) -> Finding? {
@@ -215,6 +216,6 @@ extension Diagnosis {
             next:
                 "add a third node as a tiebreaker; it does not need any bricks (see \"witness\" in "
                 + "docs/operators/nodes.md). To create a join token for the new node, run",
-            command: "glustercli peer token create")
+            remedy: .addNode)
     }
 }

@@ -1,3 +1,4 @@
+import Feature
 import Formats
 
 extension Diagnosis {
@@ -71,7 +72,7 @@ extension Diagnosis {
             next:
                 "use an arbiter (replica 3 arbiter 1) or a thin arbiter; to see the current "
                 + "layout, run",
-            command: "glustercli volume info \(name)")
+            command: "glustercli volume show \(name)")
     }
 
     private func unreachable(_ name: String, _ node: String) -> Finding {
@@ -81,7 +82,7 @@ extension Diagnosis {
                 "clients cannot mount the volume: its bricks use IPv4, but \(node) has only IPv6 "
                 + "addresses",
             next: "stop the volume, switch it to IPv6 with this command, then start it again",
-            command: "glustercli volume set \(name) transport.address-family inet6")
+            remedy: .setOption("transport.address-family", to: "inet6", of: name))
     }
 
     /// A clone or an attached volume has stopped placeholders for its missing bricks, on the node
@@ -100,7 +101,7 @@ extension Diagnosis {
             next: "you can start the brick with glustercli volume reset-brick, but a failure of "
                 + "\(brick.node) would then take both bricks offline; "
                 + "to rebuild the brick on another node instead, run",
-            command: "glustercli volume replace-brick \(volume.name) \(place) NODE:/PATH")
+            remedy: .replaceBrick(place, of: volume.name))
     }
 
     private func offline(_ brick: HealthFacts.Brick, _ volume: String, hasCopies: Bool) -> Finding?
@@ -115,27 +116,27 @@ extension Diagnosis {
                     "this brick of volume \(volume) is stopped because \(brick.node) is in "
                     + "maintenance",
                 next: "when the node is ready, take it out of maintenance",
-                command: "glustercli peer maintenance exit \(brick.node)")
+                remedy: .endMaintenance(of: brick.node))
         case .disk:
             return Finding(
                 code: .brickOffline, severity: .warning, object: .brick(place),
                 why: "this brick of volume \(volume) is stopped for disk maintenance",
                 next: "when the disk is ready, bring the brick back online",
-                command: "glustercli volume reset-brick \(volume) \(place) commit")
+                remedy: .resetBrick(place, of: volume, createsDirectory: false))
         case nil: break
         }
-        let (next, command) = repair(of: brick, volume, hasCopies: hasCopies)
+        let (next, remedy) = repair(of: brick, volume, hasCopies: hasCopies)
         return Finding(
             code: .brickOffline, severity: .error, object: .brick(place),
             why: "this brick of volume \(volume) is offline"
                 + (message.isEmpty ? "" : ": \(message)"),
-            next: next, command: command)
+            next: next, remedy: remedy)
     }
 
     private func repair(of brick: HealthFacts.Brick, _ volume: String, hasCopies: Bool) -> (
-        next: String, command: String
+        next: String, remedy: Remedy
     ) {
-        let start = "glustercli volume start \(volume) force"
+        let start = Remedy.startBricks(of: volume)
         guard let disk = brick.disk else {
             return (
                 "check the brick's log and the gd2-brickd log on \(brick.node), "
@@ -155,7 +156,7 @@ extension Diagnosis {
                 "reconnect the brick's device, "
                     + "or use glustercli device replace if its disk has failed; "
                     + "to list the devices, run",
-                "glustercli device list \(brick.node)"
+                Remedy(command: "glustercli device list \(brick.node)")
             )
         }
         return (
@@ -164,8 +165,9 @@ extension Diagnosis {
                 : "mount the disk on \(brick.node); if the disk is new, "
                     + "rebuild all its bricks with glustercli device replace \(brick.node) "
                     + "MOUNTPOINT, or only this brick by running",
-            "glustercli volume reset-brick \(volume) \(brick.node):\(brick.path) commit"
-                + (disk == .emptyDirectory ? "" : " --create-brick-dir")
+            Remedy.resetBrick(
+                "\(brick.node):\(brick.path)", of: volume, createsDirectory: disk != .emptyDirectory
+            )
         )
     }
 

@@ -1,3 +1,6 @@
+import Feature
+import RESTAPI
+
 /// A problem that doctor reports.
 struct Finding: Hashable, Sendable {
     enum Severity: String, Hashable, Sendable, CaseIterable {
@@ -29,6 +32,19 @@ struct Finding: Hashable, Sendable {
     /// The affected volume and node, where `object` does not name them.
     var volume: String?
     var node: String?
+    /// The change that `command` makes.
+    var fix: FixInfo?
+}
+
+extension Finding {
+    init(
+        code: HealthCode, severity: Severity, object: Object, why: String, next: String,
+        remedy: Remedy
+    ) {
+        self.init(
+            code: code, severity: severity, object: object, why: why, next: next,
+            command: remedy.command, fix: remedy.fix)
+    }
 }
 
 /// The results of doctor's checks. A pure function of the facts.

@@ -21,7 +21,7 @@ struct NetworkSpec {
         guard map[name] == nil else {
             throw GD2Error(
                 .conflict,
-                "network \(name) already exists; to change it, use glustercli network edit \(name)")
+                "network \(name) already exists; to change it, use glustercli network set \(name)")
         }
         guard map.networks.count < networksMax else {
             throw GD2Error(

@@ -78,7 +78,7 @@ struct PeerChanges: Sendable {
             throw GD2Error(
                 error.code,
                 "node \(addresses[0]) was added as \(id), but its other addresses were not saved "
-                    + "(\(error.message)); add them with glustercli peer edit \(id) --address …"
+                    + "(\(error.message)); add them with glustercli peer set \(id) --address …"
             )
         }
     }

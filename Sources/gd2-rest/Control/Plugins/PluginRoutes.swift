@@ -43,7 +43,7 @@ extension DoctorInfo {
                     code: "PLUGIN_UNHEALTHY", severity: "warning", kind: "node", name: node,
                     why: "plugin \(plugin.name): \(problem)",
                     next: "check the plugin's service; if the plugin is no longer installed, run",
-                    command: "glustercli plugin remove \(plugin.name)"))
+                    command: "glustercli plugin delete \(plugin.name)"))
         }
     }
 }

@@ -77,9 +77,9 @@ struct RestartRoutes: Sendable {
                     ? "restart the bricks when clients can tolerate a few seconds of I/O errors"
                     : "the bricks will restart automatically, one at a time, "
                         + "once they are all online and healed; to check progress, run",
-                command: isManual
-                    ? "glustercli volume restart-bricks \(volume.name)"
-                    : "glustercli cluster restarts")
+                remedy: isManual
+                    ? Remedy.restartBricks(of: "\(volume.name)")
+                    : Remedy(command: "glustercli cluster restarts"))
         }
     }
 }

@@ -43,7 +43,7 @@ package struct Routes: Sendable {
             store: cluster.store, mirror: cluster.mirror, jobs: jobs, session: cluster.session)
         let subjects: [[RouteHandler]] = [
             Self.node,
-            ReadinessRoute(mirror: cluster.mirror).listed,
+            ReadinessRoute(cluster: cluster).listed,
             repeated.listed,
             PeerRoutes(changes: core.peerChanges).listed,
             ofCluster.listed,

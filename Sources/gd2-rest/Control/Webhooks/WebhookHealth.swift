@@ -26,6 +26,6 @@ extension DoctorInfo {
                 why: "the last delivery failed for \(failing) of \(hooks.count.counted("webhook"))",
                 next: "check that the receiving server is running and, "
                     + "if the webhook has a secret, that the server uses the same secret",
-                command: "glustercli events webhook-list"))
+                command: "glustercli events webhook list"))
     }
 }

@@ -102,7 +102,7 @@ struct WebhookRoutes: Sendable {
         guard let found = try await store.get(keys.webhook(spec.id)) else {
             throw GD2Error(
                 .notFound,
-                "webhook \(spec.hook.url) does not exist; see glustercli events webhook-list"
+                "webhook \(spec.hook.url) does not exist; see glustercli events webhook list"
             )
         }
         return try RecordCoding.decode(StoredWebhook.self, from: found.value)

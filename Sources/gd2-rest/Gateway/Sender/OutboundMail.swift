@@ -81,7 +81,7 @@ enum OutboundMail {
             case .status(1), .status(2): "; install curl 7.75 or later with SMTP support"
             case .status(28), .status(35):
                 "; check the port (usually 587 or 25 for smtp://, and 465 for smtps://)"
-            case .status(60): "; check the host name, or add the server's CA with --smtp-ca"
+            case .status(60): "; check the host name, or add the server's CA with --server-ca"
             case .status(64): "; for a relay without TLS, use --no-tls"
             case .status(67): "; check the user name and password"
             case .status, .signal: ""

@@ -25,7 +25,7 @@ package struct JobOptions: ParsableArguments {
     @Flag(
         name: .customLong("async"),
         help: "Print the job ID instead of waiting for the job to finish.")
-    var isAsync = false
+    package var isAsync = false
 
     package init() {}
 

@@ -86,7 +86,7 @@ package func renderItem(
 }
 
 extension JSONValue {
-    fileprivate init(encoding value: some Encodable) throws {
+    init(encoding value: some Encodable) throws {
         self = try JSONDecoder().decode(JSONValue.self, from: JSONEncoder().encode(value))
     }
 }

@@ -1,20 +1,15 @@
+import Formats
 import GlusterModel
 
-/// Writes JSON values as YAML that 1.1 and 1.2 parsers read identically. The YAML package depends
-/// on all of Foundation, which would slow down the start of every command.
+/// Writes JSON values as YAML that 1.1 and 1.2 parsers read identically.
 enum YAML {
-    /// YAML 1.1 reads these as booleans or null (https://yaml.org/type/bool.html).
-    private static let keywords: Set = [
-        "y", "n", "yes", "no", "on", "off", "true", "false", "null",
-    ]
-
     static func text(_ value: JSONValue) -> String { lines(value).map { $0 + "\n" }.joined() }
 
     private static func lines(_ value: JSONValue) -> [String] {
         switch value {
         case .null: ["null"]
         case .bool, .integer, .unsigned, .number: [value.text]
-        case .string(let text): [scalar(text)]
+        case .string(let text): [text.yamlScalar]
         case .array(let items):
             items.isEmpty
                 ? ["[]"]
@@ -26,26 +21,8 @@ enum YAML {
 
     private static func member(_ key: String, _ value: JSONValue) -> [String] {
         if value.members.isEmpty, value.elements.isEmpty {
-            return lines(value).map { "\(scalar(key)): \($0)" }
+            return lines(value).map { "\(key.yamlScalar): \($0)" }
         }
-        return ["\(scalar(key)):"] + lines(value).map { "  " + $0 }
-    }
-
-    private static func scalar(_ text: String) -> String {
-        let isWord = text.utf8.allSatisfy { $0.isDigitOrLetter || "-_./".utf8.contains($0) }
-        if isWord, let first = text.first, first.isLetter || first == "/",
-            !keywords.contains(text.lowercased())
-        {
-            return text
-        }
-        let escaped = text.unicodeScalars.map { scalar in
-            switch scalar.value {
-            case 0x22, 0x5c: "\\\(scalar)"
-            case 0..<0x20, 0x7f...0x9f, 0x2028, 0x2029, 0xfeff, 0xfffe, 0xffff:
-                "\\u\(String(0x10000 + scalar.value, radix: 16).dropFirst())"
-            default: String(scalar)
-            }
-        }
-        return "\"\(escaped.joined())\""
+        return ["\(key.yamlScalar):"] + lines(value).map { "  " + $0 }
     }
 }

@@ -5,7 +5,8 @@ struct CertificateCommand: AsyncParsableCommand {
         commandName: "certificate", abstract: "Manage certificates for GlusterFS clients.",
         discussion: "Example: glustercli certificate create client1",
         subcommands: [
-            CertificateCreate.self, CertificateList.self, CertificateRevoke.self,
+            CertificateCreate.self, CertificateList.self, CertificateShow.self,
+            CertificateRevoke.self,
             CertificateRotateCA.self,
         ])
 }

@@ -2,6 +2,7 @@ import ArgumentParser
 import CLIClient
 import FoundationEssentials
 import GD2Error
+import Glibc
 import RESTAPI
 
 struct CertificateCreate: AsyncParsableCommand {
@@ -17,16 +18,18 @@ struct CertificateCreate: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Option(
-        name: [.long, .customLong("folder")],
-        help: "The output directory. Defaults to a directory named after the client.")
+    @Option(help: "The output directory. Defaults to a directory named after the client.")
     var directory: String?
     @Argument(help: "The client's name, as used in the volume option auth.ssl-allow.")
     var name: String
 
+    private static let fileNames = ["glusterfs.key", "glusterfs.pem", "glusterfs.ca"]
+
     func run() async throws {
         try await running {
             try common.refuseKey(because: "its output contains a secret that is shown only once")
+            // Check first, so that gd2 does not issue a certificate whose key is then lost.
+            if common.output == .table { try Self.requireNoFiles(in: directory ?? name) }
             let request = API.certificateCreate(body: CertificateReq(name: name))
             guard let made = try await common.apply(request, change)?.value else { return }
             let place = directory ?? made.name
@@ -45,12 +48,22 @@ struct CertificateCreate: AsyncParsableCommand {
         }
     }
 
+    private static func requireNoFiles(in directory: String) throws(GD2Error) {
+        for name in fileNames where FileManager.default.fileExists(atPath: "\(directory)/\(name)") {
+            throw failure(directory, "\(name) already exists")
+        }
+    }
+
+    private static func failure(_ directory: String, _ cause: String) -> GD2Error {
+        GD2Error(
+            .conflict,
+            "cannot write the certificate to \(directory): \(cause); "
+                + "choose another directory with --directory")
+    }
+
     /// Never overwrites existing files, which may belong to another client.
     private static func save(_ made: CertificateInfo, to directory: String) throws(GD2Error) {
-        let files = [
-            ("glusterfs.key", made.key), ("glusterfs.pem", made.certificate),
-            ("glusterfs.ca", made.authority),
-        ]
+        let files = zip(fileNames, [made.key, made.certificate, made.authority])
         do {
             try FileManager.default.createDirectory(
                 atPath: directory, withIntermediateDirectories: true,
@@ -60,8 +73,8 @@ struct CertificateCreate: AsyncParsableCommand {
                     to: URL(filePath: "\(directory)/\(name)"), options: .withoutOverwriting)
             }
         } catch {
-            throw GD2Error(
-                .conflict, "cannot write the certificate to \(directory): \(error)")
+            let code = ((error as? CocoaError)?.underlying as? POSIXError)?.code.rawValue
+            throw failure(directory, String(cString: strerror(code ?? EIO)))
         }
     }
 }

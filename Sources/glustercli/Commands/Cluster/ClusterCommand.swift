@@ -7,11 +7,11 @@ struct ClusterCommand: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli cluster status
-              glustercli cluster snapshot save
+              glustercli cluster snapshot create
             """,
         subcommands: [
             ClusterStatus.self, ClusterMembers.self, ClusterVersion.self, ClusterOpVersion.self,
             ClusterRestarts.self, ClusterRoles.self, CACommand.self, ClusterHTTPSCA.self,
-            SnapshotCommand.self, ClusterRecover.self, ClusterRenumber.self,
+            SnapshotCommand.self, ClusterRecover.self, ClusterRenumber.self, ClusterDump.self,
         ])
 }

@@ -29,7 +29,7 @@ struct EmailEnable: AsyncParsableCommand {
     @Option(
         help: ArgumentHelp("The CA certificate that verifies the SMTP server.", valueName: "file"),
         completion: .file())
-    var smtpCa: String?
+    var serverCa: String?
     @Flag(help: "Send without encryption, to a relay that needs no authentication.")
     var noTls = false
     @Option(
@@ -57,7 +57,7 @@ struct EmailEnable: AsyncParsableCommand {
             try TimeText.requireUnit(delay)
             settings.delaySeconds = try TimeText.seconds(delay)
         }
-        if let smtpCa { settings.caCertificates = try Self.certificates(at: smtpCa) }
+        if let serverCa { settings.caCertificates = try Self.certificates(at: serverCa) }
         if smtpUser != nil { settings.password = try Self.password() }
         return settings
     }
@@ -69,7 +69,7 @@ struct EmailEnable: AsyncParsableCommand {
                 return String(decoding: text, as: UTF8.self)
             }
         } catch { cause = "\(error)" }
-        throw GD2Error(.invalid, "cannot read the --smtp-ca file: \(cause)")
+        throw GD2Error(.invalid, "cannot read the --server-ca file: \(cause)")
     }
 
     private static func password() throws(GD2Error) -> String {

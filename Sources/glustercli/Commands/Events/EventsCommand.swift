@@ -7,10 +7,8 @@ struct EventsCommand: AsyncParsableCommand {
             Example:
               glustercli events
               glustercli events --follow
-              glustercli events webhook-add https://hooks.example/gluster --secret SECRET
+              glustercli events webhook create https://hooks.example/gluster --secret SECRET
             """,
-        subcommands: [
-            EventsList.self, WebhookAdd.self, WebhookDelete.self, WebhookList.self,
-            WebhookTest.self, EmailCommand.self,
-        ], defaultSubcommand: EventsList.self, aliases: ["event"])
+        subcommands: [EventsList.self, WebhookCommand.self, EmailCommand.self],
+        defaultSubcommand: EventsList.self)
 }

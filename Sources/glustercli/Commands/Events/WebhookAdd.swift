@@ -39,11 +39,11 @@ struct WebhookProof: ParsableArguments {
 
 struct WebhookAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "webhook-add", abstract: "Add a webhook that receives all future events.",
+        commandName: "create", abstract: "Add a webhook that receives all future events.",
         discussion: """
             Example:
-              glustercli events webhook-add https://hooks.example/gluster
-              glustercli events webhook-add https://hooks.example/gluster --secret - <secret-file
+              glustercli events webhook create https://hooks.example/gluster
+              glustercli events webhook create https://hooks.example/gluster --secret - <secret-file
             Events are delivered in order, as JSON in POST requests. Failed deliveries are \
             retried, but an event rejected with HTTP status 400, 413, 415 or 422 is dropped.
             """)

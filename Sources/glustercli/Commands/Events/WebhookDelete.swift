@@ -4,12 +4,11 @@ import RESTAPI
 
 struct WebhookDelete: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "webhook-delete", abstract: "Delete a webhook.",
-        discussion: "Example: glustercli events webhook-delete https://hooks.example/gluster",
-        aliases: ["webhook-del"])
+        commandName: "delete", abstract: "Delete a webhook.",
+        discussion: "Example: glustercli events webhook delete https://hooks.example/gluster")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The webhook's URL, as shown by glustercli events webhook-list.") var url:
+    @Argument(help: "The webhook's URL, as shown by glustercli events webhook list.") var url:
         String
 
     func run() async throws {

@@ -4,12 +4,12 @@ import RESTAPI
 
 struct WebhookList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "webhook-list", abstract: "List webhooks and their failed deliveries.",
+        commandName: "list", abstract: "List webhooks and their failed deliveries.",
         discussion: """
             Example:
-              glustercli events webhook-list
-              glustercli events webhook-list -o json | jq '.[].failed'
-            """, aliases: ["webhooks"])
+              glustercli events webhook list
+              glustercli events webhook list -o json | jq '.[].failed'
+            """)
     @OptionGroup var common: CommonOptions
 
     func run() async throws {

@@ -4,9 +4,9 @@ import RESTAPI
 
 struct WebhookTest: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "webhook-test", abstract: "Send a test event to a URL from every node.",
+        commandName: "test", abstract: "Send a test event to a URL from every node.",
         discussion: """
-            Example: glustercli events webhook-test https://hooks.example/gluster
+            Example: glustercli events webhook test https://hooks.example/gluster
             The event is named "test". You can test a URL before you add it as a webhook.
             """)
     @OptionGroup var common: CommonOptions

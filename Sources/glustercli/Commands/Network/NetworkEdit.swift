@@ -4,13 +4,13 @@ import RESTAPI
 
 struct NetworkEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit",
+        commandName: "set",
         abstract: "Change a network's subnets, client subnets, TLS mode or host name pattern.",
         discussion: """
             Example:
-              glustercli network edit back --subnet 10.0.1.0/24 --subnet 10.0.2.0/24
-              glustercli network edit office --no-clients
-              glustercli network edit office --tls required
+              glustercli network set back --subnet 10.0.1.0/24 --subnet 10.0.2.0/24
+              glustercli network set office --no-clients
+              glustercli network set office --tls required
             --subnet replaces all subnets, and --clients replaces all client subnets. Clients \
             pick up the change without remounting.
             """)

@@ -13,7 +13,7 @@ struct PeerAdd: AsyncParsableCommand {
             nodes have the same secret in /etc/gd2/probe-token. The new node must not belong to \
             a cluster or have any volumes. If you specify several addresses for the node, \
             clients connect to the first one.
-            """, aliases: ["probe"])
+            """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Option(help: "The code that glustercli peer pair printed on the new node.") var code: String?

@@ -16,5 +16,5 @@ struct PeerCommand: AsyncParsableCommand {
             PeerEdit.self, MaintenanceCommand.self, PeerReplace.self, TokenCommand.self,
             PeerPair.self,
             PeerJoin.self, PeerDependentsCommand.self,
-        ], aliases: ["node"])
+        ])
 }

@@ -4,12 +4,12 @@ import RESTAPI
 
 struct PeerEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit", abstract: "Change a node's name, addresses, zone or metadata.",
+        commandName: "set", abstract: "Change a node's name, addresses, zone or metadata.",
         discussion: """
             Example:
-              glustercli peer edit h2 --name store2
-              glustercli peer edit h2 --address h2.example.net --address 10.0.1.2
-              glustercli peer edit h2 --zone rack2 --metadata owner=ann --remove-metadata project
+              glustercli peer set h2 --name store2
+              glustercli peer set h2 --address h2.example.net --address 10.0.1.2
+              glustercli peer set h2 --zone rack2 --metadata owner=ann --remove-metadata project
             Other settings stay the same. --address replaces all addresses. Clients connect to the \
             first address.
             """)

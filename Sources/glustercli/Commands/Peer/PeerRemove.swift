@@ -14,7 +14,7 @@ struct PeerRemove: AsyncParsableCommand {
             notified of its removal, so use --force only if the node is permanently gone.
             Nodes that run etcd hold the cluster's CA keys, so removing one starts a CA rotation. \
             Follow the progress with glustercli cluster ca show.
-            """, aliases: ["detach"])
+            """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Flag(name: [.customShort("f"), .long], help: "Remove a node that will never come back.")

@@ -4,5 +4,6 @@ import ArgumentParser
 struct PoolCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pool", abstract: "List nodes (for compatibility with gluster).",
-        discussion: "Example: glustercli pool list", subcommands: [PeerList.self])
+        discussion: "Example: glustercli pool list", shouldDisplay: false,
+        subcommands: [PeerList.self])
 }

@@ -4,5 +4,5 @@ struct PluginCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "plugin", abstract: "Manage the plugins of this node.",
         discussion: "Example: glustercli plugin list",
-        subcommands: [PluginList.self, PluginRemove.self])
+        subcommands: [PluginList.self, PluginShow.self, PluginRemove.self])
 }

@@ -4,9 +4,9 @@ import RESTAPI
 
 struct PluginRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "remove",
+        commandName: "delete",
         abstract: "Unregister a plugin. This does not prevent it from registering again.",
-        discussion: "Example: glustercli plugin remove tally")
+        discussion: "Example: glustercli plugin delete tally")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The plugin's name.", completion: .names(in: API.pluginList())) var name: String

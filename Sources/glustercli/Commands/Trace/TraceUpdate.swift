@@ -4,9 +4,9 @@ import RESTAPI
 
 struct TraceUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "update",
+        commandName: "set",
         abstract: "Change the collector URL or the fraction of commands to trace.",
-        discussion: "Example: glustercli trace update --fraction 1")
+        discussion: "Example: glustercli trace set --fraction 1")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Option(help: "The fraction of commands to trace, from 0 to 1.") var fraction: Double?

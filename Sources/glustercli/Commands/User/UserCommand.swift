@@ -5,6 +5,7 @@ struct UserCommand: AsyncParsableCommand {
         commandName: "user", abstract: "Manage users of the REST API.",
         discussion: "Example: glustercli user list",
         subcommands: [
-            UserCreate.self, UserSet.self, UserList.self, UserDelete.self, UserTokenCommand.self,
+            UserCreate.self, UserSet.self, UserList.self, UserShow.self, UserDelete.self,
+            UserTokenCommand.self,
         ])
 }

@@ -21,11 +21,11 @@ struct SizeOptions: ParsableArguments {
     @Option(help: ArgumentHelp("With --size, use only devices with these tags.", valueName: "list"))
     var tags: String?
     @Option(help: ArgumentHelp("With --size, use only these nodes.", valueName: "list"))
-    var limitPeers: String?
+    var nodes: String?
     @Option(help: ArgumentHelp("With --size, use only these zones.", valueName: "list"))
-    var limitZones: String?
+    var zones: String?
     @Option(help: ArgumentHelp("With --size, exclude these nodes.", valueName: "list"))
-    var excludePeers: String?
+    var excludeNodes: String?
     @Option(help: ArgumentHelp("With --size, exclude these zones.", valueName: "list"))
     var excludeZones: String?
     @Option(
@@ -43,7 +43,7 @@ struct SizeOptions: ParsableArguments {
 
     func validate() throws {
         let others: [Any?] = [
-            distribute, maxBrickSize, provisioner, tags, limitPeers, limitZones, excludePeers,
+            distribute, maxBrickSize, provisioner, tags, nodes, zones, excludeNodes,
             excludeZones, snapshotReserveFactor, averageFileSize,
         ]
         guard size != nil || others.allSatisfy({ $0 == nil }) else {
@@ -62,8 +62,8 @@ struct SizeOptions: ParsableArguments {
         request.size = size?.bytes
         (request.distribute, request.maxBrickSize) = (distribute, maxBrickSize?.bytes)
         (request.provisioner, request.deviceTags) = (provisioner, list(tags))
-        (request.limitPeers, request.limitZones) = (list(limitPeers), list(limitZones))
-        (request.excludePeers, request.excludeZones) = (list(excludePeers), list(excludeZones))
+        (request.limitPeers, request.limitZones) = (list(nodes), list(zones))
+        (request.excludePeers, request.excludeZones) = (list(excludeNodes), list(excludeZones))
         request.snapshot = snapshotReserveFactor.map { _ in true }
         request.snapshotReserveFactor = snapshotReserveFactor
         request.averageFileSize = averageFileSize?.bytes

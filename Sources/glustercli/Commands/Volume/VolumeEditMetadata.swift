@@ -4,11 +4,11 @@ import RESTAPI
 
 struct VolumeEditMetadata: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit-metadata", abstract: "Set or remove a metadata key on a volume.",
+        commandName: "set-metadata", abstract: "Set or remove a metadata key on a volume.",
         discussion: """
             Example:
-              glustercli volume edit-metadata gv0 --key owner --value ann
-              glustercli volume edit-metadata gv0 --key owner --delete
+              glustercli volume set-metadata gv0 --key owner --value ann
+              glustercli volume set-metadata gv0 --key owner --delete
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -4,8 +4,8 @@ import RESTAPI
 
 struct VolumeInfoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "info", abstract: "Show the layout, bricks and options of a volume.",
-        discussion: "Example: glustercli volume info gv0")
+        commandName: "show", abstract: "Show the layout, bricks and options of a volume.",
+        discussion: "Example: glustercli volume show gv0")
     @OptionGroup var common: CommonOptions
     @OptionGroup var watch: WatchOption
     @Argument(help: "The volume's name, or all.", completion: .volumes) var name = "all"

@@ -114,7 +114,7 @@ import Testing
             let cluster = try await rest.send(.get, "/v1/cluster").value(ClusterInfo.self)
             #expect(cluster.snapshot?.name == "a")
             #expect(cluster.warnings.first == "store snapshot b is damaged: digest differs")
-            #expect(cluster.warnings.last?.contains("glustercli cluster snapshot save") == true)
+            #expect(cluster.warnings.last?.contains("glustercli cluster snapshot create") == true)
         }
     }
 

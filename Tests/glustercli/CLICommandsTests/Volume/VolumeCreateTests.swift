@@ -29,6 +29,20 @@ import Testing
         #expect(sets.allSatisfy { $0.bricks.last?.type == "arbiter" })
     }
 
+    @Test(arguments: [
+        ("--replica 3", "replica 3"), ("--arbiter", "replica 2 arbiter 1"),
+        ("replica 3 --arbiter", "replica 2 arbiter 1"),
+        ("--disperse 6 --redundancy 1", "disperse 6 redundancy 1"),
+    ])
+    func layoutFlagsMatchGlustersArguments(flags: String, arguments: String) throws {
+        let layouts = try [flags, arguments].map { text -> CreateArguments in
+            let command = try VolumeCreate.parse(
+                ["gv0"] + text.split(separator: " ").map(String.init))
+            return try CreateArguments(command.layout.added(to: command.arguments), isSized: true)
+        }
+        #expect(layouts[0] == layouts[1])
+    }
+
     @Test func onlyGivenFlagsAreSent() throws {
         let request = try Self.request("gv0 h:/b --reuse-bricks --create-brick-dir --force")
         #expect(request.flags == ["reuse-bricks": true, "create-brick-dir": true])

@@ -262,7 +262,7 @@ def back_up(job: Job) -> Json:
     if location["kind"] == "directory" and target.mounted_volume(location["path"]) in names:
         raise Failure(f"the backup target {location['path']} is on the volume being backed up",
                       "choose a target on other disks",
-                      f"glustercli backup unschedule {spec['name']} --target {job.spec['target']['name']}")
+                      f"glustercli backup schedule delete {spec['name']} --target {job.spec['target']['name']}")
     # The name of every run begins with "gd2-".
     excluded = [f"/{STAGING_PREFIX}gd2-"]
     with Mount(job, backup.files, is_writable=False) as mount:

@@ -102,4 +102,4 @@ def lost_limits(root: str, parts: list[str], saved: list[Json]) -> str:
     if not lost:
         return ""
     return (f"; not restored: {counted(len(lost), 'quota limit')} ({', '.join(lost[:3])}{', ...' if lost[3:] else ''}), "
-            "which you can set again with glustercli volume quota")
+            "which you can set again with glustercli quota set")

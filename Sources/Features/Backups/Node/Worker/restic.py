@@ -36,7 +36,7 @@ CAUSES = [
      r"Permission denied \(|Forbidden", "the server rejected the credentials",
      "check the credentials and their permissions"),
     ("certificate", r"x509: |HTTP response to HTTPS", "the TLS connection failed",
-     "check the URL, or pass the server's CA certificate with --ca-cert"),
+     "check the URL, or pass the server's CA certificate with --server-ca"),
     ("full", r"no space left|quota exceeded|storage ?full|minimum free|insufficient storage", "the target is full",
      "add space, or lower the backup schedule's --keep-* values and run glustercli backup prune {name}"),
     ("unreachable", r"connection (refused|reset|lost|closed|timed out)|no route to host|network is unreachable|closed by remote host|"

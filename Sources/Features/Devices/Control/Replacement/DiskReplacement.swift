@@ -110,7 +110,7 @@ struct DiskReplacement {
             throw GD2Error(
                 .notFound,
                 "\(refusal): the path is not a device and contains no bricks; "
-                    + "see glustercli device list and glustercli volume info")
+                    + "see glustercli device list and glustercli volume show")
         }
         if let device { needsSetup = try await core.problem(of: device, or: refusal) != nil }
         if found.contains(where: { $0.brick.space == nil }) {

@@ -45,7 +45,7 @@ struct SessionBacklog {
             finding.command = "glustercli geo-replication \(verb) \(arguments)"
         } else if session.options["rsync-options"]?.contains("--bwlimit") == true {
             finding.next = "remove or raise the session's bandwidth limit"
-            finding.command = "glustercli geo-replication config \(arguments) rsync-options --reset"
+            finding.command = "glustercli geo-replication set \(arguments) rsync-options --reset"
         }
         return finding
     }

@@ -138,7 +138,7 @@ struct ClusterCheck: Sendable {
                 found.findings.append(
                     check.finding(
                         .nameTaken, "gd2 already has a different volume with this name",
-                        next: "check the existing volume", "glustercli volume info \(volume.name)"))
+                        next: "check the existing volume", "glustercli volume show \(volume.name)"))
             }
             found.volume = volume
             found.findings += check.findings(forDropped: checked.refused)

@@ -79,6 +79,7 @@ struct ScheduleChange {
     {
         let volume = try await core.startedVolume(spec.volume)
         let schedule = try SnapshotSchedule(spec, now: .now)
+        if schedule.timeZone != nil { try await core.require(ScheduleZone.gate) }
         var schedules = try SnapshotSchedules(intactIn: volume)
         schedules.all.removeAll { $0.name == schedule.name }
         schedules.all.append(schedule)

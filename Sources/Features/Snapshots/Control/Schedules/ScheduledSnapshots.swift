@@ -169,6 +169,6 @@ enum ScheduleHealth {
             why: "schedule \(schedule.name) missed the snapshot that was due at "
                 + turn.formatted(.iso8601),
             next: "take a snapshot manually to see the error",
-            command: "glustercli snapshot create \(schedule.name) \(volume.name) --timestamp")
+            remedy: .takeSnapshot("\(schedule.name)", of: "\(volume.name)"))
     }
 }

@@ -15,6 +15,9 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
     var keep: Int
     /// Intervals that started before this time get no snapshot.
     var sinceMs: Int64
+    /// Both are nil for UTC. See ``ScheduleZone``.
+    var timeZone: String?
+    var zoneRule: String?
 
     init(_ spec: SnapSchedule, now: Date) throws(GD2Error) {
         name = try Snapshot.name(spec.name, of: "schedule")
@@ -29,16 +32,20 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
             )
         }
         keep = spec.keep
+        let zone = try ScheduleZone.validated(spec.timeZone)
+        timeZone = zone?.name
+        zoneRule = zone?.rule
         sinceMs = Int64(now.timeIntervalSince1970 * 1_000)
     }
 
     /// Returns the start of the interval that contains `date`.
     func turn(at date: Date) -> Date {
-        let start = recurrence.start(containing: Int64(date.timeIntervalSince1970))
-        return Date(timeIntervalSince1970: Double(start))
+        Date(timeIntervalSince1970: Double(bounds(at: date).start))
     }
 
-    func next(after date: Date) -> Date { turn(at: date) + Double(minutes * 60) }
+    func next(after date: Date) -> Date {
+        Date(timeIntervalSince1970: Double(bounds(at: date).end))
+    }
 
     /// Whether a snapshot is due for the interval that starts at `turn`.
     func covers(_ turn: Date) -> Bool { turn.timeIntervalSince1970 * 1_000 >= Double(sinceMs) }
@@ -51,12 +58,18 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
             volume: "\(volume.name)", name: "\(name)", every: every, at: recurrence.at,
             keep: keep)
         shape.next = next(after: now).formatted(.iso8601)
+        shape.timeZone = timeZone
         return shape
     }
 
     var every: String { recurrence.every }
 
     private var recurrence: Recurrence { Recurrence(minutes: minutes, offsetMinutes: offset) }
+
+    private func bounds(at date: Date) -> (start: Int64, end: Int64) {
+        let zone = ScheduleZone.rules(timeZone, storedRule: zoneRule)
+        return recurrence.turn(containing: Int64(date.timeIntervalSince1970), in: zone)
+    }
 
     private static func parse(_ spec: SnapSchedule) throws(GD2Error) -> Recurrence {
         do { return try Recurrence(every: spec.every, at: spec.at) } catch {

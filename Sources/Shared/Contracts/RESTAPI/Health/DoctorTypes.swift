@@ -35,6 +35,8 @@ public struct FindingInfo: Hashable, Sendable, Codable {
     public var next: String
     /// The command to run next.
     public var command: String
+    /// The change that `command` makes. Absent if no action describes it.
+    public var fix: FixInfo?
     /// Name of the affected volume, if there is one.
     public var volume: String?
     /// Name of the affected node, if there is one.

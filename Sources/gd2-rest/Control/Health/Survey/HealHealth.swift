@@ -72,7 +72,7 @@ enum HealHealth {
                 + (more > 0 ? " and \(more) more" : ""),
             next: "choose which copy to keep (see docs/operators/split-brain.md); "
                 + "to keep the most recently written copy and overwrite the others, run",
-            command: "glustercli volume heal \(volume.name) split-brain \(policy) \(first)")
+            remedy: .resolveSplitBrain(in: "\(volume.name)", example: "\(policy) \(first)"))
     }
 
     /// Returns the entry's path for a command line, or its GFID if the path cannot be typed.
@@ -109,9 +109,10 @@ enum HealHealth {
             next: isOn
                 ? "wait for the heal to finish before you stop another node; to check progress, run"
                 : "the self-heal daemon is off; to turn it on, run",
-            command: isOn
-                ? "glustercli volume heal \(volume.name) info summary"
-                : "glustercli volume set \(volume.name) \(SelfHealDaemon.option(of: volume)) on")
+            remedy: isOn
+                ? Remedy(command: "glustercli volume heal \(volume.name) info summary")
+                : Remedy.setOption(
+                    SelfHealDaemon.option(of: volume), to: "on", of: "\(volume.name)"))
     }
 
     /// A heal has stalled if all bricks of a set have been online for longer than the daemon's

@@ -59,11 +59,11 @@ enum SpaceHealth {
         let bricks = surveyed.bricks.filter { isOut($0) || percent($0) ?? 0 >= Limits.brickPercent }
         guard !bricks.isEmpty else { return nil }
         let isError = bricks.contains(where: isOut)
-        let (next, command) = advice(surveyed)
+        let (next, remedy) = advice(surveyed)
         return FeatureFinding(
             code: "BRICK_FULL", isError: isError, volume: surveyed.volume.name,
             why: (isError ? "writes fail because bricks are full: " : "bricks are nearly full: ")
-                + list(bricks, percent), next: next, command: command)
+                + list(bricks, percent), next: next, remedy: remedy)
     }
 
     private static func fullInodes(_ surveyed: SurveyedVolume) -> FeatureFinding? {
@@ -73,13 +73,13 @@ enum SpaceHealth {
         }
         guard !bricks.isEmpty else { return nil }
         let isError = bricks.contains { $0.vitals?.space.map(isOutOfInodes) == true }
-        let (next, command) = advice(surveyed)
+        let (next, remedy) = advice(surveyed)
         return FeatureFinding(
             code: "INODES_FULL", isError: isError, volume: surveyed.volume.name,
             why: (isError
                 ? "files cannot be created because bricks have no free inodes: "
                 : "bricks are running out of inodes: ") + list(bricks, inodePercent),
-            next: next, command: command)
+            next: next, remedy: remedy)
     }
 
     private static func list(_ bricks: [SurveyedBrick], _ percent: (SurveyedBrick) -> Int?)
@@ -91,21 +91,21 @@ enum SpaceHealth {
             + (more > 0 ? " and \(more) more" : "")
     }
 
-    private static func advice(_ surveyed: SurveyedVolume) -> (next: String, command: String) {
+    private static func advice(_ surveyed: SurveyedVolume) -> (next: String, remedy: Remedy) {
         let name = surveyed.volume.name
-        if let rebalance = uneven(surveyed) { return (rebalance.next, rebalance.command) }
+        if let rebalance = uneven(surveyed) { return (rebalance.next, Remedy.rebalance("\(name)")) }
         guard let capacity = surveyed.volume.topology.capacity else {
             return (
                 "delete files, grow the bricks' file systems, or add bricks and rebalance; "
                     + "to see the usage of all bricks, run",
-                "glustercli volume status \(name) detail"
+                Remedy(command: "glustercli volume status \(name) detail")
             )
         }
         let mebibytes = max(capacity >> 21, 1)
         let size = mebibytes < 2_048 ? "\(mebibytes)M" : "\(mebibytes >> 10)G"
         return (
             "delete files, or grow the volume; to grow it by 50%, run",
-            "glustercli volume grow \(name) \(size)"
+            Remedy.grow("\(name)", by: size)
         )
     }
 
@@ -143,7 +143,7 @@ enum SpaceHealth {
                 + "only \(least)% full"
                 + (surveyed.hasFailedRebalance ? ", and the last rebalance had failures" : ""),
             next: "to spread the files evenly across the bricks, run",
-            command: "glustercli volume rebalance \(surveyed.volume.name) start")
+            remedy: .rebalance("\(surveyed.volume.name)"))
     }
 
     /// Files are placed by the hash of their names, so a second rebalance moves nothing.

@@ -6,8 +6,8 @@ import { use } from "../lib/resources.js";
 import { may } from "../lib/session.js";
 import { badge, card, empty, loaded, matches, pageTitle, searchBox, tabs, twoLines, when } from "../widgets/basics.js";
 import { pager, table } from "../widgets/table.js";
-import { eventLine, jobTable, useJobs } from "./feeds.js";
-import { eventText, historyDetail, historyText, jobText, userText } from "./sentences.js";
+import { describeEvent, eventLine, jobTable, useJobs } from "./feeds.js";
+import { historyDetail, historyText, jobText, userText } from "./sentences.js";
 
 const PAGE = 1000;
 const TABS = [
@@ -55,7 +55,7 @@ function jobs() {
 }
 
 function events() {
-  const text = event => `${eventText(event)} ${userText(event.by) ?? ""} ${event.name} ${moment(event.timestamp)}`;
+  const text = event => `${describeEvent(event)} ${userText(event.by) ?? ""} ${event.name} ${moment(event.timestamp)}`;
   // `until` is exclusive, so add a millisecond to keep the events that share the oldest one's time.
   const older = all => all.length === PAGE && new Date(Date.parse(all[0].timestamp) + 1).toISOString();
   return loaded(use(withQuery("events", { until: cursors.at(-1) }), { every: 300 }), all => [

@@ -4,11 +4,13 @@ import { h } from "../lib/dom.js";
 import { sentence } from "../lib/format.js";
 import { command } from "../lib/input.js";
 import { use } from "../lib/resources.js";
+import { may } from "../lib/session.js";
 import { action, badge, card, empty, link, meter, twoLines, when } from "../widgets/basics.js";
 import { open } from "../widgets/change.js";
 import { icon } from "../widgets/icons.js";
 import { table } from "../widgets/table.js";
-import { eventMood, eventText, jobText, userText } from "./sentences.js";
+import { eventMood, eventText } from "./events.js";
+import { jobText, userText } from "./sentences.js";
 
 const MOODS = { running: "info", undoing: "warn", done: "good", failed: "bad", cancelled: "quiet" };
 let hasRunningJobs = false;
@@ -61,11 +63,15 @@ function cancel(job) {
   });
 }
 
+// Some events have only the ID of their node.
+const nodeName = id => may("GetPeers") && use("peers", { every: 20 }).data?.find(peer => peer.id === id)?.name;
+export const describeEvent = event => eventText(event, nodeName);
+
 export function eventLine(event, detail) {
   return h(
     ".event",
     h("span", { class: `${eventMood(event)}-text` }, icon(eventMood(event))),
-    h("div", twoLines(eventText(event), detail)),
+    h("div", twoLines(describeEvent(event), detail)),
   );
 }
 

@@ -15,6 +15,8 @@ const SECTIONS = [
   { name: "", title: "Overview", needs: "HealthSummary", load: () => import("../overview/overview.js") },
   { name: "volumes", title: "Volumes", needs: "VolumeHealth", load: () => import("../volumes/list.js") },
   { name: "nodes", title: "Nodes", needs: "GetPeers", load: () => import("../nodes/list.js") },
+  { name: "backups", title: "Backups", needs: "BackupStatusList", load: () => import("../backups/backups.js") },
+  { name: "trash", title: "Trash", needs: "TrashList", load: () => import("../trash/trash.js") },
   { name: "activity", title: "Activity", needs: "JobList", load: () => import("../activity/activity.js") },
   { name: "users", title: "Users", needs: "UserList", load: () => import("../users/users.js") },
 ];

@@ -26,6 +26,12 @@ export function duration(seconds) {
   return count(Math.floor(seconds / length), unit);
 }
 
+// Does not round, so 36 hours are not shown as 1 day.
+export function exactDuration(seconds) {
+  const [length, unit] = TIMES.find(([each]) => seconds % each === 0);
+  return count(seconds / length, unit);
+}
+
 // `time` is RFC 3339 text, a Date, or seconds since 1970.
 export const date = time => new Date(typeof time === "number" ? time * 1000 : time);
 export const day = time => date(time).toLocaleDateString([], { dateStyle: "medium" });

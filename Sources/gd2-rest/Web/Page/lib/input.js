@@ -9,6 +9,14 @@ export function parseSize(text) {
   return { bytes, word };
 }
 
+// Requires a unit, except for 0, because 7 days that are read as 7 seconds would delete data.
+export function parseDuration(text) {
+  if (text === "0") return { seconds: 0, word: text };
+  const [, amount, unit] = text.match(/^(\d{1,9}) ?([smhdw])$/) ?? [];
+  if (!unit) throw new Error(`invalid duration "${text}": expected a whole number and a unit, such as 48h or 7d`);
+  return { seconds: amount * { s: 1, m: 60, h: 3600, d: 86400, w: 604800 }[unit], word: amount + unit };
+}
+
 export function parseCount(text, label) {
   if (!/^\d{1,15}$/.test(text) || Number(text) < 1) {
     throw new Error(`invalid ${label} "${text}": expected a whole number above 0`);

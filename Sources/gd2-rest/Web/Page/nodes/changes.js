@@ -70,7 +70,7 @@ export function editNode(peer) {
         method: "POST",
         path: at`peers/${peer.id}`,
         body,
-        command: command("peer edit", [peer.name], body),
+        command: command("peer set", [peer.name], body),
         done: "The changes were saved.",
         closed: () => go("nodes", name),
       };
@@ -139,7 +139,7 @@ export function saveStore() {
     request: () => ({
       method: "POST",
       path: "cluster/snapshots",
-      command: command("cluster snapshot save"),
+      command: command("cluster snapshot create"),
       done: "The snapshot was saved.",
     }),
   });

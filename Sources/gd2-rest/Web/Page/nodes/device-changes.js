@@ -79,7 +79,7 @@ function edit(device, body) {
     body,
     danger: body.state === "failed" && device.device,
     done: "The changes were saved.",
-    command: command("device edit", argumentsOf(device), { ...body, tags: body.tags && (body.tags.join(",") || ",") }),
+    command: command("device set", argumentsOf(device), { ...body, tags: body.tags && (body.tags.join(",") || ",") }),
   };
 }
 

@@ -9,7 +9,7 @@ import { volumeTable } from "../volumes/health.js";
 import { action, card, fullness, link, loaded, meter, pageTitle, tile } from "../widgets/basics.js";
 import { charts, latest, trend, useSamples } from "../widgets/charts.js";
 import { icon } from "../widgets/icons.js";
-import { problemList, rootCauses, useProblems } from "./problems.js";
+import { errorCount, problemList, rootCauses, useProblems } from "./problems.js";
 
 const VOLUMES_SHOWN = 6;
 const createVolume = async () => (await import("../volumes/create.js")).createVolume();
@@ -64,11 +64,11 @@ function healthTile(doctor) {
   if (connection.lostAt) return tile("Health", status("quiet", "Unknown"), detail("No connection"));
   return figures("Health", doctor, ({ findings, checks }) => {
     const causes = rootCauses(findings),
-      errors = findings.filter(finding => finding.severity === "error").length;
+      errors = errorCount(findings);
     if (!causes.length) return [status("good", "Healthy"), detail(`${count(checks, "check")} passed`)];
     return [
       status(errors ? "bad" : "warn", count(causes.length, "problem")),
-      detail(`${count(errors, "error")}, ${count(findings.length - errors, "warning")}`),
+      detail(`${count(errors, "error")}, ${count(causes.length - errors, "warning")}`),
     ];
   });
 }

@@ -2,72 +2,14 @@
 import { h } from "../lib/dom.js";
 import { capitalized, number, sentence } from "../lib/format.js";
 import { refresh, use } from "../lib/resources.js";
-import { href } from "../lib/router.js";
-import { action, card, copyable, link } from "../widgets/basics.js";
+import { card, copyable, link } from "../widgets/basics.js";
 import { icon } from "../widgets/icons.js";
+import { fixButton } from "./fixes.js";
 
 const PROBLEMS_SHOWN = 8,
   CONSEQUENCES_SHOWN = 4;
 let showsAll = false,
   hasErrors = false;
-
-const changes = () => import("../volumes/changes.js"),
-  bricks = () => import("../volumes/bricks.js");
-const nodes = () => import("../nodes/changes.js"),
-  snapshots = () => import("../volumes/tabs/snapshots.js");
-const options = () => import("../volumes/tabs/options.js");
-
-// Each entry matches the command that doctor recommends, and opens the dialog that does the same.
-const FIXES = [
-  [/^volume start (\S+) force$/, "VolumeStart", "Start bricks", changes, (code, name) => code.startVolume(name, true)],
-  [/^volume heal (\S+)$/, "SelfHeal", "Heal now", changes, (code, name) => code.heal(name)],
-  [/^volume rebalance (\S+) start$/, "RebalanceStart", "Rebalance", changes, (code, name) => code.rebalance(name)],
-  [
-    /^volume restart-bricks (\S+)$/,
-    "RestartBricks",
-    "Restart bricks",
-    changes,
-    (code, name) => code.restartBricks(name),
-  ],
-  [/^volume (?:grow|add-brick) (\S+)/, "VolumeExpand", "Grow", bricks, (code, name) => code.grow(name)],
-  [
-    /^volume reset-brick (\S+) (.+) commit( --create-brick-dir)?$/,
-    "ResetBrick",
-    "Rebuild brick",
-    bricks,
-    (code, name, brick, creates) => code.resetBrick(name, brick, Boolean(creates)),
-  ],
-  [
-    /^volume replace-brick (\S+) (.+) NODE:\/PATH$/,
-    "ReplaceBrick",
-    "Replace brick",
-    bricks,
-    (code, name, brick) => code.replaceBrick(name, brick),
-  ],
-  [
-    /^volume set (\S+) (\S+) (\S+)$/,
-    "VolumeOptions",
-    "Set option",
-    options,
-    (code, ...given) => code.setOption(...given),
-  ],
-  [
-    /^snapshot create (\S+) (\S+) --timestamp$/,
-    "SnapshotCreate",
-    "Take snapshot",
-    snapshots,
-    (code, name, volume) => code.takeSnapshot(volume, name),
-  ],
-  [
-    /^peer maintenance exit (\S+)$/,
-    "MaintenanceExit",
-    "End maintenance",
-    nodes,
-    (code, name) => code.endMaintenance(name),
-  ],
-  [/^peer token create$/, "JoinTokenCreate", "Add node", nodes, code => code.addNode()],
-  [/^cluster snapshot save$/, "SnapshotOfStoreSave", "Save store snapshot", nodes, code => code.saveStore()],
-];
 
 // The pages where other problems are fixed, by the start of their code.
 const TABS = {
@@ -96,6 +38,12 @@ export function rootCauses(findings) {
   return findings.filter(finding => !ids.has(finding.cause));
 }
 
+// Counts the root causes that are errors, or have an error as a consequence.
+export function errorCount(findings) {
+  const causes = new Set(findings.filter(finding => finding.severity === "error").map(finding => finding.cause));
+  return rootCauses(findings).filter(problem => problem.severity === "error" || causes.has(id(problem))).length;
+}
+
 // Shows the root causes that are `isRelevant`, or have such a consequence.
 export function problemList(findings, isRelevant = () => true) {
   const effects = problem => findings.filter(finding => finding.cause === id(problem) && isRelevant(finding));
@@ -121,23 +69,13 @@ function page({ code, kind, name, volume, node }) {
   if (kind === "job") return ["activity", "jobs"];
   if (kind === "node") return ["nodes", name];
   if (volume) return ["volumes", volume, Object.entries(TABS).find(([start]) => code.startsWith(start))?.[1]];
+  if (code.startsWith("BACKUP")) return ["backups"];
   return node ? ["nodes", node] : null;
 }
 
 function subject(finding) {
   const text = `${capitalized(finding.kind)} ${finding.name ?? ""}`.trim();
   return page(finding) ? link(text, ...page(finding)) : text;
-}
-
-function fix(finding) {
-  const command = finding.command.replace(/^glustercli /, ""),
-    about = finding.name;
-  const device = command.match(/^device (?:evacuate|remove|replace) (\S+)/);
-  if (device) return h("a.button", { href: href("nodes", device[1]) }, "Open devices");
-  if (finding.code === "SPLIT_BRAIN") return h("a.button", { href: href(...page(finding)) }, "Review files");
-  const [pattern, operation, label, load, open] = FIXES.find(([each]) => each.test(command)) ?? [];
-  const onclick = async () => open(await load(), ...command.match(pattern).slice(1));
-  return pattern && action(operation, label, onclick, { style: "primary", about });
 }
 
 function problemView(finding, effects) {
@@ -160,6 +98,6 @@ function problemView(finding, effects) {
       h("p.detail", sentence(finding.next).replace(/\.$/, ":")),
       copyable(finding.command),
     ),
-    h(".buttons", fix(finding)),
+    h(".buttons", fixButton(finding)),
   );
 }

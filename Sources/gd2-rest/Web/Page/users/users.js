@@ -143,7 +143,7 @@ function createToken(name) {
       method: "POST",
       path: at`users/${name}/tokens`,
       body: { "valid-seconds": parseInt(valid, 10) * 86400 || undefined, note: note || undefined },
-      command: command("user token create", [name], { valid: valid !== "never" && valid, note }),
+      command: command("user token create", [name], { valid: valid !== "never" && valid, description: note }),
       done: made => ["The token is shown only once. Treat it like a password.", copyable(made.token, "token")],
     }),
   });

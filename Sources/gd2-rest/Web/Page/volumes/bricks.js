@@ -7,7 +7,7 @@ import { open } from "../widgets/change.js";
 import { bricksField, discardField, fenceField, flagFields, flagsOf, forceField } from "./brick-fields.js";
 import { rebalance } from "./changes.js";
 
-export async function grow(name) {
+export async function grow(name, suggestedSize) {
   // If this read fails, the dry run reports why.
   const volume = await get(at`volumes/${name}`).catch(() => ({ subvols: [] }));
   const sets = volume.subvols.length,
@@ -29,6 +29,7 @@ export async function grow(name) {
       {
         name: "size",
         label: "Size to add",
+        value: suggestedSize,
         placeholder: "50G",
         hint: `The current size is ${bytes(volume.capacity ?? 0)}.`,
         when: isBySize,

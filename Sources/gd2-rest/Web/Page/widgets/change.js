@@ -18,6 +18,7 @@ export const dialogs = [];
 //   method, path, body   the request
 //   command              the equivalent glustercli command
 //   danger               for a destructive change: the name that the user must type
+//   dangerIfLost         the same, but only if the dry run lists a loss
 //   done                 the result, or a function of the response that returns it
 //   next                 the next change, as { label, open }
 //   closed               called when the user closes the result
@@ -63,7 +64,8 @@ export async function check(dialog) {
     const headers = tag ? { "If-Match": tag.replace("W/", "") } : {};
     const plan = await (await send(method, withQuery(path, { "dry-run": true }), { body, headers })).json();
     const loss = plan.changes.find(step => step.object.startsWith("data/"));
-    enter(dialog, "review", { plan, headers, danger: request.danger || loss?.object.slice("data/".length) });
+    const danger = request.danger || (plan.changes.some(step => step.lost) && request.dangerIfLost);
+    enter(dialog, "review", { plan, headers, danger: danger || loss?.object.slice("data/".length) });
   } catch (error) {
     enter(dialog, dialog.fields.length ? "form" : "failed", { error });
   }

@@ -8,6 +8,15 @@
 //   isOptional, isAdvanced, placeholder
 import { h } from "../lib/dom.js";
 
+export const timeZoneField = value => ({
+  name: "zone",
+  label: "Time zone",
+  value,
+  isOptional: true,
+  suggestions: [Intl.DateTimeFormat().resolvedOptions().timeZone],
+  hint: "Such as Europe/Berlin. The default is UTC.",
+});
+
 export function initialValues(fields) {
   const standard = field => (field.type === "check" ? false : (Object.keys(field.options ?? {})[0] ?? ""));
   return Object.fromEntries(fields.map(field => [field.name, field.value ?? standard(field)]));

@@ -8,5 +8,5 @@ struct CACommand: AsyncParsableCommand {
               glustercli cluster ca show
               glustercli cluster ca rotate
             """,
-        subcommands: [CAShow.self, CARotate.self], aliases: ["authority"])
+        subcommands: [CAShow.self, CARotate.self])
 }

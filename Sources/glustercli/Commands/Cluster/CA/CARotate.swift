@@ -13,7 +13,7 @@ struct CARotate: AsyncParsableCommand {
             First, all nodes trust the new CAs as well as the old ones. Then the nodes get new \
             certificates, and finally they stop trusting the old CAs. The rotation runs in the \
             background and waits for nodes that are down. It invalidates existing join tokens.
-            """, aliases: ["exchange"])
+            """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
 

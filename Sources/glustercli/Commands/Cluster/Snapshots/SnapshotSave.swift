@@ -4,8 +4,8 @@ import RESTAPI
 
 struct SnapshotSave: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "save", abstract: "Take a snapshot of the store (etcd) and verify it.",
-        discussion: "Example: glustercli cluster snapshot save")
+        commandName: "create", abstract: "Take a snapshot of the store (etcd) and verify it.",
+        discussion: "Example: glustercli cluster snapshot create")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
 

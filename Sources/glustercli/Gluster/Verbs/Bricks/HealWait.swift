@@ -1,3 +1,4 @@
+import CLICommands
 import GD2Error
 
 /// glusterd adds replicas to a set that is still healing, so scripts add one after another without

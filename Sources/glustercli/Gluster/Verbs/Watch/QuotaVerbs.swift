@@ -1,4 +1,5 @@
 import CLIClient
+import CLICommands
 import FeatureAPI
 import FeatureCommands
 import GD2Error

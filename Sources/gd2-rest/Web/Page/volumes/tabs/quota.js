@@ -76,7 +76,7 @@ function toggle(name, isOn) {
       method: isOn ? "POST" : "DELETE",
       path: at`quota/${name}`,
       danger: !isOn && name,
-      command: command("volume quota", [name, verb.toLowerCase()]),
+      command: command(`quota ${verb.toLowerCase()}`, [name]),
       done: `Quota is ${verb.toLowerCase()}d.`,
     }),
   });
@@ -104,7 +104,7 @@ function setLimit(name, directory = "", initialKind = "size") {
         method: "POST",
         path: at`quota/${name}/limit`,
         body: { path, [kind === "size" ? "size-usage-limit" : "object-count-limit"]: value },
-        command: command("volume quota", [name, kind === "size" ? "limit-usage" : "limit-objects", path, value]),
+        command: command("quota set", [name, path], { [kind === "size" ? "size" : "files"]: value }),
         done: "The limit is set.",
       };
     },
@@ -118,7 +118,7 @@ function removeLimit(name, path, kind) {
     request: () => ({
       method: "DELETE",
       path: at`quota/${name}/limit?path=${path}&type=${kind}`,
-      command: command("volume quota", [name, kind === "size" ? "remove" : "remove-objects", path]),
+      command: command("quota delete", [name, path], { files: kind !== "size" }),
       done: "The limit was removed.",
     }),
   });

@@ -6,6 +6,7 @@ import { go } from "../../lib/router.js";
 import { may } from "../../lib/session.js";
 import { action, badge, card, loaded, twoLines } from "../../widgets/basics.js";
 import { open } from "../../widgets/change.js";
+import { timeZoneField } from "../../widgets/fields.js";
 import { table } from "../../widgets/table.js";
 import { startVolume, stopVolume } from "../changes.js";
 
@@ -57,7 +58,7 @@ function schedules(volume) {
         all,
         {
           Name: each => each.name,
-          Every: each => `${each.every}, from ${each.at ?? "00:00"} UTC`,
+          Every: each => `${each.every}, from ${each.at ?? "00:00"} ${each["time-zone"] ?? "UTC"}`,
           Keeps: each => each.keep,
           Next: each => each.next && moment(each.next),
           Actions: ({ name: about }) =>
@@ -164,14 +165,15 @@ function schedule(volume) {
     fields: [
       { name: "name", label: "Name", value: `${volume}-nightly`, hint: "Replaces any schedule with the same name." },
       { name: "every", label: "Interval", value: "1d", hint: "Such as 15m, 6h, 1d or 1w." },
-      { name: "time", label: "Start time", value: "00:00", hint: "In UTC." },
+      { name: "time", label: "Start time", value: "00:00", hint: "As HH:MM." },
+      timeZoneField(),
       { name: "keep", label: "Snapshots to keep", value: "7", hint: "Older ones are deleted." },
     ],
-    request: ({ name, every, time, keep }) => ({
+    request: ({ name, every, time, zone, keep }) => ({
       method: "POST",
       path: "snapshot-schedules",
-      body: { name, volume, every, at: time, keep: parseCount(keep, "number of snapshots") },
-      command: command("snapshot schedule set", [name, volume], { every, at: time, keep }),
+      body: { name, volume, every, at: time, "time-zone": zone || undefined, keep: parseCount(keep, "snapshot count") },
+      command: command("snapshot schedule set", [name, volume], { every, at: time, "time-zone": zone, keep }),
       done: "The schedule was saved.",
     }),
   });

@@ -1,13 +1,18 @@
 import EventLoops
 
 /// Repeats an attempt until it succeeds or a time limit passes. It makes at least one attempt.
-struct Polling {
-    let limit: Duration
-    let pause: Duration
+package struct Polling {
+    package let limit: Duration
+    package let pause: Duration
     var clock = ServiceClock.system
 
+    package init(limit: Duration, pause: Duration) {
+        self.limit = limit
+        self.pause = pause
+    }
+
     /// Returns false if `isDone` is still false at the limit.
-    func wait(until isDone: () async throws -> Bool) async throws -> Bool {
+    package func wait(until isDone: () async throws -> Bool) async throws -> Bool {
         let deadline = clock.now() + limit
         while true {
             if try await isDone() { return true }
@@ -17,7 +22,7 @@ struct Polling {
     }
 
     /// Repeats `attempt` while it throws a transient error. Throws the last error at the limit.
-    func retry<Value>(
+    package func retry<Value>(
         on isTransient: (any Error) -> Bool, _ attempt: () async throws -> Value
     ) async throws -> Value {
         let deadline = clock.now() + limit

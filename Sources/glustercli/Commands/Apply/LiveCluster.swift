@@ -1,0 +1,134 @@
+import CLIClient
+import FeatureAPI
+import GD2Error
+import RESTAPI
+
+/// The parts of a running cluster that a cluster file describes.
+struct LiveCluster: Sendable {
+    /// gd2 creates and tunes this volume itself.
+    static let sharedStorage = "gluster_shared_storage"
+
+    var peers: [PeerInfo] = []
+    var devices: [DeviceInfo] = []
+    var networks: [NetworkInfo] = []
+    /// The cluster options that are set.
+    var options: [String: String] = [:]
+    var groups: [OptionGroupInfo] = []
+    var volumes: [VolumeInfo] = []
+    /// By volume name. The limits of a stopped volume cannot be read.
+    var quota: [String: [DirectoryUsage]] = [:]
+    var snapshots: [SnapSchedule] = []
+    var targets: [BackupTargetInfo] = []
+    var backups: [BackupStatus] = []
+    var gateways: [GatewayInfo] = []
+    var smbUsers: [SMBUserInfo] = []
+    var exports: [ExportInfo] = []
+    var users: [UserInfo] = []
+    var email: EmailInfo?
+    var webhooks: [String] = []
+    var repair: RepairConfig?
+    /// What could not be read.
+    var notes: [String] = []
+
+    /// Reads the quota limits only of the volumes in `names`, or of all volumes if it is nil.
+    static func read(_ client: APIClient, quotaOf names: Set<String>?) async throws -> LiveCluster {
+        var live = LiveCluster()
+        live.peers = try await client.peers()
+        live.volumes = try await client.volumes()
+        live.networks = try await client.get(API.networkList())
+        live.groups = try await client.get(API.optionGroupList())
+        live.users = try await client.get(API.userList())
+        live.webhooks = try await client.get(API.webhookList())
+        for option in try await client.get(API.getClusterOptions()) where option.modified {
+            live.options[option.name] = option.value
+        }
+        do {
+            live.email = try await client.get(API.emailStatus())
+        } catch let error as GD2Error where error.code == .notFound {
+            live.email = nil
+        }
+        try await live.readFeatures(client)
+        let limited = live.volumes.filter { $0.hasQuota && names?.contains($0.name) != false }
+        for volume in limited where volume.state != .started {
+            live.notes.append("cannot read the quota limits of stopped volume \(volume.name)")
+        }
+        let started: [String] = limited.filter { $0.state == .started }.map(\.name)
+        live.quota = try await limits(of: started, client)
+        return live
+    }
+
+    private mutating func readFeatures(_ client: APIClient) async throws {
+        devices = try await feature(API.devicesList(), client) ?? []
+        snapshots = try await feature(API.snapshotScheduleList(), client) ?? []
+        targets = try await feature(API.backupTargetList(), client) ?? []
+        backups = try await feature(API.backupStatusList(), client) ?? []
+        gateways = try await feature(API.gatewayList(), client) ?? []
+        smbUsers = try await feature(API.smbUserList(), client) ?? []
+        exports = try await feature(API.exportList(), client) ?? []
+        repair = try await feature(API.repairStatus(), client)?.config
+    }
+
+    /// Returns nil if the feature is disabled or needs an upgrade. It then rejects changes too.
+    private mutating func feature<Answer: Decodable>(
+        _ request: APIRequest<Answer>, _ client: APIClient
+    ) async throws -> Answer? {
+        do {
+            let answer: Answer = try await client.get(request)
+            return answer
+        } catch let error as GD2Error where error.code == .notFound || error.code == .conflict {
+            notes.append("cannot read \(request.path): \(error.message)")
+            return nil
+        }
+    }
+
+    private static func limits(of names: [String], _ client: APIClient) async throws
+        -> [String: [DirectoryUsage]]
+    {
+        try await withThrowingTaskGroup(of: (String, [DirectoryUsage]).self) { group in
+            var all: [String: [DirectoryUsage]] = [:]
+            for (index, name) in names.enumerated() {
+                if index >= ApplyLimits.readsAtOnce, let found = try await group.next() {
+                    all[found.0] = found.1
+                }
+                group.addTask { (name, try await client.get(API.quotaList(name))) }
+            }
+            while let found = try await group.next() { all[found.0] = found.1 }
+            return all
+        }
+    }
+}
+
+extension VolumeInfo {
+    /// Enabling quota turns this option on, and it cannot be set earlier.
+    static let quotaStatfsKey = "features.quota-deem-statfs"
+
+    var hasQuota: Bool { options["features.quota"] == "on" }
+
+    /// The bricks in order, without a thin arbiter.
+    var listedBricks: [BrickInfo] { subvols.flatMap(\.bricks).filter { $0.type != .thinArbiter } }
+}
+
+extension PeerInfo {
+    /// The peer's addresses without their ports.
+    var addressHosts: [String] { peerAddresses.map { PeerInfo.withoutPort($0) } }
+
+    static func withoutPort(_ address: String) -> String {
+        if address.hasPrefix("[") { return String(address.dropFirst().prefix { $0 != "]" }) }
+        let parts = address.split(separator: ":", omittingEmptySubsequences: false)
+        return parts.count == 2 ? String(parts[0]) : address
+    }
+}
+
+/// A webhook's URL in the form that gd2-rest stores.
+struct WebhookURL: Hashable {
+    let origin: String
+    /// Includes the query. Chat services put their secret here, so it is never printed.
+    let path: String
+
+    init(_ url: String) {
+        let start = url.firstRange(of: "://")?.upperBound ?? url.startIndex
+        let rest = url[start...].drop { !"/?#".contains($0) }
+        origin = url.dropLast(rest.count).lowercased()
+        path = rest.isEmpty ? "/" : String(rest)
+    }
+}
