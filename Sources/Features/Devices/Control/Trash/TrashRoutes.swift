@@ -37,7 +37,8 @@ enum TrashRoutes {
 
     private static let empty = API.trashEmpty.change(
         plan: { request, _, core in
-            let changes = try await selected(request, core).records.flatMap { peer, volume in
+            let survey = try await selected(request, core)
+            var changes: [PendingChange] = survey.records.flatMap { peer, volume in
                 volume.trash.map { entry in
                     let place = "\(core.peerName(peer)):\(entry.brick.path)"
                     return PendingChange.loss(
@@ -45,6 +46,12 @@ enum TrashRoutes {
                         "brick \(place) of volume \(volume.name) would be deleted, including all "
                             + "its files")
                 }
+            }
+            for node in survey.failures.keys.map(core.peerName).sorted() {
+                let text =
+                    "cannot list the trash on \(node); if the node responds in time, bricks "
+                    + "that are not listed here may also be deleted"
+                changes.append(.loss(of: "trash/\(node)", text))
             }
             return DryRunInfo(changes: changes)
         },
