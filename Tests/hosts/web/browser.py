@@ -130,6 +130,15 @@ def change(verb, fields=None, name=None, then="Close", outcome="done"):
     return result
 
 
+def outdated(verb, name=None):
+    """Confirms a review that the cluster has outdated. The dialog must return to the review, unconfirmed."""
+    if name:
+        fill({f"To confirm, type {name}": name})
+    push(verb)
+    assert stage() == "review" and "review the new plan" in text("dialog .notice.bad"), text("dialog")
+    assert not text("dialog button.destructive:enabled")
+
+
 def visit(path):
     script("location.hash = arguments[0]", f"#/{path}")
     idle()

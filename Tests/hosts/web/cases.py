@@ -6,8 +6,8 @@ import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
 from selenium.webdriver.common.keys import Keys
-from browser import (card, change, check_log, driver, fill, idle, lacks, look, press, preview, push, reach, refused, resize,
-                     script, shows, sign_in, stage, text, visit)
+from browser import (card, change, check_log, driver, fill, idle, lacks, look, outdated, press, preview, push, reach,
+                     refused, resize, script, shows, sign_in, stage, text, visit)
 from cluster import NET, api, attempt, cli, healed, kill_brick, mount, remove, run, until
 
 MARKUP = """<img src=x> "a" 'b' $(c)"""
@@ -107,6 +107,13 @@ def trash():
     change("Delete permanently", name="old-notes")
     assert {brick["volume"] for brick in api("trash")["bricks"]} == {"notes"}
     push("Empty trash")
+    assert stage() == "review"
+    cli("volume create late --size 1G replica 3")
+    remove("late")
+    until("the late volume in the trash", lambda: len(api("trash")["bricks"]) == 6)
+    outdated("Delete permanently", "trash")
+    assert "volume late" in text("dialog .plan") and len(api("trash")["bricks"]) == 6
+    look("dialog-outdated")
     change("Delete permanently", name="trash")
     shows("main", "The trash is empty")
     cli("trash retention 24h")
@@ -281,7 +288,7 @@ def quota():
     shows(card("Quota"), "of 1 GiB")
     look("quota")
     push(f"Remove {directory}")
-    change("Remove limit")
+    change("Remove limit", name="photos")
     shows(card("Quota"), "No directory has a limit")
     push("Disable quota")
     change("Disable quota", name="photos")
@@ -451,6 +458,7 @@ def outage():
     shows(card("Throughput"), "Excludes h2")
     visit("trash")
     shows("main", "h2 did not respond")
+    assert "trash on h2" in attempt("glustercli trash empty --dry-run").stdout
     subprocess.run(["Tests/hosts/boot", "heal", "h2"], check=True)
     visit("")
     shows(card("Nodes"), "3 of 3 up")
@@ -490,14 +498,21 @@ def backups():
     visit("volumes/papers/backups")
     shows(card("Backups in usb from other volumes that were also named papers"), earlier, 90)
     visit("backups")
-    remove("papers")
     push("usb")
     shows(card("Backups"), earlier, 90)
     look("backup-target")
     push(f"Restore {earlier}")
-    preview()
-    assert stage() == "review" and "papers" in text("dialog .plan"), text("dialog")
-    press(Keys.ESCAPE)
+    # The new volume has only its name in common with the backup.
+    refused({}, '"Into volume" is required')
+    cli("volume start papers")
+    preview({"Into volume": "papers"})
+    assert stage() == "review", text("dialog")
+    remove("papers")
+    outdated("Start restore")
+    change("Start restore")
+    until("the restore", lambda: not api("jobs?active"), 90)
+    assert run(f"cat {mount('papers')}/file") == "old"
+    remove("papers")
 
 
 def backup_schedules():
@@ -513,7 +528,14 @@ def backup_schedules():
     refused({"Daily backups to keep": "0"}, "above 0")
     change("Save schedule", {"Daily backups to keep": "", "Interval": "2d"})
     assert api("backups")[0]["schedule"] == {**before, "every": "2d"}
+    shows(card("Schedules and results"), "Every 2d")
+    push("Schedule papers to usb")
+    look("dialog-schedule")
+    cli(f"backup schedule set papers --every 2d --at {start} --time-zone Asia/Tokyo --drill-every never")
+    refused({}, "another request has changed it")
+    press(Keys.ESCAPE)
     push("Add schedule")
+    refused({"Volume": "papers"}, "already has one")
     change("Save schedule", {"Back up the configuration store instead": True, "Start time": start, "Time zone": "Asia/Tokyo"})
     for subject in ("Configuration store", "papers"):
         push(f"Remove {subject} to usb")

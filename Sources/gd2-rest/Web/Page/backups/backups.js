@@ -62,6 +62,7 @@ function targetView(target) {
       searchField(),
       loaded(backups, all =>
         backupTable("Backups", all.filter(isFound), {
+          showsVolume: true,
           ifEmpty: all.length ? "No backup matches." : "This target has no backups.",
         }),
       ),

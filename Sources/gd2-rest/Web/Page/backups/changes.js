@@ -1,5 +1,5 @@
 // Backups, drills and restores. Where the volume's name is absent, they apply to the store.
-import { at } from "../lib/api.js";
+import { at, get } from "../lib/api.js";
 import { moment } from "../lib/format.js";
 import { command } from "../lib/input.js";
 import { open } from "../widgets/change.js";
@@ -33,11 +33,34 @@ export function startBackup(name, initial) {
   });
 }
 
-export function restore(name, { id, target, time, volume }) {
+// Accepts a former name, as a restore does.
+async function findVolume(nameOrID) {
+  try {
+    return await get(at`volumes/${nameOrID}`);
+  } catch (error) {
+    if (error.status !== 404) throw error;
+    const name = error.fields?.["renamed-to"];
+    return name && get(at`volumes/${name}`);
+  }
+}
+
+// The volume may have been renamed, and its name may now belong to an unrelated volume.
+async function destination({ origin, volume }) {
+  const [own, namesake] = await Promise.all([origin && findVolume(origin), findVolume(volume)]);
+  return own ? own.name : namesake ? "" : volume;
+}
+
+export async function restore(backup) {
+  const { id, target, time, volume, complete } = backup;
+  const name = await destination(backup).catch(() => "");
   open({
-    title: `Restore the backup from ${moment(time)}`,
+    title: `Restore the backup of ${volume} from ${moment(time)}`,
     verb: "Start restore",
-    intro: "Existing files are kept, and the restored copies are saved next to them under new names.",
+    intro: [
+      !complete && "Files may be missing from this backup. ",
+      "Existing files are kept, and the restored copies are saved next to them under new names.",
+    ],
+    precheck: async ({ to }) => (await findVolume(to))?.id,
     fields: [
       { name: "path", label: "File or directory", value: "/", hint: "Relative to the volume's root." },
       {
@@ -53,7 +76,7 @@ export function restore(name, { id, target, time, volume }) {
       path: at`backup-targets/${target}/restore`,
       body: { volume, id, path, to, overwrite },
       command: command("backup restore", [target, volume], { id, path, to, overwrite }),
-      danger: overwrite && to,
+      dangerIfLost: to,
       done: "The restore has started as a job.",
     }),
   });

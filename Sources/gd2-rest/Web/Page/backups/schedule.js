@@ -1,7 +1,8 @@
 // Changes to backup schedules. Without a volume, they apply to the store.
-import { at, withQuery } from "../lib/api.js";
+import { at, get, withQuery } from "../lib/api.js";
 import { capitalized } from "../lib/format.js";
 import { parseCount, parseSize } from "../lib/input.js";
+import { refresh } from "../lib/resources.js";
 import { open } from "../widgets/change.js";
 import { timeZoneField } from "../widgets/fields.js";
 import { backupCommand, STORE_WARNING, subjectText } from "./changes.js";
@@ -53,6 +54,7 @@ function scheduleFields({ every = "1d", at: time, "time-zone": zone, "drill-ever
 
 // `current` has the `volume` and its `schedule`. Without `current`, the form includes the choice of a volume.
 export function setSchedule(targets, current) {
+  const volumeOf = values => (current ?? values).volume || undefined;
   open({
     title: current ? `Schedule backups of ${subjectText(current.volume)}` : "Schedule backups",
     verb: "Save schedule",
@@ -62,8 +64,20 @@ export function setSchedule(targets, current) {
       { name: "target", label: "Target", type: "select", options: Object.fromEntries(targets.map(one => [one, one])) },
       ...scheduleFields(current?.schedule),
     ],
-    request: values => scheduleRequest((current ?? values).volume || undefined, values),
+    precheck: values => requireSchedule(volumeOf(values), values.target, current?.schedule),
+    request: values => scheduleRequest(volumeOf(values), values),
   });
+}
+
+// The form must not replace a schedule that it did not show, because that schedule may keep more backups.
+async function requireSchedule(volume, target, shown) {
+  const statuses = await get(volume ? at`volumes/${volume}/backup-status` : "backups");
+  const stored = statuses.find(each => each.target === target && (volume || !each.volume))?.schedule;
+  const text = schedule => schedule && JSON.stringify(scheduleFields(schedule));
+  if (text(stored) === text(shown)) return;
+  refresh();
+  const cause = shown ? "another request has changed it" : `${subjectText(volume)} already has one for ${target}`;
+  throw new Error(`cannot save the schedule: ${cause}; close this dialog and edit the current schedule`);
 }
 
 function scheduleRequest(volume, values) {

@@ -1,6 +1,6 @@
 // The parts that the backup page and a volume's backup tab share. A row without a volume is about the store.
 import { h } from "../lib/dom.js";
-import { bytes, count, isKnown, moment, sentence } from "../lib/format.js";
+import { bytes, count, date, isKnown, moment, sentence } from "../lib/format.js";
 import { use } from "../lib/resources.js";
 import { may } from "../lib/session.js";
 import { action, badge, copyable, empty, link, quiet, twoLines, when } from "../widgets/basics.js";
@@ -35,19 +35,22 @@ export function statusTable(label, statuses, { showsVolume, ifEmpty } = {}) {
       ],
       Schedule: scheduleView,
       "Last good backup": each => result(each["last-good"]),
-      "Last drill": each => result(each["last-drill"]),
+      "Last good drill": each => result(each["last-drill"]),
       Actions: each => statusActions(each, showsVolume ? `${each.volume ?? STORE} to ${each.target}` : each.target),
     },
     { key: each => [each.volume, each.target].join("/"), ifEmpty },
   );
 }
 
+const nextView = time =>
+  date(time) < Date.now() ? h("span.warn-text", `Due since ${moment(time)}`) : `Next: ${moment(time)}`;
+
 function scheduleView({ schedule, next, paused }) {
   if (!schedule) return "Manual";
   const start = `${schedule.at ?? "00:00"} ${schedule["time-zone"] ?? "UTC"}`;
   return [
     twoLines(`Every ${schedule.every}, from ${start}`, `Keeps ${retentionText(schedule.keep)}`),
-    h(".detail", paused ? "Paused until the volume is started" : next && `Next: ${moment(next)}`),
+    h(".detail", paused ? "Paused until the volume is started" : next && nextView(next)),
   ];
 }
 
@@ -62,19 +65,18 @@ function statusActions({ volume, target, schedule, "last-good": good }, about) {
   ];
 }
 
-// `volume` is the current name of the volume that all the backups belong to, if there is one.
-export function backupTable(label, backups, { volume, ifEmpty }) {
-  const start = backup => (backup.volume ? restore(volume ?? backup.volume, backup) : restoreStore(backup));
+export function backupTable(label, backups, { showsVolume, ifEmpty }) {
+  const start = backup => (backup.volume ? restore(backup) : restoreStore(backup));
   return table(
     label,
     [...backups].reverse(),
     {
-      ...(!volume && { Volume: backup => twoLines(backup.volume ?? STORE, `ID ${backup.origin.slice(0, 8)}`) }),
+      ...(showsVolume && { Volume: backup => twoLines(backup.volume ?? STORE, `ID ${backup.origin.slice(0, 8)}`) }),
       Taken: backup => twoLines(moment(backup.time), `${backup.id} in ${backup.target}`),
       State: ({ complete, doubts }) =>
         complete
           ? badge("good", "complete")
-          : [badge("warn", doubts ? "doubtful" : "incomplete"), " ", doubts?.join("; ")],
+          : [badge("warn", doubts?.length ? "doubtful" : "incomplete"), " ", doubts?.join("; ")],
       Source: backup => (backup["from-snapshot"] || !backup.volume ? "Snapshot" : "Live volume"),
       Contents: backup => isKnown(backup.files) && `${count(backup.files, "file")}, ${bytes(backup.size)}`,
       Actions: backup => action("BackupRestore", "Restore", () => start(backup), { about: backup.id }),

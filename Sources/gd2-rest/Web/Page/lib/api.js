@@ -29,7 +29,7 @@ export function withQuery(path, parameters) {
   return pairs.length ? path + (path.includes("?") ? "&" : "?") + pairs.join("&") : path;
 }
 
-// Throws an error with the server's message and status. The status is 0 if there was no response.
+// Throws an error with the server's message, status and fields. The status is 0 if there was no response.
 export async function send(method, path, options = {}) {
   const { body, token = credentials.token, signal = AbortSignal.timeout(70000) } = options;
   const headers = { ...options.headers, ...(token && { Authorization: `Bearer ${token}` }) };
@@ -45,7 +45,7 @@ export async function send(method, path, options = {}) {
   if (response.ok) return response;
   const answer = await response.json().catch(() => null);
   const message = answer?.errors?.map(error => error.message).join("; ") ?? `HTTP status ${response.status}`;
-  throw Object.assign(new Error(message), { status: response.status });
+  throw Object.assign(new Error(message), { status: response.status, fields: answer?.errors?.[0]?.fields });
 }
 
 export const get = async path => (await send("GET", path)).json();

@@ -105,6 +105,7 @@ function purge(volume) {
   open({
     title: volume ? `Delete the bricks of ${volume.name} from the trash` : "Empty the trash",
     verb: "Delete permanently",
+    intro: volume && `The volume's ID is ${volume.id}. Its last brick entered the trash on ${moment(volume.since)}.`,
     request: () => ({
       method: "POST",
       path: "trash/empty",
@@ -130,7 +131,7 @@ function setRetention(seconds) {
         body: { "keep-seconds": retention.seconds },
         command: command("trash retention", [retention.word]),
         dangerIfLost: "trash",
-        done: "The retention was changed.",
+        done: `The retention is now ${exactDuration(retention.seconds)}.`,
       };
     },
   });

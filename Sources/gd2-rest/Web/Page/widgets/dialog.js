@@ -2,7 +2,7 @@
 import { h } from "../lib/dom.js";
 import { sentence } from "../lib/format.js";
 import { copyable, notice } from "./basics.js";
-import { apply, check, close, dialogs, isConfirmed, requestOf } from "./change.js";
+import { apply, check, close, dialogs, isConfirmed, isLoss, requestOf } from "./change.js";
 import { fieldViews } from "./fields.js";
 import { icon } from "./icons.js";
 
@@ -77,6 +77,7 @@ function body(dialog) {
       return [h(".loading", { role: "status" }, "Running a dry run…"), commandView(request.command)];
     case "review":
       return [
+        problem,
         !dialog.fields.length && change.intro && h("p", change.intro),
         planView(dialog.plan),
         commandView(request.command),
@@ -115,9 +116,7 @@ function planView({ changes, notes }) {
     changes.length
       ? h(
           "ul",
-          changes.map(step =>
-            h("li", { class: (step.lost || step.object.startsWith("data/")) && "bad-text" }, sentence(step.text)),
-          ),
+          changes.map(step => h("li", { class: isLoss(step) && "bad-text" }, sentence(step.text))),
         )
       : h("p", "Nothing would change."),
     notes.map(note => notice("info", sentence(note))),

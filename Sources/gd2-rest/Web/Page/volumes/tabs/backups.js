@@ -38,7 +38,7 @@ function backupList(name, targets) {
   const version = targets.map(each => each["last-good"]?.time).join();
   const backups = use(at`volumes/${name}/backups`, { ...READ_RARELY, version });
   const ifEmpty = "The targets have no backups of this volume.";
-  return card("Backups", null, loaded(backups, all => backupTable("Backups", all, { volume: name, ifEmpty })));
+  return card("Backups", null, loaded(backups, all => backupTable("Backups", all, { ifEmpty })));
 }
 
 // A volume that was deleted and created again has a new ID, so its own list omits the older backups.
@@ -47,5 +47,5 @@ function earlierBackups(name, id, target) {
   const backups = data?.filter(backup => backup.origin !== id) ?? [],
     title = `Backups in ${target} from other volumes that were also named ${name}`;
   if (error) return notice("warn", sentence(`cannot list the backups in ${target}: ${error.message}`));
-  return backups.length > 0 && card(title, null, backupTable(title, backups, { volume: name }));
+  return backups.length > 0 && card(title, null, backupTable(title, backups, { showsVolume: true }));
 }
