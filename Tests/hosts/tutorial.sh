@@ -19,7 +19,7 @@ allow_ssh() {
     done
 }
 
-empty_machines
+empty_machines 20G
 allow_ssh
 kernel_start
 substituted "$(cluster_file $PAGE)" >"$LABDIR/h1/data/cluster.yaml"
@@ -28,7 +28,7 @@ mapfile -t headings < <(sed -n 's/^## //p' $PAGE)
 for heading in "${headings[@]}"; do
     case $heading in
     'What you need' | 'Next steps') continue ;;
-    'Prepare a failure') follow ../../README.md 'A cluster from one file' ;;
+    'Prepare a failure') follow ../../README.md 'A cluster from one file'; hasten_heals; all_ready ;;
     'Pull the plug') equal "the active node" h3 "$(active)"; power_off h3 ;;
     'Bring the node back') power_on h3 ;;
     esac
