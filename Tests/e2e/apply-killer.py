@@ -29,6 +29,8 @@ class Proxy(socketserver.StreamRequestHandler):
                 print("killed during", method, path, flush=True)
                 with starting:
                     run.kill()
+                # gd2-rest drops most requests whose connection closes immediately.
+                server.recv(1)
                 return
             # glustercli sends one request on each connection, so its side becomes readable only when it closes.
             while select.select([server, self.request], [], [])[0] == [server] and (data := server.recv(65536)):
