@@ -22,8 +22,8 @@ volumes:
     size: 300M
     options: {performance.write-behind: off, user.code: 010}
     quota: {/: {size: 100M}}
-    snapshots: {nightly: {every: 24h, keep: 2}}
-    backups: {disk: {every: 1d, at: "$(date -ud '12 hours' +%H:%M)", keep: {daily: 7}}}
+    snapshots: {nightly: {every: 24h, keep: 2, time-zone: Asia/Kolkata}}
+    backups: {disk: {every: 1d, at: "$(date -ud '12 hours' +%H:%M)", time-zone: Europe/Berlin, keep: {daily: 7}}}
 users:
   ann: {role: viewer}
 notifications:
@@ -46,6 +46,7 @@ equal "kills" 16 "$(wc -l <"$E2E_DISK/kills")"
 equal "the volume" "Started 3 none off 010" \
     "$(volume '.state, ."replica-count", (.options | ."auth.allow", ."performance.write-behind", ."user.code")')"
 prints "nothing to change" cli_on 1 apply -f "$F"
+prints T18:30:00Z cli_on 1 snapshot schedule show nightly -o json
 sed -i s/300M/400M/ "$F"
 apply_killed
 equal "the capacity" $((400 << 20)) "$(volume .capacity)"
@@ -53,6 +54,8 @@ equal "the capacity" $((400 << 20)) "$(volume .capacity)"
 say "losses"
 exits 2 "cannot shrink" apply_edited s/400M/300M/ --yes
 exits 2 "Add --yes" apply_edited s/viewer/admin/
+exits 2 "cluster's secrets" apply_edited '$a store-backups: {disk: {every: 1d}}'
+exits 2 "bricks of h2 at 10.9.0.22" apply_edited 's/zone: rack2/addresses: [10.9.0.22]/'
 prints "not in the file: user/ann" apply_edited '/^users:/,+1d'
 must apply -f "$F" --dry-run
 
@@ -60,3 +63,10 @@ say "dump"
 cli_on 1 cluster dump >"$OTHER" || fail "no dump"
 omits hunter2 cli_on 1 cluster dump
 prints "nothing to change" cli_on 1 apply -f "$OTHER"
+end_if_short
+
+say "a brick that does not start"
+echo 'volumes: {gv1: {bricks: ["h1:/run/a/gv1"], replica: 1, started: false}}' >"$F"
+must apply -f "$F"
+on 1 mount --bind /bin/false /usr/sbin/glusterfsd || fail "cannot replace glusterfsd"
+exits 7 "failed to start" apply_edited s/false/true/

@@ -35,6 +35,8 @@ test_saved_during_creation() {
     is_undone() { cli job list -o json | jq -e "any(.[]; .object == \"volume/$V\" and .state == \"failed\")"; }
     eventually 60 is_undone
     equal "brick images" 1 "$(find "$B/pool" -maxdepth 1 -name '*.img' | wc -l)"
+    eventually 20 exits 1 "STORE_BEHIND volume $V" cli doctor
+    exits 6 "volume attach $V" cli apply -f - --yes <<<"volumes: {$V: {size: 300M}}"
     attach; intact "$M/d"
 }
 
@@ -62,6 +64,7 @@ test_own_brick_of_deleted_volume() {
     must volume add-brick "$V" "$H/own" force; remount; write d; umount "$M"
     [ -n "$(ls "$B/own/d")" ] || fail "the added brick has no files"
     must volume stop "$V" --yes; must volume delete "$V" --yes
+    exits 2 "trash restore $V" cli apply -f - <<<"volumes: {$V: {size: 300M}}"
     must trash restore "$V"
     refused recovery.md cli volume start "$V"
     setfattr -n trusted.glusterfs.volume-id -v "0x$(cli volume info "$V" | sed -n 's/^Volume ID: //p' | tr -d -)" "$B/own"

@@ -33,7 +33,7 @@ volumes:
   office:
     size: 500M
     snapshots:
-      hourly: {every: 1h, keep: 24}
+      hourly: {every: 1h, keep: 24, time-zone: Europe/Berlin}
     backups:
       disk: {every: 1d, keep: {daily: 7}}
 gateways:

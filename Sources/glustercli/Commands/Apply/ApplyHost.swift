@@ -9,6 +9,7 @@ import RESTAPI
 /// All input and output of an ``ApplyRun``.
 protocol ApplyHost {
     func cluster(quotaOf volumes: Set<String>) async throws -> LiveCluster
+    func formerVolumes() async throws -> FormerVolumes
     func dryRun(_ request: APIRequest<Void>) async throws -> DryRunInfo
     func send(_ request: APIRequest<Void>, for step: ApplyStep) async throws
     /// Runs `peer pair` at an ssh destination. Returns the pairing code, or nil for a dry run.
@@ -27,12 +28,23 @@ struct SystemApplyHost: ApplyHost {
         try await LiveCluster.read(client, quotaOf: volumes)
     }
 
+    func formerVolumes() async throws -> FormerVolumes { try await FormerVolumes.read(client) }
+
     func dryRun(_ request: APIRequest<Void>) async throws -> DryRunInfo {
         try await client.dryRun(request)
     }
 
     func send(_ request: APIRequest<Void>, for step: ApplyStep) async throws {
-        let response = try await client.send(request, key: step.key)
+        var client = self.client
+        // The request of an interrupted run may still be running. An idempotency key would also
+        // replay an old failure, and would not cover a run with another size.
+        if let base = step.base {
+            let current = try await client.send(API.volumeInfo(base.id))
+            guard try current.value.capacity == base.capacity, let tag = current.headers["etag"]
+            else { throw GD2Error(.conflict, "another request has changed volume \(base.name)") }
+            client.ifMatch = tag
+        }
+        let response = try await client.send(request)
         guard step.stage == .options || step.stage == .quota else { return }
         let needsRestart = response.headers[brickRestartHeader.lowercased()] != nil
         do {

@@ -149,11 +149,31 @@ extension ApplyPlanner {
         changed.compare("guest", options.guest, actual.guest)
         changed.compare("previous-versions", options.previousVersions, actual.previousVersions)
         guard !changed.isEmpty else { return }
+        // The dry run reports only wider access, and a removed protocol.
+        var risks: [PendingChange] = []
+        if Self.narrows(options, from: actual) {
+            risks = [risk("clients of export \(old.name) could lose access")]
+        }
         var body = options
         if export.nfs != old.nfs { body.nfs = export.nfs }
         if export.smb != old.smb { body.smb = export.smb }
         add(
             .export, .set, "change export \(old.name): \(changed)",
-            try API.exportEdit(old.name, body: body), needs: export.users == nil ? [] : [.smbUsers])
+            try API.exportEdit(old.name, body: body), needs: export.users == nil ? [] : [.smbUsers],
+            risks: risks)
+    }
+
+    private static func narrows(_ new: ExportOptions, from old: ExportOptions) -> Bool {
+        // An empty list admits all.
+        func drops(_ new: [String], _ old: [String]) -> Bool {
+            !new.isEmpty && (old.isEmpty || !Set(old).isSubset(of: new))
+        }
+        let limits: [KeyPath<ExportOptions, Bool?>] = [\.readOnly, \.rootSquash, \.reservedPort]
+        for key in limits where new[keyPath: key] == true && old[keyPath: key] != true {
+            return true
+        }
+        if new.guest == false, old.guest == true { return true }
+        return drops(subnets(new.clients ?? []), subnets(old.clients ?? []))
+            || drops(lowercased(new.users ?? []), lowercased(old.users ?? []))
     }
 }

@@ -107,9 +107,17 @@ extension ApplyPlanner {
         changed.compareLists("addresses", body.addresses, peer.addressHosts)
         changed.compare("zone", body.zone, peer.zone)
         guard !changed.isEmpty else { return }
+        // A file from before a renumbering would restore the old addresses.
+        var risks: [PendingChange] = []
+        if let first = body.addresses?.first, first != peer.addressHosts.first,
+            live.volumes.flatMap(\.listedBricks).contains(where: { $0.peerID == peer.id })
+        {
+            risks = [risk("clients would have to reach the bricks of \(peer.name) at \(first)")]
+        }
         add(
             .node, .set, "change node \(peer.name): \(changed)",
-            try API.editPeer(peer.id, body: body), provides: [.nodes, .node(peer.name)])
+            try API.editPeer(peer.id, body: body), provides: [.nodes, .node(peer.name)],
+            risks: risks)
     }
 
     private func planDevice(_ device: ClusterFile.Device, on node: String) throws {
@@ -157,6 +165,7 @@ extension ApplyPlanner {
         guard !changed.isEmpty else { return }
         add(
             .network, .set, "change network \(old.name): \(changed)",
-            try API.networkEdit(old.name, body: body))
+            try API.networkEdit(old.name, body: body),
+            risks: [risk("clients could gain or lose access through network \(old.name)")])
     }
 }

@@ -131,9 +131,13 @@ extension ApplyPlanner {
         body.volume = volume
         var needs: [ApplyStep.Effect] = [.target(target)]
         if let volume { needs += [.volume(volume), .started(volume)] } else { body.store = true }
+        var risks: [PendingChange] = []
+        if volume == nil, old == nil {
+            risks = [risk("anyone who can read target \(target) would have the cluster's secrets")]
+        }
         add(
             .schedule, old == nil ? .create : .set, text, API.backupScheduleSet(body: body),
-            needs: needs)
+            needs: needs, risks: risks)
     }
 
     private static func rules(of schedule: BackupSchedule) -> [String] {

@@ -96,10 +96,11 @@ extension ApplyPlanner {
         } else {
             try addSize(of: volume, arguments.layout, to: &body)
         }
+        var risks: [PendingChange] = []
         if arguments.layout == .distribute {
             plan.notes.append("volume \(name) keeps only one copy of each file")
         } else if arguments.layout.bricksCount == 2, volume.thinArbiter == nil {
-            plan.notes.append("volume \(name) is prone to split brain; use replica 3 or an arbiter")
+            risks = [risk("volume \(name) would be prone to split brain; an arbiter prevents that")]
         }
         let size: String =
             volume.sizeBytes.map { bytes($0) } ?? volume.bricks.count.counted("brick")
@@ -108,7 +109,7 @@ extension ApplyPlanner {
         add(
             .space, .create, "create volume \(name) (\(size), \(shape), clients: \(clients))",
             API.volumeCreate(body: body), needs: [.nodes, .devices, .clusterOptions],
-            provides: [.volume(name)])
+            provides: [.volume(name)], risks: risks)
     }
 
     /// Returns the layout as arguments of `volume create`.
@@ -235,11 +236,9 @@ extension ApplyPlanner {
         }
         var body = VolExpandReq(bricks: [])
         body.size = size - capacity
-        // The request is relative, and that of an interrupted run may still be running.
         add(
             .space, .set, "grow volume \(old.name) from \(bytes(capacity)) to \(bytes(size))",
-            try API.volumeExpand(old.id, body: body), needs: [.devices],
-            key: "apply-\(old.id)-\(capacity)-\(size)")
+            try API.volumeExpand(old.id, body: body), needs: [.devices], base: old)
     }
 
     // MARK: Options
@@ -256,8 +255,12 @@ extension ApplyPlanner {
             }
             for option in group?.options ?? [] { wanted[option.name] = option.onValue }
         }
-        for name in volume.options.keys where !wanted.isEmpty {
-            if let key = try? Self.table.key(for: name) { wanted[key] = nil }
+        for name in volume.options.keys where !wanted.isEmpty || name.hasSuffix("allow") {
+            guard let key = try? Self.table.key(for: name) else { continue }
+            wanted[key] = nil
+            if key == AccessRules.allowKey {
+                reject("use the volume's key \"clients\" instead of \(name)", at: "options")
+            }
         }
         var changed = differing(
             wanted.merging(volume.options) { $1 }, from: actual, isGlobal: false)
@@ -269,6 +272,9 @@ extension ApplyPlanner {
         }
         let allowed = Self.clients(in: actual[AccessRules.allowKey] ?? "*")
         let differs = old == nil || Set(clients) != Set(allowed)
+        if differs, clients.contains("all") {
+            reject("\"all\" in a list would be a host name; use clients: all", at: "clients")
+        }
         changed[AccessRules.allowKey] = differs ? clients.joined(separator: ",") : nil
         return changed
     }
@@ -284,7 +290,7 @@ extension ApplyPlanner {
             visit(nil, at: ["options", name]) {
                 let typed = [name, value, "\(isGlobal)"]
                 if storedOptions[typed] == nil {
-                    storedOptions[typed] = try Self.table.validate(name, value, isGlobal: isGlobal)
+                    storedOptions[typed] = try Self.validate(name, value, isGlobal: isGlobal)
                 }
                 guard let stored = storedOptions[typed] else { return }
                 guard stored.key == name || wanted[stored.key] == nil else {
@@ -294,6 +300,18 @@ extension ApplyPlanner {
             }
         }
         return changed
+    }
+
+    private static func validate(_ name: String, _ value: String, isGlobal: Bool) throws
+        -> (key: String, value: String)
+    {
+        do { return try table.validate(name, value, isGlobal: isGlobal) } catch {
+            guard case .unsupported(let key, let feature) = error else { throw error }
+            throw GD2Error(
+                .invalid,
+                "cannot set \(key) as an option, because \(feature) has its own settings; use the "
+                    + "key quota, the section exports, or glustercli volume bitrot")
+        }
     }
 
     private static func text(of options: [String: String], from old: [String: String]) -> String {
@@ -337,12 +355,25 @@ extension ApplyPlanner {
         changed.compare("files", objects, old?.objectLimit?.limit)
         changed.compare("soft-limit", quota.softPercent, limit?.softPercent)
         guard !changed.isEmpty else { return }
+        var risks: [PendingChange] = []
+        let entries: Int64? = old?.files.map { $0 + (old?.directories ?? 0) }
+        if Self.blocksWrites(size, was: old?.sizeLimit, used: old?.size)
+            || Self.blocksWrites(objects, was: old?.objectLimit, used: entries)
+        {
+            risks = [risk("writes to \(quota.path) in volume \(name) could fail at the new limit")]
+        }
         let body = QuotaLimitReq(
             path: quota.path, size: size.map { "\($0)" }, objects: objects,
             softPercent: quota.softPercent.map { "\($0)%" })
         add(
             .limit, .set, "limit \(quota.path) in volume \(name): \(changed)",
             try API.quotaLimit(name, body: body),
-            needs: [.started(name), .quota(name), .directories(volume: name)])
+            needs: [.started(name), .quota(name), .directories(volume: name)], risks: risks)
+    }
+
+    /// Whether a limit drops to the usage or below. An unknown usage can be that high.
+    private static func blocksWrites(_ limit: Int64?, was old: LimitState?, used: Int64?) -> Bool {
+        guard let limit, let old, limit < old.limit else { return false }
+        return limit <= used ?? .max
     }
 }

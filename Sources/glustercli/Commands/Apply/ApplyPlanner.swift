@@ -21,7 +21,7 @@ final class ApplyPlanner {
     private var problems: [String] = []
     private var place: [String] = []
     private var object = "cluster"
-    private var mentioned: Set<String> = ["volume/\(LiveCluster.sharedStorage)"]
+    private var mentioned: Set<String> = []
 
     init(
         _ source: ClusterSource, _ live: LiveCluster, _ nodes: NodeNames,
@@ -76,14 +76,17 @@ final class ApplyPlanner {
     func add<Answer>(
         _ stage: ApplyStep.Stage, _ action: PendingChange.Action, _ text: String,
         _ request: APIRequest<Answer>, needs: [ApplyStep.Effect] = [],
-        provides: [ApplyStep.Effect] = [], key: String? = nil, risks: [PendingChange] = []
+        provides: [ApplyStep.Effect] = [], base: VolumeInfo? = nil, risks: [PendingChange] = []
     ) {
         let step = ApplyStep(
             stage: stage, place: place, change: PendingChange(action, object, text),
-            request: request.ignoringAnswer, needs: needs, provides: provides, key: key,
+            request: request.ignoringAnswer, needs: needs, provides: provides, base: base,
             risks: risks)
         plan.steps.append(step)
     }
+
+    /// An effect of the current object's change that the user must confirm.
+    func risk(_ text: String) -> PendingChange { PendingChange(.set, object, text) }
 
     /// Rejects a difference in a key that apply cannot change.
     func requireSame<Value: Equatable>(
@@ -119,9 +122,10 @@ final class ApplyPlanner {
         var all: [String] = live.peers.map { "peer/\($0.name)" }
         all += live.devices.map { "device/\($0.peerName):\($0.device)" }
         all += live.networks.map { "network/\($0.name)" }
-        all += live.volumes.map { "volume/\($0.name)" }
-        for volume in live.volumes where volume.hasQuota {
-            let limits: [String]? = live.quota[volume.name]?.map {
+        let described = live.describedVolumes
+        all += described.map { "volume/\($0.name)" }
+        for volume in described where volume.hasQuota {
+            let limits: [String]? = live.describedLimits(of: volume)?.map {
                 "quota/\(volume.name):\($0.path)"
             }
             all += limits ?? ["quota/\(volume.name)"]

@@ -22,8 +22,10 @@ final class ApplyRun {
     private var unpaired: [String: ClusterFile.Node] = [:]
     private var dryRuns: [[String]: DryRunInfo] = [:]
     private var done: Set<[String]> = []
-    /// The steps whose requests failed, but may have taken effect.
-    private var doubtful: [[String]: String] = [:]
+    /// The last step, if its request failed but its change may have been saved.
+    private var unfinished: (id: [String], error: GD2Error)?
+    /// Read once, and only if the plan creates a volume.
+    private var former: FormerVolumes?
     private var confirmed: Set<PendingChange> = []
     private var reported: Set<String> = []
     /// When each retry limit expires. A successful step resets them.
@@ -59,10 +61,12 @@ final class ApplyRun {
                 }
             } catch let error as GD2Error { try await pause(after: error) }
             current = try await plan()
-        }
-        for message in doubtful.values.sorted() {
-            host.report(
-                "warning: \(message); the change took effect anyway (see glustercli doctor)")
+            if let unfinished, !current.steps.contains(where: { $0.id == unfinished.id }) {
+                let advice =
+                    "\nthe change is saved; check glustercli status, then repeat this command"
+                throw GD2Error(unfinished.error.code, unfinished.error.message + advice)
+            }
+            unfinished = nil
         }
         guard current.postponed.isEmpty else {
             let advice = "\ncreate the missing directories, then repeat this command"
@@ -104,9 +108,14 @@ final class ApplyRun {
         result.steps = []
         var pending: Set<ApplyStep.Effect> = []
         var errors: [GD2Error] = []
-        for var step in draft.steps where !done.contains(step.id) {
+        for var step in draft.steps {
             step.isDeferred = !pending.isDisjoint(with: step.needs)
             do {
+                if done.contains(step.id) {
+                    if !step.isDeferred { try await requireEffect(of: step) }
+                    continue
+                }
+                step.risks += try await risks(ofReusedName: step)
                 if !step.isDeferred, dryRuns[step.id] == nil {
                     dryRuns[step.id] = try await check(step)
                 }
@@ -132,6 +141,33 @@ final class ApplyRun {
         throw GD2Error(first.code, ApplyPlanner.summary(of: errors.map(\.message)))
     }
 
+    /// Checks a finished step that is planned again. Only a dry run can compare secrets.
+    private func requireEffect(of step: ApplyStep) async throws {
+        if try await host.dryRun(step.request).changes.isEmpty { return }
+        throw GD2Error(
+            .conflict,
+            "the cluster still differs after the step \"\(step.change.text)\"; check that all "
+                + "nodes are upgraded, and that no other program reverts the change")
+    }
+
+    /// An empty volume would take over the clients and exports of the one that has the files.
+    private func risks(ofReusedName step: ApplyStep) async throws -> [PendingChange] {
+        guard step.stage == .space, step.change.action == .create else { return [] }
+        if former == nil { former = try await host.formerVolumes() }
+        let name = step.place[1]
+        guard former?.detached.contains(name) != true else {
+            throw GD2Error(
+                .dependency,
+                "volume \(name) has files on the nodes, but is missing from the restored store; "
+                    + "run glustercli volume attach \(name) first")
+        }
+        guard former?.inTrash.contains(name) == true else { return [] }
+        let text =
+            "volume \(name) would be empty; to recover the deleted volume instead, run "
+            + "glustercli trash restore \(name)"
+        return [PendingChange(.create, step.change.object, text)]
+    }
+
     /// The description of a new object already shows who can use it.
     private static func risks(in info: DryRunInfo, isNew: Bool) -> [PendingChange] {
         info.losses + info.changes.filter { !isNew && $0.object.hasPrefix("access/") }
@@ -146,6 +182,14 @@ final class ApplyRun {
             return DryRunInfo(changes: [step.change])
         }
         let info = try await host.dryRun(step.request)
+        // A cluster option can delete the shared storage volume.
+        if step.stage == .clusterOptions,
+            let gone = info.changes.first(where: { $0.action == .delete })
+        {
+            throw GD2Error(
+                .dependency,
+                "apply never deletes data, but \(gone.text); use glustercli volume set all")
+        }
         // gd2-rest makes space for new bricks by emptying the trash.
         guard step.stage == .space, let loss = info.losses.first else { return info }
         throw GD2Error(
@@ -198,18 +242,21 @@ final class ApplyRun {
         } catch let error as GD2Error {
             let problem = located(error, at: step.place)
             dryRuns[step.id] = nil
-            doubtful[step.id] = problem.message
+            if step.stage.savesFirst, ExitStatus(error.code) == .unavailable {
+                unfinished = (step.id, problem)
+            }
             throw problem
         }
         done.insert(step.id)
-        doubtful[step.id] = nil
         deadlines = [:]
     }
 
     /// Waits before the next attempt, or throws `error` if there will be none.
     private func pause(after error: GD2Error) async throws {
         let isTemporary = Self.isTemporary(error)
-        guard isTemporary || error.code == .conflict else { throw error }
+        // A conflict that names a job is that job's result, such as its cancellation.
+        let isRace = error.code == .conflict && error.fields["job"] == nil
+        guard isTemporary || isRace || error.code == .preconditionFailed else { throw error }
         let limit = isTemporary ? ApplyLimits.busyTime : ApplyLimits.conflictTime
         if isTemporary { deadlines[ApplyLimits.conflictTime] = nil }
         if let deadline = deadlines[limit] {
@@ -221,10 +268,10 @@ final class ApplyRun {
         try await clock.sleep(ApplyLimits.retryPause)
     }
 
-    /// The conflict of a locked object names the session that holds the lock.
+    /// The conflict of a locked object names the operation that holds the lock.
     private static func isTemporary(_ error: GD2Error) -> Bool {
         ExitStatus(error.code) == .unavailable || error.peerRefusal == .busy
-            || error.fields["session"] != nil
+            || error.fields["operation"] != nil
     }
 
     private func located(_ error: GD2Error, at place: [String]) -> GD2Error {

@@ -7,6 +7,11 @@ struct ApplyStep {
     enum Stage: CaseIterable {
         case join, node, network, clusterOptions, device, target, space, options, start, quota
         case gateway, smbUser, export, limit, schedule, settings, stop
+
+        /// Whether gd2-rest saves the change before the nodes apply it, which can then fail.
+        var savesFirst: Bool {
+            [.space, .start, .gateway, .smbUser, .export, .stop].contains(self)
+        }
     }
 
     /// An effect of a step, without which gd2-rest would reject a later step.
@@ -28,8 +33,8 @@ struct ApplyStep {
     let request: APIRequest<Void>
     let needs: [Effect]
     let provides: [Effect]
-    /// An idempotency key, for a request that would take effect twice.
-    var key: String?
+    /// The volume that a relative request was computed from.
+    var base: VolumeInfo?
     /// Losses and additional access, which the user must confirm.
     var risks: [PendingChange] = []
     /// True if the step cannot be checked until earlier steps have run.

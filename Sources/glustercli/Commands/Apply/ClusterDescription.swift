@@ -27,7 +27,7 @@ struct ClusterDescription {
         for peer in live.peers.sorted(by: { $0.name < $1.name }) { addNode(peer) }
         file.options = options(live.options, of: "the cluster")
         file.storeBackups = backups(of: nil)
-        for info in live.volumes where info.name != LiveCluster.sharedStorage { addVolume(info) }
+        for info in live.describedVolumes { addVolume(info) }
         addSettings()
         addExports()
         addNotifications()
@@ -64,7 +64,7 @@ struct ClusterDescription {
         initial[VolumeInfo.quotaStatfsKey] = "on"
         let changed: [String: String] = info.options.filter { initial[$0.key] != $0.value }
         volume.options = options(changed, of: "volume \(info.name)")
-        volume.quota = live.quota[info.name, default: []].map { Self.quota($0) }
+        volume.quota = (live.describedLimits(of: info) ?? []).map { Self.quota($0) }
         for schedule in live.snapshots where schedule.volume == info.name {
             var snapshot = ClusterFile.Snapshot(name: schedule.name)
             (snapshot.every, snapshot.keep) = (schedule.every, schedule.keep)

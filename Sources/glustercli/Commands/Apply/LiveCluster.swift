@@ -30,6 +30,26 @@ struct LiveCluster: Sendable {
     /// What could not be read.
     var notes: [String] = []
 
+    /// The volumes that belong in a file. With a claim in it, apply would recreate the volume after
+    /// its plugin has deleted it. Only exports and schedules need their volume listed.
+    var describedVolumes: [VolumeInfo] {
+        var used = Set(exports.map(\.volume))
+        used.formUnion(snapshots.map(\.volume))
+        used.formUnion(backups.filter { $0.schedule != nil }.compactMap(\.volume))
+        return volumes.filter {
+            $0.name != Self.sharedStorage && (!$0.hasMark("claim.volume") || used.contains($0.name))
+        }
+    }
+
+    /// Omits the limits that are the sizes of claims, because apply would undo an expansion.
+    func describedLimits(of volume: VolumeInfo) -> [DirectoryUsage]? {
+        quota[volume.name]?.filter { (usage: DirectoryUsage) -> Bool in
+            if usage.path == "/" { return !volume.hasMark("claim.quota") }
+            let isEntry = usage.path.hasPrefix("/claims/") || usage.path.hasPrefix("/snapshots/")
+            return !isEntry || !volume.hasMark("claim.pool")
+        }
+    }
+
     /// Reads the quota limits only of the volumes in `names`, or of all volumes if it is nil.
     static func read(_ client: APIClient, quotaOf names: Set<String>?) async throws -> LiveCluster {
         var live = LiveCluster()
@@ -98,11 +118,37 @@ struct LiveCluster: Sendable {
     }
 }
 
+/// The names of volumes that are missing from the store, but whose files are still on the nodes.
+struct FormerVolumes {
+    /// Volumes that are newer than a restored store.
+    var detached: Set<String> = []
+    var inTrash: Set<String> = []
+
+    static func read(_ client: APIClient) async throws -> FormerVolumes {
+        var former = FormerVolumes()
+        let findings = try await client.get(API.doctor().query("findings-only", "true")).findings
+        former.detached = Set(findings.filter { $0.code == "STORE_BEHIND" }.compactMap(\.name))
+        do {
+            let bricks = try await client.get(API.trashList()).bricks
+            former.inTrash = Set(bricks.filter(\.volumeDeleted).map(\.volume))
+        } catch let error as GD2Error where error.code == .notFound || error.code == .conflict {
+            // Without the devices feature, there is no trash.
+        }
+        return former
+    }
+}
+
 extension VolumeInfo {
     /// Enabling quota turns this option on, and it cannot be set earlier.
     static let quotaStatfsKey = "features.quota-deem-statfs"
 
     var hasQuota: Bool { options["features.quota"] == "on" }
+
+    /// A plugin's mark holds a name of the volume, which a clone never had (ClaimDependents.swift).
+    fileprivate func hasMark(_ key: String) -> Bool {
+        guard let mark = metadata[key] else { return false }
+        return mark == name || formerNames?.contains(mark) == true
+    }
 
     /// The bricks in order, without a thin arbiter.
     var listedBricks: [BrickInfo] { subvols.flatMap(\.bricks).filter { $0.type != .thinArbiter } }

@@ -27,6 +27,18 @@ import Testing
         return host
     }
 
+    /// Gives directories of gv0 a limit of 4 MiB, half of which is used.
+    private func limit(_ paths: [String], on host: FakeApplyHost) {
+        host.live.volumes[0].options["features.quota"] = "on"
+        for path in paths {
+            var usage = DirectoryUsage(path: path, gfid: path)
+            usage.size = 2 << 20
+            usage.sizeLimit = LimitState(
+                limit: 4 << 20, softPercent: nil, preset: 80, used: 2 << 20)
+            host.live.quota["gv0", default: []].append(usage)
+        }
+    }
+
     @Test func newVolumeIsReplicatedAndClosed() async throws {
         let volume = try await built().live.volumes[0]
         #expect(volume.replicaCount == 3)
@@ -46,6 +58,8 @@ import Testing
     @Test func lostResponseDoesNotGrowAVolumeTwice() async throws {
         let host = try await built()
         host.failures[1] = GD2Error(.timedOut, "no response")
+        let error = await host.failure(of: "volumes: {gv0: {size: 2G}}")
+        #expect(error?.code == .timedOut)
         try await host.apply("volumes: {gv0: {size: 2G}}")
         #expect(host.live.volumes[0].capacity == 2_147_483_648)
     }
@@ -56,7 +70,8 @@ import Testing
         "volumes: {gv1: {size: 1G, replica: 4}}", "volumes: {gv1: {size: 1G, nodes: [h9]}}",
         "volumes: {gv1: {size: 1G, groups: [missing]}}", "smb-users: [ann]",
         "smb-users: {ann: {password-file: missing}}", "nodes: {h8: {ssh: h8}}", "nodes: [h1, h4]",
-        "nodes: [h1, 10.0.0.1]",
+        "nodes: [h1, 10.0.0.1]", "volumes: {gv1: {size: 1G, clients: [all]}}",
+        "volumes: {gv1: {size: 1G, options: {allow: 10.0.0.9}}}",
     ])
     func oneProblemPreventsAllChanges(section: String) async throws {
         let host = try await built()
@@ -102,6 +117,94 @@ import Testing
         host.agrees = true
         try await host.apply(file)
         #expect(host.routes.count == 1)
+    }
+
+    @Test(arguments: [
+        "volumes: {gv1: {size: 1G, replica: 2}}", "volumes: {deleted: {size: 1G}}",
+        "networks: {a: {subnets: [10.0.0.0/24], tls: off}}",
+        "exports: {e: {volume: gv0, gateway: g, smb: true, clients: [10.0.0.9]}}",
+        "exports: {e: {volume: gv0, gateway: g, smb: true, clients: all, read-only: true}}",
+        "volumes: {gv0: {size: 1G, quota: {/: {size: 1M}}}}",
+    ])
+    func effectsThatNoDryRunMarksNeedConfirmation(file: String) async throws {
+        let host = try await built()
+        host.former.inTrash = ["deleted"]
+        host.live.networks = [
+            NetworkInfo(
+                name: "a", subnets: ["10.0.0.0/24"], clients: [], tls: "required", peers: [])
+        ]
+        host.live.gateways = [
+            GatewayInfo(name: "g", address: "10.0.0.50/24", nodes: [], exports: [])
+        ]
+        host.live.exports = [
+            ExportInfo(
+                name: "e", gateway: "g", address: "10.0.0.50", volume: "gv0", path: "/", nfs: false,
+                smb: true, options: ExportOptions())
+        ]
+        limit(["/"], on: host)
+        let error = await host.failure(of: file)
+        #expect(error?.message == "declined")
+        #expect(host.routes.isEmpty)
+    }
+
+    @Test func optionOfAFeatureNamesItsKey() async throws {
+        let host = try await built()
+        let file = "volumes: {gv0: {size: 1G, options: {features.quota: on}}}"
+        let error = await host.failure(of: file)
+        #expect(error?.message.contains("key quota") == true)
+    }
+
+    @Test func startWithAFailedBrickIsAnError() async {
+        let host = FakeApplyHost()
+        host.failures[7] = GD2Error(.timedOut, "a brick failed to start")
+        let error = await host.failure(of: Self.file)
+        #expect(error?.code == .timedOut)
+    }
+
+    @Test func cancelledJobIsNotRepeated() async throws {
+        let host = try await built()
+        host.failures[1] = GD2Error(.conflict, "cancelled", fields: ["job": "1"])
+        let error = await host.failure(of: "volumes: {gv1: {size: 1G}}")
+        #expect(error?.code == .conflict)
+        #expect(host.routes == ["VolumeCreate"])
+    }
+
+    @Test func changeWithoutEffectIsAnError() async throws {
+        let host = try await built()
+        host.ignoresChanges = true
+        let error = await host.failure(of: "repair: {after: 1h}")
+        #expect(error?.code == .conflict)
+        #expect(host.routes == ["RepairEnable"])
+    }
+
+    @Test(arguments: [
+        "volumes: {newer: {size: 1G}}", "options: {cluster.enable-shared-storage: disable}",
+    ])
+    func volumeIsNeverHiddenOrDeleted(file: String) async throws {
+        let host = try await built()
+        host.agrees = true
+        host.former.detached = ["newer"]
+        host.plans["SetClusterOptions"] = PendingChange(.delete, "volume/v", "v would be deleted")
+        let error = await host.failure(of: file)
+        #expect(error?.code == .dependency)
+        #expect(host.routes.isEmpty)
+    }
+
+    @Test func dumpOmitsClaimsAndTheirSizes() async throws {
+        let host = try await built()
+        for name in ["claim", "clone"] {
+            var volume = host.live.volumes[0]
+            volume.name = name
+            volume.metadata = ["claim.volume": "claim"]
+            host.live.volumes.append(volume)
+        }
+        host.live.volumes[0].metadata = ["claim.pool": "gv0"]
+        limit(["/", "/claims/a.1/data"], on: host)
+        let file = ClusterDescription(host.live).file
+        #expect(file.volumes.map(\.name) == ["gv0", "clone"])
+        #expect(file.volumes[0].quota.map(\.path) == ["/"])
+        let plan = try await host.session(file.yaml).plan()
+        #expect(plan.unlisted.isEmpty)
     }
 
     @Test func lossOfADeferredStepNeedsConfirmation() async throws {

@@ -24,6 +24,9 @@ final class FakeApplyHost: ApplyHost {
     /// Thrown after the change with that number has taken effect.
     var failures: [Int: GD2Error] = [:]
     var agrees = false
+    var former = FormerVolumes()
+    /// Whether a dry run still reports a change after that change was sent.
+    var ignoresChanges = false
 
     init(nodes: [String] = ["h1"]) {
         for name in nodes { addPeer(name) }
@@ -51,10 +54,16 @@ final class FakeApplyHost: ApplyHost {
 
     func cluster(quotaOf volumes: Set<String>) async throws -> LiveCluster { live }
 
+    func formerVolumes() async throws -> FormerVolumes { former }
+
     func dryRun(_ request: APIRequest<Void>) async throws -> DryRunInfo {
         if let error = refusals[request.route.name] { throw error }
         if let body = request.body as? PeerAddReq, body.code == nil {
             throw GD2Error(.notAllowed, "no code")
+        }
+        let isKept = ["AddPeer", "VolumeCreate", "VolumeExpand"].contains(request.route.name)
+        if !isKept, !ignoresChanges, sent.contains(where: { $0.path == request.path }) {
+            return DryRunInfo(changes: [])
         }
         return DryRunInfo(changes: [plans[request.route.name] ?? PendingChange(.set, "x", "x")])
     }
