@@ -23,7 +23,9 @@ export function noTargets() {
 }
 
 export function statusTable(label, statuses, { showsVolume, ifEmpty } = {}) {
-  const result = last => (last ? twoLines(when(last.time), last.text) : quiet("Never"));
+  // The long summaries would leave no room for the names of the volumes.
+  const folded = (title, text) => h("details", h("summary", title), h(".detail", text));
+  const result = last => (last ? (showsVolume ? folded : twoLines)(when(last.time), last.text) : quiet("Never"));
   return table(
     label,
     statuses,
