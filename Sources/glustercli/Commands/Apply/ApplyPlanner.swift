@@ -128,7 +128,7 @@ final class ApplyPlanner {
             let limits: [String]? = live.describedLimits(of: volume)?.map {
                 "quota/\(volume.name):\($0.path)"
             }
-            all += limits ?? ["quota/\(volume.name)"]
+            all += limits ?? (volume.hasClaimQuota ? [] : ["quota/\(volume.name)"])
         }
         all += live.snapshots.map { "snapshot-schedule/\($0.name)" }
         all += live.targets.map { "backup-target/\($0.name)" }

@@ -143,6 +143,8 @@ extension VolumeInfo {
     static let quotaStatfsKey = "features.quota-deem-statfs"
 
     var hasQuota: Bool { options["features.quota"] == "on" }
+    /// Whether a plugin needs quota for its claims.
+    var hasClaimQuota: Bool { hasMark("claim.pool") || hasMark("claim.quota") }
 
     /// A plugin's mark holds a name of the volume, which a clone never had (ClaimDependents.swift).
     fileprivate func hasMark(_ key: String) -> Bool {
