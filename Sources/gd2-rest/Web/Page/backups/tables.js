@@ -23,7 +23,7 @@ export function noTargets() {
 }
 
 export function statusTable(label, statuses, { showsVolume, ifEmpty } = {}) {
-  // The long summaries would leave no room for the names of the volumes.
+  // The long summaries would leave no space for the names of the volumes.
   const folded = (title, text) => h("details", h("summary", title), h(".detail", text));
   const result = last => (last ? (showsVolume ? folded : twoLines)(when(last.time), last.text) : quiet("Never"));
   return table(
