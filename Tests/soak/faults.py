@@ -299,7 +299,7 @@ def ports_wrong():
             host = "h" + brick["info"]["host"].split(".")[-1]
             script = f"ss -Hltnp sport = :{brick['port']} | grep -c pid={brick['pid']},"
             _, out, _ = run(host, "sh", "-c", script)
-            if not brick["online"] or out.strip() == "0":
+            if not brick.get("online") or out.strip() == "0":
                 wrong.append(f"{name} {brick['info']['path']} of {host}: port {brick['port']}, pid {brick['pid']}")
     return "; ".join(wrong)
 

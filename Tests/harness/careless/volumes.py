@@ -59,7 +59,7 @@ class Volume:
             run("umount", "-l", brick)
             self._down.remove(brick)
         attempt("volume", "start", self.name, "force")
-        wait_for(bricks, lambda: all(state["online"] or path in self._down for path, state in self._status().items()))
+        wait_for(bricks, lambda: all(state.get("online") or path in self._down for path, state in self._status().items()))
         if not self._down:
             self.remount()
 
