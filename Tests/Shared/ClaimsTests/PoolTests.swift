@@ -111,6 +111,20 @@ extension Site {
         }
     }
 
+    @Test func emptyingTheTrashDuringAMigrationPurgesButFails() async throws {
+        try await Site.with { site in
+            let handle = try await site.filled()
+            try await site.provisioner().delete(handle)
+            #expect(try await site.trashCount() == 1)
+            let node = RebalanceNode(peerID: "", name: "h1", status: RebalanceStatus.running)
+            let status = RebalanceStatus(volume: "pool", id: "1", command: "start", nodes: [node])
+            site.cluster.change { $0.migration = status }
+            #expect(await failure { try await site.trash("empty", "pool") } == .unavailable)
+            site.cluster.change { $0.migration = nil }
+            #expect(try await site.trashCount() == 0)
+        }
+    }
+
     @Test(arguments: ["driver", "other"]) func aStoppedPoolSparesOthers(user: String) async throws {
         try await Site.with { site in
             let (handle, provisioner) = (try await site.filled(), try site.provisioner())

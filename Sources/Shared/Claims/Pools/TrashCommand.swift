@@ -67,11 +67,27 @@ package enum TrashCommand: Sendable {
             guard let pool = try await pools.api.volume(name) else {
                 throw ClaimError(.notFound, "pool volume \(name) does not exist")
             }
-            for claim in try await pools.trash(of: pool) where claim.state != .vacant {
-                try await pools.purge(claim.id, of: pool)
-                output("purged \(ClaimHandle.directory(claim.id))")
-            }
+            try await Self.emptyTrash(of: pool, pools, output: output)
         }
+    }
+
+    /// Purges what is visible, and then throws if the listing may have been incomplete.
+    private static func emptyTrash(
+        of pool: VolumeInfo, _ pools: PoolClaims, output: (String) -> Void
+    ) async throws {
+        var claims: [TrashedClaim] = []
+        var failure: (any Error)?
+        do {
+            claims = try await pools.whileListable(pool) { try await pools.trash(of: pool) }
+        } catch {
+            failure = error
+            claims = try await pools.trash(of: pool)
+        }
+        for claim in claims where claim.state != .vacant {
+            try await pools.purge(claim.id, of: pool)
+            output("purged \(ClaimHandle.directory(claim.id))")
+        }
+        if let failure { throw failure }
     }
 
     /// Prints what is visible, and then throws if the list may be incomplete.
