@@ -1,5 +1,6 @@
 import Feature
 import FeatureAPI
+import FeatureModel
 import GD2Error
 import GlusterModel
 import RESTAPI
@@ -82,6 +83,29 @@ import Testing
             if case .failed(let error) = state { code = error.code }
         }
         #expect(ran == ["other"] && code == .invalid)
+    }
+
+    @Test(arguments: [true, false])
+    func theNodeThatRestoredTheStoreFormatsNoDisk(isFirst: Bool) async throws {
+        let site = try await DeviceSite(nodes: 3)
+        let disk = Device(peer: node, path: "/dev/sdb", kind: .lvm, bytes: 10 * gib)
+        try await Device.table.set(disk.key, disk, site)
+        let restoration: Peer.Restoration = isFirst ? .first : .later
+        site.state.withLock {
+            $0.peers[node]?.restoration = restoration
+            $0.usages[disk.key] = DeviceUsage(problem: "the thin pool is missing")
+            $0.newDisk = disk
+        }
+        let stages = try await ReplacementOrder(old: node, new: node).stages(site)
+        let tasks: [ReplacementTask] = stages.joined().filter { $0.id == disk.path }
+        let message = await site.refusal { for task in tasks { _ = try await task.run() } }
+        let isFormatted = site.state.withLock { $0.usages[disk.key] == nil }
+        #expect(isFormatted != isFirst)
+        #expect(message.contains(isFirst ? "glustercli device replace n3 /dev/sdb" : "accepted"))
+
+        _ = try await DiskReplacement(DiskReplaceReq(peer: "n3", path: disk.path), site)
+            .start(for: site.call)
+        for task in tasks { _ = try await task.run() }
     }
 
     @Test func anOrderFromARestoredStoreDoesNotRun() async throws {

@@ -21,6 +21,10 @@ struct MachineTakeover {
         var notes: [String] = []
         for device in try await devices() {
             let name = "\(peer.name):\(device.path)"
+            if device.kind == .lvm, peer.restoration == .first {
+                notes.append("device \(name) would be kept; a new disk would not be formatted")
+                continue
+            }
             let verb = device.kind == .lvm ? "be formatted and replace" : "replace"
             notes.append(
                 "device \(name) would be kept if the machine has its disk; otherwise, an empty "
@@ -146,7 +150,17 @@ struct MachineTakeover {
         request.discardData = order.discardData
         let started: DiskReplaceInfo
         do throws(GD2Error) {
-            started = try await DiskReplacement(request, core).start(for: call)
+            let replacement = try await DiskReplacement(request, core)
+            let peer = try await core.peer(request.peer)
+            // The first node's job starts by itself, so the user has seen no plan for this disk.
+            if replacement.formatsDisk, peer.restoration == .first {
+                throw GD2Error(
+                    .conflict,
+                    "cannot use device \(node):\(device.path): the path has a different disk, "
+                        + "which a store restore does not format; attach the original disk, or "
+                        + "check glustercli device scan \(node) and replace the disk")
+            }
+            started = try await replacement.start(for: call)
         } catch {
             let command = "glustercli device replace \(node) \(device.path)"
             throw GD2Error(error.code, "\(error.message) (for this disk alone, use \(command))")

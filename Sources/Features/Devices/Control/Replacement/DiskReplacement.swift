@@ -51,6 +51,8 @@ struct DiskReplacement {
         }
     }
 
+    var formatsDisk: Bool { needsSetup && device?.kind == .lvm }
+
     var plan: DryRunInfo {
         let running: [String] = isRunning ? ["job \(order.job ?? "") is replacing this disk"] : []
         return DryRunInfo(changes: changes, notes: running + order.skipped).appending(effects)
