@@ -12,8 +12,9 @@ enum RestorePreview {
             + "sessions would follow the restored settings, even if you changed them later",
         "snapshots, quota limits and block volumes that are newer than the restored store would "
             + "no longer be listed, although their data stays on the disks",
-        "exports, networks, users and auth.default-allow would return to their saved settings; "
-            + "repeat any later change that restricted access",
+        "exports, networks, users and auth.default-allow would return to their saved settings, so "
+            + "deleted users and revoked tokens could work again; repeat any later user delete, "
+            + "user token revoke or other change that restricted access",
     ]
 
     /// `saved` holds the snapshot's volumes, and is nil if gd2-store did not return them.

@@ -17,6 +17,8 @@ import Testing
             let answer = try await rest.send(.post, "/v1/cluster/recover?dry-run=true", body: body)
             let notes = try answer.value(DryRunInfo.self).notes
             #expect(notes == RestorePreview.workNotes)
+            let text: String = notes.joined(separator: "\n")
+            #expect(text.contains("user delete") && text.contains("user token revoke"))
         }
     }
 
