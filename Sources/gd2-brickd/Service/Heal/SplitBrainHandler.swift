@@ -20,15 +20,18 @@ enum SplitBrainHandler {
             return SplitBrainInfo(isHealed: false)
         }
         guard run.status == 0 else {
-            let lines = run.transcript.nonEmptyLines.joined(separator: "; ")
-            let next =
-                lines.contains("No difference in mtime") || lines.contains("No bigger file")
-                ? "; to choose which copy to keep, run glustercli volume heal \(volume.name) "
-                    + "split-brain source-brick HOST:BRICK FILE"
-                : ""
-            throw GD2Error(
-                .conflict,
-                lines.isEmpty ? "glfsheal failed with status \(run.status)" : lines + next)
+            let text = run.transcript
+            var lines: [String] = text.nonEmptyLines.map { String($0) }
+            if text.contains("No difference in mtime") || text.contains("No bigger file") {
+                lines.append(
+                    "to choose which copy to keep, run glustercli volume heal \(volume.name) "
+                        + "split-brain source-brick HOST:BRICK FILE")
+            }
+            for index in lines.indices.dropLast() where lines[index].hasSuffix(".") {
+                lines[index].removeLast()
+            }
+            if lines.isEmpty { lines = ["glfsheal failed with status \(run.status)"] }
+            throw GD2Error(.conflict, lines.joined(separator: "; "))
         }
         let output = run.output.utf8.prefix(HealLimits.reportBytes)
         return SplitBrainInfo(isHealed: true, output: String(decoding: output, as: UTF8.self))

@@ -45,6 +45,18 @@ import Testing
         #expect(try await SplitBrainHandler.run(spec, on: slow.volume, slow).isHealed == false)
     }
 
+    @Test func joinsGlfshealSentencesWithoutTheirPeriods() async throws {
+        let spec = SplitBrainSpec(volume: Self.volume, choice: .latestMtime, file: "/f")
+        let output = "Healing /f.txt failed.\nNo difference in mtime.\n"
+        let node = try HealVolumes(run: ClientRun(status: 1, output: output))
+        let expected: String =
+            "Healing /f.txt failed; No difference in mtime; to choose which copy to keep, run "
+            + "glustercli volume heal gv0 split-brain source-brick HOST:BRICK FILE"
+        await #expect(throws: GD2Error(.conflict, expected)) {
+            try await SplitBrainHandler.run(spec, on: node.volume, node)
+        }
+    }
+
     @Test func theLatestReplicaIsChosenOnlyIfItIsCertain() {
         let old = FileReplica(gfid: [1], mtime: [5, 900], accused: [1, 2])
         let new = FileReplica(gfid: [1], mtime: [6, 100], accused: [0])
