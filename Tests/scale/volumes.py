@@ -1,7 +1,7 @@
-"""Measures changes and restarts with 100 volumes and with many. Usage: volumes.py VOLUMES CHURN"""
+"""Measures changes, idle CPU time and restarts with 100 volumes and with many. Usage: volumes.py VOLUMES CHURN"""
 import os, shutil, signal, socket, struct, subprocess, sys, time
 from concurrent.futures import ThreadPoolExecutor
-from api import API, megabytes, spread
+from api import API, cpu_seconds, megabytes, spread
 
 PROGRAMS = ["gd2-store", "gd2-rest", "gd2-pmap", "gd2-brickd"]
 api = API()
@@ -40,6 +40,21 @@ def measure(title):
 def sizes(title):
     store = api.call("GET", "/cluster/members")[0]["members"][0]["database-bytes"] >> 20
     print(f"{title}MB: " + "   ".join(f"{name} {megabytes(pid(name))}" for name in PROGRAMS) + f"   store {store}", flush=True)
+
+def measure_idle(count: int) -> None:
+    """Prints two consecutive minutes, because the first includes the cleanup after the last changes."""
+    started = [f"v{number}" for number in range(11, 21)]
+    for name in started:
+        api.call("POST", f"/volumes/{name}/start", {})
+    api.close()
+    for minute in (1, 2):
+        began, before = time.monotonic(), {name: cpu_seconds(pid(name)) for name in PROGRAMS}
+        time.sleep(60)
+        used = {name: (cpu_seconds(pid(name)) - before[name]) * 100 / (time.monotonic() - began) for name in PROGRAMS}
+        shares = "   ".join(f"{name} {share:.2f}" for name, share in used.items())
+        print(f"  % of a core in idle minute {minute}, {len(started)} of {count} volumes started: {shares}   total {sum(used.values()):.2f} (goal 1)", flush=True)
+    for name in started:
+        api.call("POST", f"/volumes/{name}/stop", {})
 
 def time_status():
     began = time.monotonic()
@@ -92,6 +107,7 @@ time_apply(compared)
 fill(compared + 1, count)
 measure(f"{count} volumes")
 print(f"  ms for a list: all {api.call('GET', '/volumes')[1]:.0f}, again {api.call('GET', '/volumes')[1]:.0f}, a page {api.call('GET', '/volumes?limit=100')[1]:.0f}")
+measure_idle(count)
 api.call("POST", "/volumes/v1/start", {})
 print(f"  ms for glustercli status, median / p99: {spread([time_status() for _ in range(11)])}")
 print("  seconds from a restart to the first answer: " + "   ".join([
@@ -100,6 +116,8 @@ print("  seconds from a restart to the first answer: " + "   ".join([
     restart("gd2-brickd", lambda: api.call("POST", "/volumes/v2/start", {"force-start-bricks": True})),
     restart("gd2-store", lambda: api.call("POST", "/volumes/v1/options", {"options": {"user.back": "yes"}})),
 ]), flush=True)
+if churn == 0:
+    sys.exit()
 for done in (churn // 2, churn):
     four_at_once(range(churn // 2), lambda api, number: (api.create(f"c{number % 4}"), delete(f"c{number % 4}", api)))
     sizes(f"after {done} creates and deletes, ")

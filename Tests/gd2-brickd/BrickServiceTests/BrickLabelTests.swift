@@ -95,3 +95,31 @@ struct BrickLabelTests {
         }
     }
 }
+
+struct LabelScheduleTests {
+    private func bricks(_ count: UInt64) -> [BrickID] {
+        (0..<count).map { BrickID(high: 0, low: $0) }
+    }
+
+    @Test func aSmallNodeSkipsNoLabel() {
+        var schedule = LabelSchedule()
+        schedule.current = Set(bricks(100))
+        let skipped = schedule.skipped(among: bricks(100))
+        #expect(skipped.isEmpty)
+    }
+
+    @Test func onlyCurrentLabelsOfStoppedVolumesTakeTurns() {
+        let (stopped, started) = (bricks(500), BrickID(high: 1, low: 1))
+        var schedule = LabelSchedule()
+        schedule.current = Set(stopped.dropFirst())
+        var unchecked = Set(stopped)
+        for _ in 0..<5 {
+            schedule.current.insert(started)
+            let skipped = schedule.skipped(among: stopped)
+            #expect(skipped.count >= 399)
+            #expect(skipped.isDisjoint(with: [stopped[0], started]))
+            unchecked.formIntersection(skipped)
+        }
+        #expect(unchecked.isEmpty)
+    }
+}

@@ -3,6 +3,8 @@ import NIOCore
 enum LabelLimits {
     static let fileBytes = 16 << 20
     static let threads = 4
+    /// About how many current labels of stopped volumes the timer checks in one pass.
+    static let checksPerPass = 100
     /// The timeout for one operation on a disk.
     static let diskWait = TimeAmount.seconds(3)
     /// The timeout for searching one file system.

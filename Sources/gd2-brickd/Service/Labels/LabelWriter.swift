@@ -25,6 +25,13 @@ final class LabelWriter: Sendable {
         var file: FileStatus?
     }
 
+    /// What a label depends on besides its volume.
+    private struct Inputs: Equatable {
+        var identity: StoreIdentity?
+        var peers: [PeerID: Peer]
+        var networks: NetworkMap
+    }
+
     private let view: @Sendable () async -> ClusterState
     private let wasCurrent = Atomic<Bool>(false)
     private let changed = Mutex<Set<VolumeID>>([])
@@ -32,6 +39,8 @@ final class LabelWriter: Sendable {
     /// The bricks with an update that has not read the view yet.
     private let queued = Mutex<Set<BrickID>>([])
     private let written = Mutex<[BrickID: Written]>([:])
+    private let schedule = Mutex(LabelSchedule())
+    private let lastInputs = Mutex<Inputs?>(nil)
     /// Limits each disk to one thread.
     private let disks = KeyedLock<String>()
 
@@ -71,10 +80,7 @@ final class LabelWriter: Sendable {
             schedule: .every(.seconds(30)), deadline: .seconds(60)
         ) { _ in
             let state = await self.view()
-            let bricks = Self.bricks(of: Set(state.volumes.keys), state)
-            let ids = Set(bricks.map { $0.0.id })
-            self.written.withLock { all in all = all.filter { ids.contains($0.key) } }
-            return bricks.map { brick, id in
+            return self.due(in: state).map { brick, id in
                 ReconcilerRun("brick \(brick.path)") { try await self.update(brick, of: id) }
             }
         }
@@ -99,6 +105,30 @@ final class LabelWriter: Sendable {
         return label
     }
 
+    private func due(in state: ClusterState) -> [(Brick, VolumeID)] {
+        guard let peer = state.identity?.peer else { return [] }
+        var bricks: [(Brick, VolumeID)] = []
+        var stopped: [BrickID] = []
+        for volume in state.volumes.values {
+            for brick in volume.topology.allBricks where brick.peer == peer {
+                bricks.append((brick, volume.id))
+                if volume.head.state != .started { stopped.append(brick.id) }
+            }
+        }
+        let ids = Set(bricks.map { $0.0.id })
+        written.withLock { all in
+            let removed: [BrickID] = all.keys.filter { !ids.contains($0) }
+            for id in removed { all[id] = nil }
+        }
+        let inputs = Inputs(identity: state.identity, peers: state.peers, networks: state.networks)
+        let isSame: Bool = lastInputs.withLock { last in
+            defer { last = inputs }
+            return last == inputs
+        }
+        let skipped: Set<BrickID> = schedule.withLock { $0.skipped(among: stopped) }
+        return isSame ? bricks.filter { !skipped.contains($0.0.id) } : bricks
+    }
+
     private static func bricks(of ids: Set<VolumeID>, _ state: ClusterState) -> [(Brick, VolumeID)]
     {
         guard let peer = state.identity?.peer else { return [] }
@@ -113,6 +143,7 @@ final class LabelWriter: Sendable {
         let parent: String = "\(brick.path)".split(separator: "/").dropLast().joined(separator: "/")
         try await disks.run(for: brick.space?.device ?? parent) { () async throws(GD2Error) in
             queued.withLock { _ = $0.remove(brick.id) }
+            schedule.withLock { _ = $0.current.remove(brick.id) }
             let state = await view()
             // A cached view may come from an old image of the system disk.
             guard state.freshness == .current, let label = Self.label(for: brick.id, of: id, state)
@@ -126,10 +157,11 @@ final class LabelWriter: Sendable {
     private func write(_ label: BrickLabel) throws {
         let directory = BrickDirectory(path: label.brick.path)
         let before = Written(label: label, file: FileStatus(directory.labelFile))
-        guard written.withLock({ $0[label.brick.id] }) != before, try directory.write(label) else {
-            return
+        if written.withLock({ $0[label.brick.id] }) != before {
+            guard try directory.write(label) else { return }
+            let after = Written(label: label, file: FileStatus(directory.labelFile))
+            written.withLock { $0[label.brick.id] = after }
         }
-        let after = Written(label: label, file: FileStatus(directory.labelFile))
-        written.withLock { $0[label.brick.id] = after }
+        schedule.withLock { _ = $0.current.insert(label.brick.id) }
     }
 }

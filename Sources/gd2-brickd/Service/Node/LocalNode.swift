@@ -15,11 +15,7 @@ struct LocalNode: NodeTools {
 
     func volume(_ id: VolumeID) async -> Volume? { await supervisor.cluster.volumes[id] }
 
-    func managedVolumes() async -> [Volume] {
-        let cluster = await supervisor.cluster
-        if cluster.selfPeer?.isUnderGlusterd == true { return [] }
-        return cluster.volumes.values.filter { !$0.bricks(of: peer).isEmpty }
-    }
+    func managedVolumes() async -> [Volume] { await supervisor.managedVolumes() }
 
     func volume(ofVolfiles name: String) async -> Volume? {
         await supervisor.cluster.volumes.values.first { "\($0.head.volfileName)" == name }

@@ -24,7 +24,11 @@ actor Supervisor {
     private var servedByNode: Set<VolumeID> = []
     var sharedProcesses: [SharedProcessID: SharedProcess] = [:]
     private var starts: StartQueue
-    var cluster = ClusterState()
+    var cluster = ClusterState() {
+        didSet { cachedVolumes = nil }
+    }
+    /// The result of ``managedVolumes()``, which most background tasks read on every run.
+    private var cachedVolumes: [Volume]?
     var options: ClusterOptions { ClusterOptions(cluster.clusterOptions) }
     private var serverQuorum = ServerQuorum.doubtful
     /// Processes that were running at startup and have not been adopted yet, keyed by socket.
@@ -130,6 +134,16 @@ actor Supervisor {
 
     /// Prioritises the start of the named brick, because a client is waiting for it.
     func hurry(_ name: String) { starts.hurry { [slots] in slots[$0]?.name == name } }
+
+    /// Returns the volumes with a brick on this node, or none while glusterd manages the node.
+    func managedVolumes() -> [Volume] {
+        if cluster.selfPeer?.isUnderGlusterd == true { return [] }
+        if let cachedVolumes { return cachedVolumes }
+        let peer = plan.peer
+        let volumes: [Volume] = cluster.volumes.values.filter { !$0.bricks(of: peer).isEmpty }
+        cachedVolumes = volumes
+        return volumes
+    }
 
     // MARK: What should run
 

@@ -24,6 +24,7 @@ struct FeatureCore: VolumeCore {
     var needsAllVolumes = false
     /// The result of ``volumes()``, if several checks share one list.
     var listedVolumes: [Volume]?
+    private let sorted = SortedVolumes()
 
     init(
         _ features: [ControlPart], _ transactions: VolumeTransactions, tables: InstalledOptionTable,
@@ -56,9 +57,8 @@ struct FeatureCore: VolumeCore {
         return try await Self.failing {
             let state = try cluster.current()
             if needsAllVolumes { try state.requireAllVolumes(to: "make this change") }
-            return state.volumes.values.filter {
-                $0.head.snapshot == nil && grant.covers("\($0.name)")
-            }.sortedByName()
+            let all: [Volume] = sorted.list(in: state)
+            return grant.volumes == nil ? all : all.filter { grant.covers("\($0.name)") }
         }
     }
 
