@@ -64,12 +64,14 @@ final class VolfileCheck: Sendable {
     private func settle(_ volume: VolumeID, _ subject: VolfileCalls.Subject) async throws(GD2Error)
     {
         let deadline = ContinuousClock.now + subject.settleLimit
+        let isApplied: @Sendable (ClusterState) -> Bool = { cluster in
+            if subject.isDeleted == true { return cluster.volumes[volume] == nil }
+            return (cluster.volumeRevisions[volume] ?? 0) >= subject.revision
+        }
+        // The request usually arrives just before the view, so polling would delay most commands.
+        await supervisor.waitForState(within: subject.settleLimit, where: isApplied)
         while true {
-            let cluster = await supervisor.cluster
-            let revision = cluster.volumeRevisions[volume] ?? 0
-            let hasChange =
-                subject.isDeleted == true
-                ? cluster.volumes[volume] == nil : revision >= subject.revision
+            let hasChange = isApplied(await supervisor.cluster)
             if hasChange, await supervisor.isSettled(volume) { return }
             guard ContinuousClock.now < deadline,
                 (try? await supervisor.host.sleep(for: Limits.confirmationPoll)) != nil
@@ -182,6 +184,25 @@ extension SupervisedProcess {
 }
 
 extension Supervisor {
+    /// Returns as soon as the applied state satisfies `condition`, or after `limit`.
+    func waitForState(
+        within limit: Duration, where condition: @escaping @Sendable (ClusterState) -> Bool
+    ) async {
+        if condition(cluster) { return }
+        let (host, updates) = (self.host, changes())
+        await withTaskGroup(of: Void.self) { group in
+            group.addTask {
+                for await _ in updates {
+                    let state = await self.cluster
+                    if condition(state) { return }
+                }
+            }
+            group.addTask { try? await host.sleep(for: limit) }
+            await group.next()
+            group.cancelAll()
+        }
+    }
+
     /// Checks all node-wide daemons, because a retiring daemon still lists its previous volumes.
     fileprivate func isSettled(_ volume: VolumeID) -> Bool {
         slots.roles(of: volume).union(slots.roles(of: nil)).allSatisfy { role in

@@ -2,6 +2,7 @@ import Feature
 import GD2Error
 import GlusterModel
 import RESTAPI
+import StoreAPI
 import StoreMirror
 
 /// Reports the bricks and daemons that have not applied the options of their volume.
@@ -99,6 +100,26 @@ struct VolfileProblems: Sendable {
             volume: volume.id, revision: state.volumeRevisions[volume.id] ?? 1)
         subject.isDeleted = isDeleted
         _ = await ask(subject, of: Set(volume.topology.bricks.map(\.peer)))
+    }
+
+    /// Runs `delete` and waits for the hooks. The wait starts at the commit, so that it overlaps
+    /// the steps that release the bricks.
+    func waitForHooks(of volume: Volume, deletedBy delete: () async throws -> Void) async throws {
+        async let overlapped: Bool = waitForHooks(onceDeleted: volume)
+        try await delete()
+        let hasWaited = await overlapped
+        if !hasWaited { await waitForHooks(of: volume, isDeleted: true) }
+    }
+
+    /// Returns false if the deletion was not committed in time.
+    private func waitForHooks(onceDeleted volume: Volume) async -> Bool {
+        guard let key = cluster.mirror.view.identity?.keys.volumeHead(volume.id) else {
+            return false
+        }
+        _ = try? await cluster.mirror.first(timeout: Limits.mirrorWait) { $0.values[key] == nil }
+        guard cluster.mirror.view.values[key] == nil else { return false }
+        await waitForHooks(of: volume, isDeleted: true)
+        return true
     }
 
     private func ask(_ subject: VolfileCalls.Subject, of peers: Set<PeerID>) async

@@ -31,9 +31,15 @@ struct VolumeChangeRoutes: Sendable {
         } reply: { _, call in
             let changeRequest = call.change
             let volume = try? core.cluster.volume(call.volume, in: core.cluster.current())
-            try await limited(call).deletion.delete(call.volume, changeRequest)
+            let deletion = limited(call).deletion
+            if let volume, !changeRequest.isAsync {
+                try await problems.waitForHooks(of: volume) {
+                    try await deletion.delete(call.volume, changeRequest)
+                }
+            } else {
+                try await deletion.delete(call.volume, changeRequest)
+            }
             if changeRequest.isAsync { return try await accepted(changeRequest) }
-            if let volume { await problems.waitForHooks(of: volume, isDeleted: true) }
             return Reply()
         }
     }
