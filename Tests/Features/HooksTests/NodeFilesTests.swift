@@ -31,6 +31,19 @@ import Testing
         try? String(contentsOfFile: path, encoding: .utf8)
     }
 
+    @Test func anUpdateAddsAPeerOnlyToLinkedFiles() throws {
+        try TemporaryFolder.with { path in
+            let files = NodeFiles(
+                directories: NodeDirectories(
+                    state: "", logs: "", run: "", gluster: path, programs: ""))
+            let contents = NodeFiles.contents(of: own, peers: [other.id: other], opVersion: nil)
+            #expect(!files.update(contents))
+            publish([:], in: path)
+            #expect(files.update(contents))
+            #expect(read("\(path)/peers/\(other.id)")?.hasPrefix("uuid=\(other.id)") == true)
+        }
+    }
+
     @Test func hookDirectoriesAreCreated() throws {
         try TemporaryFolder.with { path in
             publish([:], in: path)

@@ -82,21 +82,33 @@ final class HookRunner: VolumeObserver {
     }
 
     func run(on node: any NodeTools) async {
+        var written: Identity?
         for await work in queue.stream {
             switch work {
             case .begin(let volumes, let files):
                 try? await NIOThreadPool.singleton.runIfActive { files.replaceAll(with: volumes) }
             case .change(let change): await execute(change, node)
             case .identify(let identity):
-                let files = NodeFiles(directories: node.directories)
-                let contents = NodeFiles.contents(
-                    of: node.peer, peers: identity.peers, opVersion: identity.opVersion)
-                let isImporting = identity.peers[node.peer]?.isImporting == true
-                try? await NIOThreadPool.singleton.runIfActive {
-                    files.write(contents)
-                    if !isImporting { files.makeLinks() }
-                }
+                await publish(identity, after: written, node)
+                written = identity
             }
+        }
+    }
+
+    /// A join writes only the new node's file, because a cluster can have a thousand such files.
+    private func publish(_ new: Identity, after old: Identity?, _ node: any NodeTools) async {
+        let (files, own) = (NodeFiles(directories: node.directories), node.peer)
+        let isImporting = new.peers[own]?.isImporting == true
+        try? await NIOThreadPool.singleton.runIfActive { () -> Void in
+            if let old, !isImporting, old.peers[own] == new.peers[own],
+                old.peers.keys.allSatisfy({ new.peers[$0] != nil })
+            {
+                let changed: [PeerID: Peer] = new.peers.filter { old.peers[$0.key] != $0.value }
+                let contents = NodeFiles.contents(of: own, peers: changed, opVersion: new.opVersion)
+                if files.update(contents) { return }
+            }
+            files.write(NodeFiles.contents(of: own, peers: new.peers, opVersion: new.opVersion))
+            if !isImporting { files.makeLinks() }
         }
     }
 

@@ -49,6 +49,17 @@ struct NodeFiles: Sendable {
         }
     }
 
+    /// Writes and links only the files in `contents`. Does nothing and returns false unless
+    /// ``makeLinks()`` has linked this node's files.
+    func update(_ contents: Contents) -> Bool {
+        guard target(of: Self.info) == Self.relativeTarget(Self.info) else { return false }
+        for (name, lines) in contents {
+            VolumeFiles.put(lines, "\(own)/\(name)", via: directories.volumeFiles + "/.next")
+            logged("symlink", place(name), symlink(Self.relativeTarget(name), place(name)))
+        }
+        return true
+    }
+
     /// Creates the links and the hook directories, unless glusterd has state on this node.
     func makeLinks() {
         guard access("\(own)/\(Self.info)", F_OK) == 0, !glusterdHasState else { return }
