@@ -53,6 +53,18 @@ import Testing
         #expect(site.requests.isEmpty)
     }
 
+    @Test func anOverloadHoldsTheRepair() async throws {
+        let (site, runners) = try await cluster(["v"])
+        site.state.withLock { $0.isOverloaded = true }
+        site.setDown(3)
+        try await site.pass(300, runners)
+        site.state.withLock { $0.isOverloaded = false }
+        try await site.pass(60, runners)
+        #expect(site.requests.isEmpty)
+        try await site.pass(15, runners)
+        #expect(site.requests.count == 1)
+    }
+
     @Test func aWaitingRepairWritesItsStatusOnce() async throws {
         let (site, runners) = try await cluster(["v"])
         site.state.withLock { $0.writes = 0 }

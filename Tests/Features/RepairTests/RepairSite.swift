@@ -27,6 +27,7 @@ final class RepairSite: QuietCore {
         var events: [String] = []
         /// Limits the caller to the volumes with this prefix.
         var grant = ""
+        var isOverloaded = false
         var queries = 0
         var writes = 0
     }
@@ -40,6 +41,7 @@ final class RepairSite: QuietCore {
         for node in 1...nodes { edit(node) { $0.addresses = ["10.0.0.\(node)"] } }
     }
 
+    var holdsFailover: Bool { state.withLock { $0.isOverloaded } }
     var events: [String] { state.withLock { $0.events } }
     var requests: [ReplaceBrickReq] { state.withLock { $0.requests } }
 

@@ -53,7 +53,7 @@ final class ActiveWorkers: Sendable {
             if try await SessionResync.recordFinished(of: volume, core) { continue }
             let sessions = GeoSessions(of: volume)
             let next = await Self.assigned(sessions, of: volume, plan, core)
-            guard next != sessions else { continue }
+            guard next != sessions, !core.holdsFailover else { continue }
             doubted.withLock { _ = $0.insert(volume.id) }
             guard before.contains(volume.id) else { continue }
             _ = try await core.setGeoSessions(

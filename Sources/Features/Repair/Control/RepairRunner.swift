@@ -48,6 +48,7 @@ final class RepairRunner: Sendable {
                 if !record.isIdle { try await Self.removeLeftovers(core) }
                 return
             }
+            guard !core.holdsFailover else { return }
             let survey = try await observe(core)
             guard !survey.failures.isEmpty || !record.isIdle,
                 await Self.actingNode(among: watchers, core) == node
@@ -59,6 +60,8 @@ final class RepairRunner: Sendable {
             let decision = await decide(survey, config, healing: healing, core)
             try await publish(decision.stop, survey, on: node, over: record.status, core)
             guard attempt < RepairLimits.attemptsPerRun, let item = decision.next else { return }
+            // An overload may have begun during the survey.
+            guard !core.holdsFailover else { return }
             try await rebuild(item, without: survey.downNodes, seen: record, core)
         }
     }

@@ -2,6 +2,8 @@ public import GD2Error
 public import GlusterModel
 
 extension VolumeCore {
+    public var holdsFailover: Bool { false }
+
     public func query<Argument, Answer>(
         _ query: NodeQuery<Argument, Answer>, _ argument: Argument, on peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {

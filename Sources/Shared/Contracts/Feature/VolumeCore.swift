@@ -129,6 +129,9 @@ public protocol VolumeCore: Sendable {
     /// The IDs of the volume's bricks that were last reported as online by a node that is still
     /// alive. Queries no node.
     func reportedOnline(of volume: Volume) -> Set<BrickID>
+    /// True during an overload of the store and shortly afterwards. Healthy nodes can seem down
+    /// then, so a task must not move their work or replace their bricks.
+    var holdsFailover: Bool { get }
     /// True if the task's job recorded that all nodes finished. False once the job has expired.
     func hasFinished(_ task: VolumeTask) -> Bool
     /// Removes the bricks from ``VolumeHead/unhealed``. Throws `conflict` if `volume` is outdated.

@@ -128,14 +128,26 @@ public struct APIClient: Sendable {
     }
 
     /// With `key`, an idempotency key, the request is sent again if the connection breaks. A
-    /// request is also repeated while gd2-rest reports that it is still preparing the change.
+    /// request is also repeated while gd2-rest reports that it is busy or preparing the change.
     public func send(
         _ method: String, _ path: String, _ body: (any Encodable & Sendable)?, key: String? = nil
     ) async throws -> Answer {
+        var busySince: ContinuousClock.Instant?
         for _ in 0..<Self.preparationsMax {
             do { return try await sendOnce(method, path, body, key: key) } catch let error
                 as GD2Error
             {
+                // gd2-rest gives this reason only for a change that it has not started.
+                if error.code == .tooManyRequests, error.fields["reason"] == "busy" {
+                    if busySince == nil { warn("warning: the cluster is busy; retrying") }
+                    let since = busySince ?? ContinuousClock.now
+                    busySince = since
+                    guard since.duration(to: .now) < min(timeout, Self.busyTime) else {
+                        throw error
+                    }
+                    try await Task.sleep(for: .milliseconds(Int.random(in: Self.busyPauseMs)))
+                    continue
+                }
                 guard let percent = error.fields[preparationField].flatMap({ Int($0) }) else {
                     throw error
                 }
@@ -147,6 +159,9 @@ public struct APIClient: Sendable {
 
     /// About a day, at 20 s for each request.
     private static let preparationsMax = 4_000
+    private static let busyTime = Duration.seconds(30)
+    /// At least `Retry-After`, and random so that refused clients do not return together.
+    private static let busyPauseMs = 1_000...3_000
 
     private func sendOnce(
         _ method: String, _ path: String, _ body: (any Encodable & Sendable)?, key: String?

@@ -10,12 +10,14 @@ final class ClusterAccess: Sendable {
     let reader: ClusterReader
     let session: Session
     let gates: FeatureGates
+    let changeGate: ChangeGate
 
     init(local: LocalStore, reader: ClusterReader, session: Session, gates: FeatureGates) {
         self.local = local
         self.reader = reader
         self.session = session
         self.gates = gates
+        changeGate = ChangeGate(mirror: local.mirror, clock: local.clock)
     }
 
     var store: any KeyValueStore { local.store }

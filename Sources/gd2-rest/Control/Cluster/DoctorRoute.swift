@@ -52,7 +52,11 @@ struct DoctorRoute: Sendable {
         // These checks use the normal read timeout, so a busy node may yield no result.
         async let hosts = isThorough ? HostChecks(bricks: bricks, state: state).all() : [:]
         let wasBusy = local.isHostBusy()
+        let gate = features.core.cluster.changeGate
+        let overloaded = gate.overload.refresh().voters
         var facts = try await patient.facts()
+        facts.store.overloadedVoters = overloaded.map { ClusterNames(state).name(of: $0) }.sorted()
+        if isThorough { facts.store.refusedSecondsAgo = gate.refusedAgo?.components.seconds }
         if wasBusy || local.isHostBusy() {
             facts.markSlowDaemons(isStoreConnected: local.mirror.view.freshness == .current)
         }
@@ -106,7 +110,10 @@ struct DoctorRoute: Sendable {
     }
 
     private func facts() async throws -> HealthFacts {
-        async let polled = local.answer { try await local.calls.nodes() }
+        let extra: Duration = local.mirror.view.isWideCluster ? Limits.fanOutTime : .zero
+        async let polled: [PolledNode]? = local.answer(within: local.waits.read + extra) {
+            try? await local.calls.nodes()
+        }
         async let answering = answering()
         async let former = local.answer { try await local.calls.formerAddress() }
         let summary = try await cluster.summary()

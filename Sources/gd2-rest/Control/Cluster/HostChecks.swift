@@ -48,26 +48,21 @@ struct HostChecks: Sendable {
     {
         let answering = ports.keys.sorted().compactMap { state.peers[$0] }
         guard answering.count > 1 else { return [:] }
-        let pairs = zip(answering, answering.dropFirst() + answering.prefix(1))
-        return await withTaskGroup(of: (PeerID, [HealthFacts.BlockedPort]).self) { group in
-            for (peer, other) in pairs {
-                let targets = Self.targets(
-                    ports[peer.id] ?? [], of: peer, from: other, in: state.networks)
-                group.addTask {
-                    // A blocked port is detected only by a timeout, so allow extra time.
-                    let answers = await bricks.query(
-                        HostCalls.blocked, targets.map(\.port), on: [other.id],
-                        within: wait + Limits.portTrial)
-                    let blocked = Set((try? answers[other.id]?.get()) ?? [])
-                    return (
-                        peer.id,
-                        targets.filter { blocked.contains($0.port) }.map {
-                            .init(address: "\($0.port)", use: $0.use, from: other.name)
-                        }
-                    )
-                }
+        let places: [PeerID: Int] = Dictionary(
+            uniqueKeysWithValues: answering.enumerated().map { ($0.element.id, $0.offset) })
+        return await bricks.fanOut(to: Set(places.keys)) { id -> [HealthFacts.BlockedPort] in
+            guard let place = places[id] else { return [] }
+            let other = answering[(place + 1) % answering.count]
+            let targets = Self.targets(
+                ports[id] ?? [], of: answering[place], from: other, in: state.networks)
+            // A blocked port is detected only by a timeout, so allow extra time.
+            let answers = await bricks.query(
+                HostCalls.blocked, targets.map(\.port), on: [other.id],
+                within: wait + Limits.portTrial)
+            let blocked = Set((try? answers[other.id]?.get()) ?? [])
+            return targets.filter { blocked.contains($0.port) }.map {
+                .init(address: "\($0.port)", use: $0.use, from: other.name)
             }
-            return await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
         }
     }
 

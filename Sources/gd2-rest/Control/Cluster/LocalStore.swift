@@ -18,6 +18,8 @@ struct LocalStore: Sendable {
     var clock = ServiceClock.system
     var names = PeerNames()
     var isHostBusy: @Sendable () -> Bool = { HostLoad.isBusy }
+    /// Shared by the queries that call many nodes.
+    let nodeCalls = Slots(Limits.nodeCallsAtOnce)
     private let writable = WritableAnswer()
 
     /// Timeouts, measured by `clock`.
@@ -65,7 +67,9 @@ struct LocalStore: Sendable {
         while true {
             let startedAt = clock.now()
             let left = max(began + timeout - startedAt, Limits.freshPoll)
-            let limit = refused == nil && isHostBusy() ? waits.busy : min(left, waits.read)
+            let mayBeSlow = mirror.view.isWideCluster && mirror.view.freshness == .current
+            let limit =
+                refused == nil && (mayBeSlow || isHostBusy()) ? waits.busy : min(left, waits.read)
             let storeStatus = await answer(within: limit) { try? await status() }
             let late = clock.now() - startedAt - waits.read
             if storeStatus != nil, late > .zero { began += late }

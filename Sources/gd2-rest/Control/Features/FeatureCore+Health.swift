@@ -31,6 +31,8 @@ extension FeatureCore {
         return Set(online.map(\.id))
     }
 
+    var holdsFailover: Bool { cluster.changeGate.overload.refresh().holdsFailover }
+
     var alivePeers: Set<PeerID> {
         Set(cluster.reader.current.peers.keys.filter(cluster.mirror.view.isAlive))
     }

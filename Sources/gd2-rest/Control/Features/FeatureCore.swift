@@ -34,7 +34,9 @@ struct FeatureCore: VolumeCore {
         self.transactions = transactions
         self.nodes = nodes
         options = OptionChanges(cluster: transactions.cluster, tables: tables)
-        planner = ClusterRoles(features, jobs: transactions.jobs.reader.records)
+        planner = ClusterRoles(
+            features, overload: transactions.cluster.changeGate.overload,
+            jobs: transactions.jobs.reader.records)
     }
 
     var cluster: ClusterAccess { transactions.cluster }

@@ -8,6 +8,8 @@ extension Diagnosis {
         for (node, values) in facts.invalidValues.sorted(by: { $0.key < $1.key }) {
             check(invalid(values, of: node))
         }
+        check(store.overloadedVoters.isEmpty ? nil : overloaded(store.overloadedVoters))
+        check(changesRefused(store.refusedSecondsAgo, facts.localNode))
         guard !facts.slowDaemons.contains("gd2-store") else { return }
         check(store.answers ? nil : unreachable(facts.localNode))
         // The remaining checks need a response from gd2-store.
@@ -38,6 +40,25 @@ extension Diagnosis {
                 + "nodes is unknown",
             next: "on \(node), check whether gd2-store has stopped, is hung or is overloaded",
             command: "systemctl status gd2-store")
+    }
+
+    private func overloaded(_ voters: [String]) -> Finding {
+        Finding(
+            code: .storeOverloaded, severity: .warning, object: .cluster,
+            why: "the store (etcd) is overloaded on \(voters.joined(separator: ", ")); new changes "
+                + "are refused, and role failover and automatic repair are on hold",
+            next: "send fewer changes; if the overload lasts, check the CPU and disk load of the "
+                + "etcd voters. To list the voters, run",
+            command: "glustercli cluster members")
+    }
+
+    private func changesRefused(_ secondsAgo: Int64?, _ node: String) -> Finding? {
+        guard let secondsAgo else { return nil }
+        return Finding(
+            code: .changesRefused, severity: .warning, object: .node(node),
+            why: "gd2-rest refused a change \(secondsAgo) s ago because the cluster was busy",
+            next: "send fewer changes at once; to see who has made changes, run",
+            command: "glustercli history")
     }
 
     private func unreadable(_ keys: [String]) -> Finding {

@@ -10,6 +10,8 @@ enum HealthCode: String, CaseIterable, Sendable {
     case noQuorum = "NO_QUORUM"
     case storeReadOnly = "STORE_READ_ONLY"
     case voterUnreachable = "VOTER_SILENT"
+    case storeOverloaded = "STORE_OVERLOADED"
+    case changesRefused = "CHANGES_REFUSED"
     case endpointUnhealthy = "ENDPOINT_UNHEALTHY"
     case storeNearlyFull = "STORE_NEARLY_FULL"
     case snapshotOld = "SNAPSHOT_OLD"

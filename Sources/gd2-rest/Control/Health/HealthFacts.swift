@@ -64,6 +64,10 @@ struct HealthFacts: Hashable, Sendable {
         var damagedSnapshots: [String]?
         /// The address that the local etcd member has lost.
         var formerAddress: String?
+        /// The names of the voters that cannot keep up.
+        var overloadedVoters: [String] = []
+        /// Nil unless the local node has recently refused a change as busy.
+        var refusedSecondsAgo: Int64?
 
         init(answers: Bool, isWritable: Bool, message: String) {
             self.answers = answers

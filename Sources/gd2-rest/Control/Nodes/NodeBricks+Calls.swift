@@ -27,33 +27,31 @@ extension NodeBricks {
         _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>,
         within limit: Duration
     ) async -> [PeerID: Result<Answer, GD2Error>] {
-        var probed: [PeerID: PeerState]?
-        if !peers.allSatisfy(isOwn) {
-            probed = await local.answer(within: local.waits.probes) { await local.peers() }
-        }
-        let seen = probed ?? [:]
-        return await withTaskGroup(of: (PeerID, Result<Answer, GD2Error>).self) { group in
-            for peer in peers {
-                let isUnresponsive =
-                    seen[peer].map { !$0.isReachable && $0.seenAgo != nil } ?? false
-                group.addTask {
-                    if let error = TimedOutNodes.current?[peer] { return (peer, .failure(error)) }
-                    let start = local.clock.now()
-                    do throws(GD2Error) {
-                        if isUnresponsive, !isOwn(peer) { throw noAnswer(of: peer) }
-                        let answer = try await send(call, argument, to: peer, within: limit)
-                        return (peer, .success(answer))
-                    } catch {
-                        // The error code of a timeout depends on where the call was waiting.
-                        if local.clock.now() - start > limit * 0.8 {
-                            TimedOutNodes.current?[peer] = GD2Error(.unavailable, error.message)
-                        }
-                        return (peer, .failure(error))
-                    }
+        let seen = await probes(of: peers)
+        // An action, such as a barrier, must reach every node without delay.
+        let isQuery = (call as Any) is NodeQuery<Argument, Answer>
+        var results = await fanOut(to: peers, isSimultaneous: !isQuery) {
+            peer -> Result<Answer, GD2Error> in
+            if let error = TimedOutNodes.current?[peer] { return .failure(error) }
+            let isUnresponsive = seen[peer].map { !$0.isReachable && $0.seenAgo != nil } ?? false
+            let start = local.clock.now()
+            do throws(GD2Error) {
+                if isUnresponsive, !isOwn(peer) { throw noAnswer(of: peer) }
+                let answer: Answer = try await send(call, argument, to: peer, within: limit)
+                return .success(answer)
+            } catch {
+                // The error code of a timeout depends on where the call was waiting.
+                if local.clock.now() - start > limit * 0.8 {
+                    TimedOutNodes.current?[peer] = GD2Error(.unavailable, error.message)
                 }
+                return .failure(error)
             }
-            return await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
         }
+        for peer in peers.subtracting(results.keys) {
+            results[peer] = .failure(
+                GD2Error(.timedOut, "the query timed out before it reached this node; try again"))
+        }
+        return results
     }
 
     private func send<Kind, Argument, Answer>(

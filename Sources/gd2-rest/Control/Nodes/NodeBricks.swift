@@ -138,25 +138,19 @@ struct NodeBricks: StepTarget {
     /// Queries the volume's nodes in parallel within the read timeout, skipping unreachable nodes.
     func states(of volume: Volume, _ state: ClusterState) async -> States {
         let peers = Set(volume.topology.allBricks.map(\.peer))
-        let others = peers.filter { !isOwn($0) }
-        var probed: [PeerID: PeerState]?
-        if !others.isEmpty {
-            probed = await local.answer(within: local.waits.probes) { await local.peers() }
-        }
+        let found = await probes(of: peers)
         let waits = local.waits
-        let left = others.isEmpty ? waits.read : waits.read - waits.probes
-        let found = probed
-        return await withTaskGroup(of: (PeerID, [BrickState]?).self) { group in
-            var states = States()
-            for peer in peers where isOwn(peer) || found?[peer]?.isReachable != false {
-                group.addTask { (peer, await ask(peer, volume.id, within: left)) }
-            }
-            for await (peer, bricks) in group { states.live[peer] = bricks }
-            for peer in peers where states.live[peer] == nil {
-                states.missing[peer] = missing(peer, found?[peer], state)
-            }
-            return states
+        let left = peers.allSatisfy(isOwn) ? waits.read : waits.read - waits.probes
+        let reachable = peers.filter { isOwn($0) || found[$0]?.isReachable != false }
+        let answers = await fanOut(to: reachable) { peer -> [BrickState]? in
+            await ask(peer, volume.id, within: left)
         }
+        var states = States()
+        states.live = answers.compactMapValues { $0 }
+        for peer in peers where states.live[peer] == nil {
+            states.missing[peer] = missing(peer, found[peer], state)
+        }
+        return states
     }
 
     /// Checks whether directories can become bricks, on all nodes in parallel and within the read

@@ -9,13 +9,15 @@ import Transaction
 /// Passes the roles of all features and the health of the nodes to the planner.
 struct ClusterRoles: Sendable {
     private let demands: [@Sendable (Volume) -> [RoleDemand]]
+    private let overload: StoreOverload?
     private let jobs: @Sendable (MirrorView) -> [JobRecord]
 
     init(
-        _ features: [ControlPart],
+        _ features: [ControlPart], overload: StoreOverload? = nil,
         jobs: @escaping @Sendable (MirrorView) -> [JobRecord] = { _ in [] }
     ) {
         demands = features.compactMap(\.roles)
+        self.overload = overload
         self.jobs = jobs
     }
 
@@ -60,7 +62,8 @@ struct ClusterRoles: Sendable {
     private func alive(_ state: ClusterState, _ view: MirrorView) -> Set<PeerID> {
         guard let keys = state.identity?.keys else { return [] }
         let working = state.peers.values.filter { !$0.isInMaintenance }.map(\.id)
-        return Set(working.filter { view.values[keys.alive($0)] != nil })
+        let presumed: Set<PeerID> = overload?.refresh().presumedAlive ?? []
+        return Set(working.filter { view.values[keys.alive($0)] != nil || presumed.contains($0) })
     }
 
     private func planner(_ state: ClusterState) -> RolePlanner {

@@ -52,11 +52,18 @@ package struct RouteRunner: Sendable {
     package func change(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
         if route.plan != nil { try Self.checkQuery(of: call, route.description) }
         let ignored = try UnknownFields.check(call, of: route.description)
-        var response = try await runOrPlan(route, call)
+        var response = try await admit(route, call)
         if !ignored.isEmpty {
             response.headers[ignoredFieldsHeader] = ignored.joined(separator: ", ")
         }
         return response
+    }
+
+    private func admit(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
+        if try call.flag(dryRunParameter) { return try await runOrPlan(route, call) }
+        return try await cluster.changeGate.admitting(route.description.name, volume: call.volume) {
+            try await runOrPlan(route, call)
+        }
     }
 
     private func runOrPlan(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {

@@ -15,6 +15,7 @@ import StoreMirror
 struct BackgroundTasks: Service {
     private let driver: ReconcilerDriver<ControlContext>
     private let mirror: StoreMirror
+    private let overload: StoreOverload
     private let listener: Int32?
     private let log: Logger
 
@@ -23,6 +24,7 @@ struct BackgroundTasks: Service {
         _ context: DaemonContext<RESTConfiguration>
     ) {
         mirror = core.cluster.mirror
+        overload = core.cluster.changeGate.overload
         log = context.log
         listener = Self.listen(context)
         driver = ReconcilerDriver(reconcilers, program: "gd2-rest", log: context.log) {
@@ -57,7 +59,10 @@ struct BackgroundTasks: Service {
             group.addTask { await cancelWhenGracefulShutdown { await driver.run() } }
             group.addTask {
                 await cancelWhenGracefulShutdown {
-                    for await _ in mirror.changes() { driver.noteChange() }
+                    for await _ in mirror.changes() {
+                        overload.refresh()
+                        driver.noteChange()
+                    }
                 }
             }
         }

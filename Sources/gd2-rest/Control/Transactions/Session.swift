@@ -179,7 +179,8 @@ final class Session: Service {
 
     private func hold() async throws {
         let identity = try await store.identity()
-        let lease = try await store.grantLease(ttl: Limits.sessionTTL)
+        let ttl = mirror.view.isWideCluster ? Limits.wideSessionTTL : Limits.sessionTTL
+        let lease = try await store.grantLease(ttl: ttl)
         let id = newID()
         let key = identity.keys.session(id)
         _ = try await store.txn(
@@ -193,7 +194,7 @@ final class Session: Service {
         log.info("session started", metadata: ["session": "\(id)"])
         try await withThrowingTaskGroup { group in
             group.addTask {
-                await self.clock.onLoop { try? await self.store.keepAlive(lease: lease) }
+                await self.clock.onLoop { await self.renew(lease, of: key) }
             }
             group.addTask { await self.leaving(identity.cluster, key) }
             group.addTask {
@@ -204,6 +205,15 @@ final class Session: Service {
             defer { group.cancelAll() }
             try await group.next()
         }
+    }
+
+    /// In a wide cluster, a failed renewal is repeated while the session exists. Other nodes would
+    /// otherwise take over this node's jobs because of one slow voter.
+    private func renew(_ lease: Int64, of key: String) async {
+        repeat {
+            try? await store.keepAlive(lease: lease)
+            guard mirror.view.isWideCluster, mirror.view.values[key] != nil else { return }
+        } while (try? await clock.sleep(Limits.renewalRetry)) != nil
     }
 
     /// Returns when this node has joined another cluster, where the lease does not exist, or when

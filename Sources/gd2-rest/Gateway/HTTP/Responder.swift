@@ -60,8 +60,10 @@ struct Responder: Sendable {
         decorate(&response, id, isRead ? view : mirror.view)
         let method = request.method.rawValue
         timers.record(ContinuousClock.now - began, method: method, status: response.status.code)
+        // A flood of refused changes must not fill the log.
+        let isQuiet = request.method == .get || response.status == .tooManyRequests
         log.log(
-            level: request.method == .get ? .debug : .notice, "request",
+            level: isQuiet ? .debug : .notice, "request",
             metadata: [
                 "method": "\(method)", "path": "\(request.uri.path)",
                 "status": "\(response.status.code)", "caller": "\(caller.description)",

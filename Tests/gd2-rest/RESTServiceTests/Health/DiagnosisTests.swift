@@ -72,6 +72,8 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         Ailment(.storeReadOnly, .error, .cluster) { facts in
             (facts.store.isWritable, facts.store.quorum) = (false, nil)
         },
+        Ailment(.storeOverloaded, .warning, .cluster) { $0.store.overloadedVoters = ["h2"] },
+        Ailment(.changesRefused, .warning, .node("h1")) { $0.store.refusedSecondsAgo = 3 },
         Ailment(.voterUnreachable, .warning, .cluster) { facts in
             facts.store.quorum = .init(voters: 3, up: 2, needed: 2)
         },

@@ -33,6 +33,8 @@ final class HealthWatcher: Sendable {
     }
 
     private func run(on node: PeerID) async throws {
+        // A check would add to the overload, and announce slow nodes as unreachable.
+        guard !core.holdsFailover else { return state.withLock { $0.pending = [:] } }
         let cluster = core.cluster.reader.current
         let alive = core.alivePeers
         let candidates = alive.filter { cluster.peers[$0]?.isWitness == false }.sorted()
