@@ -44,7 +44,7 @@ export SWIFT_BACKTRACE = enable=no
 # puts --as-needed before the libraries from swiftc. The prefix map keeps the build directory out of compiled C code.
 RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-prefix-map=$(CURDIR)/='
 
-.PHONY: help setup setup-all suites build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults conformance bench scale check fix openapi proto man install install-docker install-csi install-links uninstall deb rpm packages
+.PHONY: help setup setup-all suites build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults conformance bench scale check fix openapi proto man install install-docker install-csi install-links uninstall deb rpm release test-release packages
 
 help:
 	@echo 'setup      install the Debian packages for building and for make test; setup-all: for every test (root)'
@@ -71,6 +71,8 @@ help:
 	@echo 'uninstall  remove the installed files'
 	@echo 'deb        build the Debian packages gd2, glustercli, gd2-links, gd2-docker and gd2-csi, in .build/deb'
 	@echo 'rpm        build the RPM packages gd2, gd2-links and gd2-docker, in .build/rpm'
+	@echo 'release    build the packages, apt repository and source archive in .build/dist, signed with KEY=fingerprint'
+	@echo 'test-release  test the release scripts with stub programs'
 
 # Keep the distribution's glusterd, etcd and firewalld from starting during installation, because they would
 # bind or block gd2's ports. Newly installed units are disabled; existing units are left unchanged.
@@ -279,6 +281,15 @@ deb: LINT_PACKAGES =
 deb: PACKAGES += debhelper
 deb: setup build
 	packaging/make-deb $(BIN) .build/deb
+
+release test-release: PACKAGES = $(BUILD_PACKAGES) chrpath debhelper gpg gpg-agent gpgv lintian python3
+release: CONFIGURATION = release
+release: $(if $(KEY),setup build)
+	$(if $(KEY),,$(error set KEY to the fingerprint of the GnuPG key that signs the release))
+	packaging/make-release $(BIN) .build/dist '$(KEY)'
+
+test-release: setup
+	Tests/packaging
 
 rpm: CONFIGURATION = release
 rpm: build
