@@ -17,9 +17,8 @@ final class PingShield: ChannelInboundHandler {
 
     /// The length of the client's connection preface (RFC 9113 3.4), which is not a frame.
     static let prefaceBytes = 24
-    private static let headerBytes = 9
     private static let pingBytes = 8
-    private static let pingType: UInt8 = 6
+    private static let pingType = FrameHeader.Kind.ping.rawValue
     private static let ackFlag: UInt8 = 1
     /// NIOHTTP2Handler's buffer grows to the largest chunk it has received, and is reallocated at
     /// that size whenever one of its frames is still in use. From 256 KiB, each allocation is a
@@ -43,15 +42,18 @@ final class PingShield: ChannelInboundHandler {
         passing = calls == nil ? 0 : Self.prefaceBytes
     }
 
-    /// Inserts the handler before the HTTP/2 handler of `channel`. Call it on the channel's event
-    /// loop.
+    /// Inserts the handler, ``ResetShield`` and ``StaleStreamFilter`` around the HTTP/2 handler of
+    /// `channel`. Call it on the channel's event loop, before the first call.
     static func install(
         on channel: any Channel, asServerOf calls: CallGate?
     ) -> EventLoopFuture<Void> {
         channel.eventLoop.makeCompletedFuture {
             let http2 = try channel.pipeline.syncOperations.handler(type: NIOHTTP2Handler.self)
-            try channel.pipeline.syncOperations.addHandler(
-                PingShield(asServerOf: calls), position: .before(http2))
+            let pipeline = channel.pipeline.syncOperations
+            let resets = ResetShield(isServer: calls != nil)
+            try pipeline.addHandler(PingShield(asServerOf: calls), position: .before(http2))
+            try pipeline.addHandler(resets, position: .before(http2))
+            try pipeline.addHandler(StaleStreamFilter(resets), position: .after(http2))
         }
     }
 
@@ -78,9 +80,9 @@ final class PingShield: ChannelInboundHandler {
                 input.moveReaderIndex(forwardBy: count)
                 continue
             }
-            guard let frame = Self.header(of: input) else { break }
-            guard frame.isPing else {
-                let count = Self.headerBytes + frame.payloadBytes
+            guard let frame = FrameHeader(in: input) else { break }
+            guard Self.isPing(frame) else {
+                let count = frame.frameBytes
                 if frame.stream > lastStream, calls?.isClosed == true {
                     skipping = count
                 } else {
@@ -89,8 +91,8 @@ final class PingShield: ChannelInboundHandler {
                 }
                 continue
             }
-            guard input.readableBytes >= Self.headerBytes + Self.pingBytes else { break }
-            input.moveReaderIndex(forwardBy: Self.headerBytes)
+            guard input.readableBytes >= FrameHeader.bytes + Self.pingBytes else { break }
+            input.moveReaderIndex(forwardBy: FrameHeader.bytes)
             acknowledge(input.readSlice(length: Self.pingBytes) ?? ByteBuffer(), context)
             answered = true
         }
@@ -122,17 +124,8 @@ final class PingShield: ChannelInboundHandler {
         context.write(Self.wrapOutboundOut(frame), promise: nil)
     }
 
-    private static func header(
-        of input: ByteBuffer
-    ) -> (payloadBytes: Int, isPing: Bool, stream: UInt32)? {
-        guard input.readableBytes >= headerBytes,
-            let fields = input.getMultipleIntegers(
-                at: input.readerIndex, as: (UInt8, UInt8, UInt8, UInt8, UInt8, UInt32).self)
-        else { return nil }
-        let payloadBytes = Int(fields.0) << 16 | Int(fields.1) << 8 | Int(fields.2)
-        let isPing = fields.3 == pingType && fields.4 & ackFlag == 0 && payloadBytes == pingBytes
-        // The first bit is reserved.
-        return (payloadBytes, isPing, fields.5 & 0x7fff_ffff)
+    private static func isPing(_ frame: FrameHeader) -> Bool {
+        frame.kind == .ping && frame.flags & ackFlag == 0 && frame.payloadBytes == pingBytes
     }
 }
 

@@ -149,7 +149,7 @@ import Testing
         ) { try $0.message }
     }
 
-    private static func with(
+    static func with(
         _ callers: CallerTable, _ service: (any RegistrableRPCService)? = nil,
         _ body: (LocalClient, _ path: String) async throws -> Void
     ) async throws {
@@ -233,7 +233,7 @@ private struct WhoService: RegistrableRPCService {
     }
 }
 
-private struct TextCoding: MessageSerializer, MessageDeserializer {
+struct TextCoding: MessageSerializer, MessageDeserializer {
     func serialize<Bytes: GRPCContiguousBytes>(_ message: String) throws -> Bytes {
         Bytes(Array(message.utf8))
     }
