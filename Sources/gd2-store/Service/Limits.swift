@@ -6,6 +6,33 @@ enum Limits {
     /// The first delay between connection attempts to a node of a small cluster, and its growth.
     static let nodeReconnectMinMs = 10
     static let nodeReconnectGrowth = 1.1
+    /// The delay between connection attempts in a crowded cluster.
+    static let crowdedReconnect = Duration.seconds(1)...Duration.seconds(3)
+    /// A connection to another node is closed if its handshake takes this long.
+    static let dialHandshake = Duration.seconds(30)
+    /// A large cluster stops dialing an offline node that has not been called for this long.
+    static let offlineDialing = Duration.seconds(10)
+    /// The limit on a member's search for the store in a crowded cluster.
+    static let memberSearch = Duration.seconds(8)
+    /// The limit after a watch or a voter's host has failed. With ``hostTimeout``, it is below the
+    /// time after which other nodes count a disconnected node as dead.
+    static let urgentSearch = Duration.seconds(4)
+    /// Reads or check-ins in one etcd call.
+    static let batchMax = 100
+    static let relayedRequestsMax = 1_024
+    /// A voter is overloaded after this many consecutive reads with this latency, and until as many
+    /// were faster.
+    static let overloadSamples = 3
+    static let overloadLatency = Duration.milliseconds(500)
+    /// Replaces ``aliveTTLSeconds`` on an overloaded voter.
+    static let overloadedTTLSeconds: Int64 = 60
+    /// The interval at which a voter lets nodes reload the store, the same under overload, and how
+    /// long a node's other programs may follow without waiting.
+    static let reloadEvery = Duration.milliseconds(200)
+    static let busyReloadEvery = Duration.seconds(2)
+    static let reloadTurn = Duration.seconds(10)
+    /// A node that repeats a refused watch within this time has not caught up meanwhile.
+    static let reloadRetry = Duration.seconds(30)
     /// Interval between TCP keepalive probes on an idle route through a voter.
     static let hostProbeSeconds = 1
     /// A voter's host counts as unreachable after this time, which covers two probes.
@@ -77,6 +104,8 @@ enum Limits {
     static let conflictSearch = Duration.seconds(2)
     /// Timeout for probing a node whose last probe timed out.
     static let patientProbe = Duration.seconds(5)
+    /// A voter with a live lease counts as unreachable if no probe has succeeded for this long.
+    static let busyVoter = Duration.seconds(150)
     /// After a peer status request, the voters are probed every second for this long.
     static let watchedFor = Duration.seconds(10)
     /// A connection to another node is closed after being idle for this long.
@@ -85,6 +114,12 @@ enum Limits {
     static let feedHurriedFor = Duration.seconds(2)
     /// A feed message ends with the first revision that exceeds this size.
     static let feedBytes = 64 << 10
+    /// A node that is this many revisions behind gets merged updates, each of which replaces about
+    /// this many bytes of changes.
+    static let mergedFrom = 100
+    static let mergedBytes = 2 << 20
+    /// How often a voter that has just reconnected checks whether it can serve a waiting watch.
+    static let feedStartChecks = 12
     /// Clock skew above this is reported.
     static let clockSkewMax = Duration.seconds(1)
     /// Interval between checks of the members and of a CA rotation, and the same interval while
@@ -109,6 +144,8 @@ enum Limits {
     /// a dedicated watch until it catches up.
     static let watchRevisions = 10_000
     static let watchBytes = 8 << 20
+    /// The size of that buffer once it feeds other nodes.
+    static let feedWindowBytes = 32 << 20
     /// How long a caller waits for a revision before an event is generated to show that the
     /// revision has passed.
     static let watchNudgeAfter = Duration.milliseconds(300)
@@ -127,6 +164,9 @@ enum Limits {
     static let nodeReport = Duration.milliseconds(600)
     /// The same on a busy host.
     static let patientReport = Duration.seconds(4)
+    /// The number of concurrent report requests, and the time after which no more are started.
+    static let reportsAtOnce = 64
+    static let reportsStartFor = Duration.seconds(6)
     /// A local program that has not watched the store for this long is stopped or hung.
     static let programAway = Duration.seconds(10)
     /// Limits on port 24008: the time for the TLS handshake and the first data, the number of
@@ -134,6 +174,7 @@ enum Limits {
     static let handshake = Duration.seconds(10)
     static let handshakesMax = 256
     static let nodeConnectionsMax = 4_096
+    static let nodeStreamsMax = 1_000
     /// Minimum interval between log messages about refused connections.
     static let refusalLogEvery = Duration.seconds(60)
     /// Size of the cache of keys with verified certificates.

@@ -1,4 +1,5 @@
 import Daemon
+import EtcdAPI
 import GRPCCore
 import Glibc
 import GlusterModel
@@ -63,7 +64,8 @@ struct StoreServices {
         self.newAddresses = newAddresses
         connections = NodeConnections(
             certificates: own, pace: { peers.pace },
-            back: { newAddresses.address(of: $0) ?? peers.backAddress(of: $0) })
+            back: { newAddresses.address(of: $0) ?? peers.backAddress(of: $0) },
+            isOffline: { peers.isCurrent && peers.checkIns[$0] == nil && !peers.isMember($0) })
         let restart = Restarter(log: log)
         let schema = SchemaGuard(build: build, isWitness: configuration.witness, log: log)
         let claim = IdentityController(
@@ -85,9 +87,7 @@ struct StoreServices {
         let external = try ExternalEtcd(configuration, state: state, role: role, log: log)
         self.external = external
         upstream = Upstream(
-            RouteConnections(own: etcd, external: external, others: connections) {
-                peers.pace.timeout
-            },
+            RouteConnections(own: etcd, external: external, others: connections) { peers.pace },
             peers: peers, store: state, log: log
         ) {
             if external != nil { return true }
@@ -152,15 +152,18 @@ struct StoreServices {
         var first = storeControllers(hasOwnData)
         first.append(
             DaemonEventListener(node: node, store: store, listens: configuration.glusterEvents))
+        let load = LoadMonitor(
+            upstream: upstream, peers: peers, mirror: mirror, key: state.keys.alive(peers.own),
+            log: context.log)
         let checkIns = HeldCheckIns(
             store: unguarded, keys: state.keys, view: { [mirror] in mirror.view },
-            renew: unguarded.renew, log: context.log)
+            renew: unguarded.renew, log: context.log, isOverloaded: { load.isOverloaded })
         return try first + [
             connections, upstream, watch.shared, bricks, mirror, schema,
             PeerFollower(mirror: mirror, peers: peers, changes: state.changes, log: context.log),
             liveness, authorities,
-            localServer([SchemaInterceptor(schema: node.schema)]), checkIns, nodeServer(checkIns),
-            node.restart,
+            localServer([SchemaInterceptor(schema: node.schema)]), checkIns, load,
+            nodeServer(checkIns, load), node.restart,
             CertificateController(
                 local: local, cluster: node.certificates, peers: peers, nodes: connections,
                 restart: node.restart, log: context.log),
@@ -280,13 +283,17 @@ struct StoreServices {
             bricks: relay, senderSocket: configuration.senderSocket)
     }
 
-    private func nodeServer(_ checkIns: HeldCheckIns) throws -> NodeServer {
-        let feed = WatchFeed(watch: watch, state: state, peers: peers) { [upstream] in
-            upstream.answersDirectly
-        }
+    private func nodeServer(_ checkIns: HeldCheckIns, _ load: LoadMonitor) throws -> NodeServer {
+        let feed = WatchFeed(
+            watch: watch, state: state, peers: peers, reloads: ReloadQueue { load.isOverloaded })
         let access = Access.peers(state.keys, writes: feed.hurry)
         let route: any StoreRoute = external == nil ? etcd : DirectRoute(upstream: upstream)
-        let bounds = ConnectionBounds(log: context.log)
+        let reads = SharedReads(keys: state.keys, isEnabled: { [peers] in peers.pace.isLarge }) {
+            [peers] request in
+            let options = LocalClient.options(timeout: peers.pace.slowVoter, wait: false)
+            return try await route.calling { try await route.kv.txn(request, options: options) }
+        }
+        let bounds = ConnectionBounds(peers: peers, log: context.log)
         var recovery = clusterGateway.recovery
         recovery.quorum.hasMoved = true
         let renumbered = RenumberedNode(node: node, addresses: newAddresses, recovery: recovery) {
@@ -300,7 +307,7 @@ struct StoreServices {
             services: [
                 // A voter serves other nodes only from its own etcd, so a call is relayed at most
                 // once.
-                KVGateway(etcd: route, access: access),
+                KVGateway(etcd: route, access: access, reads: reads),
                 WatchGateway(etcd: route, access: access, feed: feed),
                 LeaseGateway(etcd: route, access: access, checkIns: checkIns),
                 renumbered.service,

@@ -17,7 +17,8 @@ import Testing
             _ = try certificates.prepare(
                 peer: PeerID(high: 2, low: 2), hosts: ["h1"], isFounding: true, now: Date())
             let connections = NodeConnections(
-                certificates: certificates, pace: { ClusterPace(peers: 2) }, back: { _ in nil })
+                certificates: certificates, pace: { ClusterPace(peers: 2) }, back: { _ in nil },
+                isOffline: { _ in true })
             var peer = Peer(
                 id: PeerID(high: 3, low: 3), name: "h2", addresses: ["127.0.0.1", "127.0.0.2"],
                 clientAddresses: [])
@@ -57,6 +58,18 @@ import Testing
                 }
             }
             #expect(attempts == 1)
+        }
+    }
+
+    @Test func offlineNodeIsDialedOnlyWhileItIsCalled() async throws {
+        try await with { connections, peer in
+            for _ in 0..<3 {
+                _ = try connections.client(of: peer)
+                connections.closeOffline()
+                #expect(connections.address(of: peer.id) != nil)
+            }
+            connections.closeOffline()
+            #expect(connections.address(of: peer.id) == nil)
         }
     }
 }

@@ -67,18 +67,7 @@ struct NodeRecord: Codable, Sendable {
                 $0.trustRoots = .certificates([.file(path: options.authority, format: .pem)])
                 $0.serverCertificateVerification = .noHostnameVerification
             },
-            config: .defaults {
-                $0.backoff.initial = .milliseconds(50)
-                $0.backoff.max = .seconds(2)
-                $0.connection.maxIdleTime = .seconds(120)
-                $0.connection.flushCoalescing = nil
-                let ping = ClusterPace(peers: options.peers).ping
-                $0.connection.keepalive = .init(
-                    time: ping.after, timeout: ping.timeout, allowWithoutCalls: true)
-                if let monitor {
-                    $0.channelDebuggingCallbacks.onCreateTCPConnection = { monitor.install(on: $0) }
-                }
-            })
+            config: .toNode(pace: ClusterPace(peers: options.peers), monitor: monitor))
     }
 
     func server(_ options: ScaleNodes) -> HTTP2ServerTransport.Posix {

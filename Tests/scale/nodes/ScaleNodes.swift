@@ -15,6 +15,8 @@ import NIOPosix
     @Option(help: "The address of a voter; the first has open-join.") var voter: [String]
     @Option(help: "The cluster's node-ca.pem.") var authority: String
     @Option(help: "The version that the nodes report.") var build = "0.2.0"
+    @Option(help: "Further reads after a lost connection, as by a node's other programs.")
+    var reads = 0
 
     func run() async throws {
         NIOSingletons.groupLoopCountSuggestion = 1

@@ -17,6 +17,9 @@ import Synchronization
 final class SimulatedNode: Sendable {
     private typealias Client = GRPCClient<HTTP2ClientTransport.Posix>
 
+    /// gd2-store's `Limits.urgentSearch`.
+    private static let urgent = Duration.seconds(4)
+
     private let number: Int
     private let record: NodeRecord
     private let options: ScaleNodes
@@ -52,10 +55,12 @@ final class SimulatedNode: Sendable {
             group.addTask { try await self.serve() }
             group.addTask { try await self.probe() }
             var next = voters.indices.randomElement()
+            var isStarted = false
             while true {
-                let voter = try await search(from: next)
+                let voter = if let next, isStarted { next } else { try await search(from: next) }
                 monitors[voter].setProbing(true)
-                next = try await stay(with: voter)
+                let found = try await stay(with: voter, isStarted: isStarted)
+                (next, isStarted) = (found ?? voter, found != nil)
                 monitors[voter].setProbing(false)
             }
         }
@@ -69,7 +74,7 @@ final class SimulatedNode: Sendable {
             group.addTask { [self] in
                 var failures = 0
                 while true {
-                    if let voter = await find(failures == 0 ? last : nil) { return voter }
+                    if let voter = await find(last) { return voter }
                     try Task.checkCancellation()
                     isTroubled.store(true, ordering: .relaxed)
                     failures += 1
@@ -79,7 +84,7 @@ final class SimulatedNode: Sendable {
             group.addTask { [self] in
                 for await (voter, event) in events
                 where event == .connected && isTroubled.load(ordering: .relaxed) {
-                    if let found = await first(of: [voter]) { return found }
+                    if let found = await first(of: [voter], within: Self.urgent) { return found }
                 }
                 throw CancellationError()
             }
@@ -89,18 +94,22 @@ final class SimulatedNode: Sendable {
         }
     }
 
-    /// Uses a voter until it fails. Returns the voter to try first after that.
-    private func stay(with voter: Int) async throws -> Int? {
+    /// Uses a voter until it fails. Returns the voter that replaces it without interruption, if any.
+    private func stay(with voter: Int, isStarted: Bool) async throws -> Int? {
         let events = hostEvents.subscribe()
         return try await withThrowingTaskGroup(of: Int?.self) { group in
             group.addTask { [self] in
-                do { try await use(voter) } catch { say("lost \(record.address) \(error)") }
+                do {
+                    if !isStarted { try await start(voters[voter]) }
+                    return try await use(voter)
+                } catch { say("lost \(record.address) \(error)") }
                 try await pause(after: 0)
-                return voter
+                return nil
             }
             group.addTask { [self] in
                 for await (host, event) in events where host == voter && event == .unreachable {
-                    return await first(of: voters.indices.filter { $0 != voter })
+                    let others = voters.indices.filter { $0 != voter }.shuffled()
+                    return await first(of: others + [voter], within: Self.urgent)
                 }
                 throw CancellationError()
             }
@@ -122,50 +131,64 @@ final class SimulatedNode: Sendable {
     }
 
     @discardableResult private func read(
-        _ key: String, _ voter: Client, within limit: Duration = .seconds(4)
+        _ key: String, _ voter: Client
     ) async throws -> Int64 {
         try await Etcdserverpb_KV.Client(wrapping: voter)
-            .range(.with { $0.key = Data(key.utf8) }, options: Self.within(limit)).header.revision
+            .range(.with { $0.key = Data(key.utf8) }, options: Self.within(pace.slowVoter)).header
+            .revision
     }
 
     /// Returns the previous voter if it is reachable, otherwise the first voter to respond.
-    private func find(_ last: Int?) async -> Int? {
-        if let last, await first(of: [last]) != nil { return last }
-        return await first(of: voters.indices.shuffled())
+    private func find(_ last: Int?, within limit: Duration? = nil) async -> Int? {
+        let all = voters.indices.shuffled()
+        return await first(of: all.filter { $0 == last } + all.filter { $0 != last }, within: limit)
     }
 
-    private func first(of candidates: [Int]) async -> Int? {
-        await withTaskGroup(of: Int?.self) { group in
-            for index in candidates {
-                group.addTask { [self] in
-                    let revision = try? await read(keys.epoch, voters[index], within: pace.timeout)
-                    return revision == nil ? nil : index
-                }
-            }
-            defer { group.cancelAll() }
-            for await case let index? in group { return index }
-            return nil
+    private func first(of candidates: [Int], within limit: Duration? = nil) async -> Int? {
+        let limit = limit ?? pace.slowVoter
+        let delay = min(pace.nextVoter, limit / candidates.count)
+        return await StaggeredSearch(delay: delay, limit: limit).first(of: candidates) { [self] in
+            (try? await read(keys.epoch, voters[$0])) == nil ? nil : $0
         }
     }
 
-    /// Runs until the voter fails.
-    private func use(_ index: Int) async throws {
+    /// Follows gd2-store's `ClusterController`, which starts again after each lost connection.
+    private func start(_ voter: Client) async throws {
+        for key in [keys.schemaVersion, keys.peer(record.peer)] { try await read(key, voter) }
+        try await reportBuild(.init(wrapping: voter))
+        for _ in 0..<options.reads { try await read(keys.epoch, voter) }
+    }
+
+    /// Runs until the voter fails, and returns the result of the route check that follows.
+    private func use(_ index: Int) async throws -> Int? {
         let voter = voters[index]
         let now = try await read(keys.epoch, voter)
         _ = revision.compareExchange(expected: 0, desired: now, ordering: .relaxed)
-        for key in [keys.schemaVersion, keys.peer(record.peer)] { try await read(key, voter) }
-        try await reportBuild(.init(wrapping: voter))
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask { try await self.checkIn(voter) }
-            group.addTask { try await self.follow(voter) }
+        let checks = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+        return try await withThrowingTaskGroup(of: Int?.self) { group in
+            group.addTask { [self] in
+                try await checkIn(voter, whenLate: checks.continuation)
+                return nil
+            }
+            group.addTask { [self] in
+                try await follow(voter)
+                return await find(index, within: Self.urgent)
+            }
             group.addTask { [self] in
                 while true {
                     try await Task.sleep(for: pace.quietCheck)
-                    guard await find(index) == index else { return }
+                    checks.continuation.yield()
                 }
             }
+            group.addTask { [self] in
+                for await _ in checks.stream {
+                    let found = await find(index)
+                    if found != index { return found }
+                }
+                return nil
+            }
             defer { group.cancelAll() }
-            try await group.next()
+            return try await group.next() ?? nil
         }
     }
 
@@ -174,21 +197,23 @@ final class SimulatedNode: Sendable {
         let key = Data(keys.builds(of: record.peer).utf8)
         let build = BuildReport(version: options.build, lowest: 1, newest: NodeRecord.schema)
         let value = Data(try RecordCoding.encode(StoredBuilds(programs: ["gd2-store": build])))
-        let known = try await kv.range(.with { $0.key = key }, options: Self.within())
+        let known = try await kv.range(.with { $0.key = key }, options: Self.within(pace.slowVoter))
         guard known.kvs.first?.value != value else { return }
         _ = try await kv.put(.with { ($0.key, $0.value) = (key, value) }, options: Self.within())
     }
 
-    private func checkIn(_ voter: Client) async throws {
+    private func checkIn(_ voter: Client, whenLate: AsyncStream<Void>.Continuation) async throws {
         let answered = Mutex(ContinuousClock.now)
         let pause = Duration.seconds(3)
         let leases = Etcdserverpb_Lease.Client(wrapping: voter)
         try await leases.leaseKeepAlive(options: Self.within(nil)) { writer in
-            while answered.withLock({ .now - $0 }) < pause + self.pace.checkIn {
+            while answered.withLock({ .now - $0 }) < pause + self.pace.slowVoter {
                 // Lease 0 stands for the voter's lease.
+                let sent = ContinuousClock.now
                 try await writer.write(.init())
                 try await Tick.next(
                     every: pause, offset: self.pace.offset(of: self.record.peer, in: pause))
+                if answered.withLock({ $0 < sent && .now - $0 > pause }) { whenLate.yield() }
             }
             throw RPCError(code: .deadlineExceeded, message: "no answer in time")
         } onResponse: { answers in
@@ -205,6 +230,7 @@ final class SimulatedNode: Sendable {
             $0.rangeEnd = Data(StoreKeys.rangeEnd(keys.prefix))
             $0.startRevision = revision.load(ordering: .relaxed) + 1
             ($0.progressNotify, $0.fragment) = (true, true)
+            $0.watchID = MergedUpdate.accepted
         }
         try await Etcdserverpb_Watch.Client(wrapping: voter).watch(
             request: StreamingClientRequest {
@@ -259,6 +285,11 @@ final class SimulatedNode: Sendable {
             reply.clockNs = Int64(Date().timeIntervalSince1970 * 1e9)
             return StreamingServerResponse(single: ServerResponse(message: reply))
         }
+        router.registerHandler(
+            forMethod: Gd2_Node_V1_Node.Method.Report.descriptor,
+            deserializer: ProtobufDeserializer<Gd2_Node_V1_ReportRequest>(),
+            serializer: ProtobufSerializer<Gd2_Store_V1_NodeReport>()
+        ) { _, _ in StreamingServerResponse(single: ServerResponse(message: .init())) }
         try await GRPCServer(transport: record.server(options), router: router).serve()
     }
 }

@@ -159,9 +159,10 @@ public struct ClusterClient: Sendable {
             missing: reply.missing)
     }
 
-    /// Returns the status report of every node, including this one, within a second.
+    /// Returns the status report of every node, including this one. Hundreds of nodes take up to
+    /// ten seconds.
     public func nodes() async throws(GD2Error) -> [PolledNode] {
-        let reply = try await call(Self.shortCall) { options in
+        let reply = try await call(Self.shortCall * 3) { options in
             try await cluster.nodes(.init(), options: options)
         }
         return reply.nodes.compactMap(PolledNode.init)

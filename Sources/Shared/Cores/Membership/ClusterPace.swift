@@ -17,8 +17,13 @@ public struct ClusterPace: Hashable, Sendable {
     /// because each node that leaves a busy voter adds load to another.
     public var timeout: Duration { .seconds(min(3, max(1, peers / 300))) }
 
-    /// How long a node waits for a check-in response before it searches for the store.
-    public var checkIn: Duration { .seconds(isCrowded ? 6 : 4) }
+    /// How long a node waits for a voter that may only be busy. When all nodes reconnect at once,
+    /// the queue grows with their number, and a request that times out has wasted its place in it.
+    public var slowVoter: Duration { .seconds(isCrowded ? min(20, max(8, peers / 50)) : 4) }
+
+    /// How long a node waits for one voter before it also tries the next. Each attempt can cost a
+    /// handshake, but the node must find a voter before the lease of a hung one expires.
+    public var nextVoter: Duration { slowVoter / 4 }
 
     /// The delay before the next search for the store, after `failures` failed ones. When all nodes
     /// have lost the store, their searches must leave the voters time to recover.
@@ -45,5 +50,6 @@ public struct ClusterPace: Hashable, Sendable {
         isCrowded ? (.seconds(30), .seconds(30)) : (.seconds(5), .seconds(2))
     }
 
-    private var isCrowded: Bool { peers > 100 }
+    /// Whether the voters need seconds to serve one request from every node.
+    public var isCrowded: Bool { peers > 100 }
 }

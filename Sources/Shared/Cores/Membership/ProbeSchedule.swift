@@ -30,6 +30,9 @@ public struct ProbeSchedule: Sendable {
 
     /// The limit on probes per second, not counting members and pending nodes.
     private static let visitsMax = 20
+    /// The same limit outside a CA rotation. Each probe costs a handshake, and nodes return in
+    /// hundreds just when the leader is busiest.
+    private static let returnsMax = 2
 
     private var secondsSinceProbe = Int.max / 2
     /// The check-in at which the leader last probed a peer.
@@ -54,7 +57,8 @@ public struct ProbeSchedule: Sendable {
     private mutating func visits(_ facts: Facts) -> [PeerID] {
         var known = (visited ?? facts.checkIns).filter { facts.checkIns[$0.key] == $0.value }
         if facts.isRotating, known.count == facts.checkIns.count { known = [:] }
-        let due = Array(facts.checkIns.keys.lazy.filter { known[$0] == nil }.prefix(Self.visitsMax))
+        let most = facts.isRotating ? Self.visitsMax : Self.returnsMax
+        let due = Array(facts.checkIns.keys.lazy.filter { known[$0] == nil }.prefix(most))
         for peer in due { known[peer] = facts.checkIns[peer] }
         visited = known
         return due

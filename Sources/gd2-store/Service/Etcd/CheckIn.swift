@@ -95,11 +95,14 @@ struct CheckIn: Sendable {
         _ lease: Int64, _ writer: RPCWriter<Etcdserverpb_LeaseKeepAliveRequest>,
         isDone: () -> Bool
     ) async throws {
-        let end = ContinuousClock.now + peers.pace.checkIn
+        let end = ContinuousClock.now + peers.pace.slowVoter
         try await writer.write(.with { $0.id = lease })
         try await pause()
+        let isCrowded = peers.pace.isCrowded
+        // The route check finds another voter if this one hangs.
+        if isCrowded, !isDone() { etcd.store.changes.happened() }
         while !isDone() {
-            guard .now < end else {
+            guard .now < end, etcd.answers || !isCrowded else {
                 throw RPCError(
                     code: .deadlineExceeded,
                     message: "timed out sending this node's heartbeat to etcd")

@@ -262,9 +262,7 @@ struct ClusterController: Service {
     }
 
     private func record(_ key: String) async throws -> Mvccpb_KeyValue? {
-        let reply = try await etcd.kv.range(
-            .with { $0.key = Data(key.utf8) }, options: EtcdConnection.options)
-        return reply.kvs.first
+        try await etcd.read(.with { $0.key = Data(key.utf8) }).kvs.first
     }
 
     /// 32 random bytes as hex.

@@ -21,6 +21,18 @@ enum CallFailure {
         }
     }
 
+    /// etcd fails the reads that are waiting when a leader is elected (etcdserver/v3_server.go,
+    /// `linearizableReadLoop`), although the route to it works. Only the text identifies the error.
+    static func repeatingAfterElection<Value>(
+        _ read: () async throws -> Value
+    ) async throws -> Value {
+        do { return try await read() } catch let error as RPCError
+            where error.message == "etcdserver: leader changed"
+        {
+            return try await read()
+        }
+    }
+
     /// If `route` was unreachable, replaces the transport's message with the route's name and the
     /// cause. Other errors are returned unchanged.
     static func named(_ error: any Error, _ route: String) -> any Error {

@@ -7,11 +7,14 @@ import StoreAPI
 struct KVGateway: Etcdserverpb_KV.SimpleServiceProtocol {
     let etcd: any StoreRoute
     let access: Access
+    /// Set only when serving other nodes.
+    var reads: SharedReads?
 
     func range(
         request: Etcdserverpb_RangeRequest, context: ServerContext
     ) async throws -> Etcdserverpb_RangeResponse {
         try check(reading: request, access.of(context))
+        if let response = try await reads?.read(request) { return response }
         return try await etcd.calling { [etcd] in
             try await etcd.kv.range(request, options: EtcdConnection.options)
         }

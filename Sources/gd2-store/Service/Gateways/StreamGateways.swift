@@ -16,21 +16,20 @@ struct WatchGateway: Etcdserverpb_Watch.SimpleServiceProtocol {
     ) async throws {
         let grant = try access.of(context)
         try await etcd.following { [etcd] in
-            try await etcd.watch.watch(options: EtcdConnection.streamOptions) { writer in
-                for try await message in request {
-                    if case .createRequest(let create) = message.requestUnion {
-                        let range = AccessTable.KeyRange(
-                            start: Array(create.key), end: Array(create.rangeEnd))
-                        try refuse(grant.table.refusal(reading: range, by: grant.programs))
-                        if let feed, feed.serves(create) {
-                            return try await feed.send(
-                                after: create.startRevision - 1, to: context.callingPeer, response)
-                        }
-                    }
-                    try await writer.write(message)
+            try await relayOnDemand(request, context) { message in
+                guard case .createRequest(let create) = message.requestUnion else { return false }
+                let range = AccessTable.KeyRange(
+                    start: Array(create.key), end: Array(create.rangeEnd))
+                try refuse(grant.table.refusal(reading: range, by: grant.programs))
+                guard let feed, feed.serves(create) else { return false }
+                try await feed.send(create, to: context.callingPeer, response)
+                return true
+            } relay: { requests in
+                try await etcd.watch.watch(options: EtcdConnection.streamOptions) { writer in
+                    try await writer.write(contentsOf: requests)
+                } onResponse: { answers in
+                    try await response.write(contentsOf: answers.messages)
                 }
-            } onResponse: { answers in
-                for try await message in answers.messages { try await response.write(message) }
             }
         }
     }
@@ -80,17 +79,17 @@ struct LeaseGateway: Etcdserverpb_Lease.SimpleServiceProtocol {
     ) async throws {
         try check(context)
         try await etcd.following { [etcd] in
-            try await etcd.lease.leaseKeepAlive(options: EtcdConnection.streamOptions) { writer in
-                for try await message in request {
-                    guard let checkIns, message.id == CheckIn.votersLease else {
-                        try await writer.write(message)
-                        continue
-                    }
-                    try await checkIns.take(from: context.callingPeer)
-                    try await response.write(.with { $0.ttl = Limits.aliveTTLSeconds })
+            try await relayOnDemand(request, context) { message in
+                guard let checkIns, message.id == CheckIn.votersLease else { return false }
+                try await checkIns.take(from: context.callingPeer)
+                try await response.write(.with { $0.ttl = Limits.aliveTTLSeconds })
+                return true
+            } relay: { requests in
+                try await etcd.lease.leaseKeepAlive(options: EtcdConnection.streamOptions) {
+                    try await $0.write(contentsOf: requests)
+                } onResponse: { answers in
+                    try await response.write(contentsOf: answers.messages)
                 }
-            } onResponse: { answers in
-                for try await message in answers.messages { try await response.write(message) }
             }
         }
     }

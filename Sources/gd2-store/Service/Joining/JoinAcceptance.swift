@@ -249,7 +249,7 @@ struct JoinAcceptance: Sendable {
                         + rejoin)
         }
         let taken = peers.first { other in
-            other.name == name || !Set(other.addresses).isDisjoint(with: addresses)
+            other.name == name || other.addresses.contains(where: addresses.contains)
         }
         return taken.map { taken in
             GD2Error(

@@ -1,4 +1,6 @@
 import Logging
+import Membership
+import Metrics
 import NIOCore
 import NIOSSL
 import Synchronization
@@ -15,8 +17,13 @@ final class ConnectionBounds: Sendable {
 
     private let state = Mutex(State())
     private let log: Logger
+    private let peers: PeerDirectory
+    private let handshakes = Counter(label: "gd2_store_handshakes_total")
 
-    init(log: Logger) { self.log = log }
+    init(peers: PeerDirectory, log: Logger) {
+        self.peers = peers
+        self.log = log
+    }
 
     /// Whether any open connection has completed its handshake.
     var hasClients: Bool { state.withLock { $0.table.hasClients } }
@@ -28,7 +35,14 @@ final class ConnectionBounds: Sendable {
             let pipeline = channel.pipeline.syncOperations
             // A channel that is already closed has no TLS handler.
             guard let tls = try? pipeline.handler(type: NIOSSLServerHandler.self) else { return }
-            let (number, eviction) = state.withLock { $0.table.accept() }
+            handshakes.increment()
+            // All nodes may connect at once, and an evicted node would only start again.
+            let pendingMax = max(Limits.handshakesMax, peers.peers.count)
+            let timeout = peers.pace.isCrowded ? Limits.dialHandshake : Limits.handshake
+            let (number, eviction) = state.withLock { state in
+                state.table.handshakesMax = pendingMax
+                return state.table.accept()
+            }
             let closer = ConnectionCloser(number: number, bounds: self)
             let bound = NIOLoopBound(closer, eventLoop: channel.eventLoop)
             state.withLock { $0.closers[number] = bound }
@@ -40,7 +54,7 @@ final class ConnectionBounds: Sendable {
                 end(number)
             }
             if let eviction { close(eviction.number, eviction.reason) }
-            closer.deadline = channel.eventLoop.scheduleTask(in: TimeAmount(Limits.handshake)) {
+            closer.deadline = channel.eventLoop.scheduleTask(in: TimeAmount(timeout)) {
                 self.expire(number)
             }
         }

@@ -1,7 +1,7 @@
 /// Tracks which connections have sent data over TLS, and picks the ones to evict at the limits.
 /// Clients that cannot complete the handshake never lock out clients that can.
 struct ConnectionTable {
-    let handshakesMax: Int
+    var handshakesMax: Int
     let totalMax: Int
     /// Connections with a pending handshake, oldest first.
     private var waiting: [Int] = []

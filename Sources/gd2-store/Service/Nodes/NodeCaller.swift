@@ -4,6 +4,7 @@ import GRPCCore
 import GRPCNIOTransportHTTP2Posix
 import GlusterModel
 import LocalGRPC
+import Metrics
 import SwiftASN1
 import Synchronization
 import X509
@@ -178,6 +179,7 @@ extension ServerContext {
 struct NodeCallerInterceptor: ServerInterceptor {
     let callers: NodeCallers
     let peers: PeerDirectory
+    let calls = Counter(label: "gd2_store_node_calls_total")
 
     @concurrent func intercept<Input: Sendable, Output: Sendable>(
         request: StreamingServerRequest<Input>, context: ServerContext,
@@ -185,6 +187,7 @@ struct NodeCallerInterceptor: ServerInterceptor {
             @concurrent @Sendable (StreamingServerRequest<Input>, ServerContext) async throws ->
             StreamingServerResponse<Output>
     ) async throws -> StreamingServerResponse<Output> {
+        calls.increment()
         guard
             let transport = context.transportSpecific as? HTTP2ServerTransport.Posix.Context,
             let leaf = transport.peerCertificate, let caller = await callers.caller(of: leaf)

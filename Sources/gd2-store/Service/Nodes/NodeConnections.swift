@@ -22,6 +22,8 @@ final class NodeConnections: Service {
         var address: Int
         var pingAfter: Duration
         var peer: Peer
+        /// Whether the client was requested since the last ``closeOffline()``.
+        var isUsed = true
     }
 
     let hostEvents: AsyncStream<(PeerID, HostMonitor.Event)>
@@ -30,6 +32,7 @@ final class NodeConnections: Service {
     private let certificates: ClusterCertificates
     private let back: @Sendable (PeerID) -> String?
     private let pace: @Sendable () -> ClusterPace
+    private let isOffline: @Sendable (PeerID) -> Bool
     private let entries = Mutex<[PeerID: Entry]>([:])
     private let made: AsyncStream<Client>
     private let giver: AsyncStream<Client>.Continuation
@@ -37,8 +40,10 @@ final class NodeConnections: Service {
     /// `back` returns a peer's address in the server network, which is tried first.
     init(
         certificates: ClusterCertificates, pace: @escaping @Sendable () -> ClusterPace,
-        back: @escaping @Sendable (PeerID) -> String?
+        back: @escaping @Sendable (PeerID) -> String?,
+        isOffline: @escaping @Sendable (PeerID) -> Bool = { _ in false }
     ) {
+        self.isOffline = isOffline
         self.pace = pace
         self.certificates = certificates
         self.back = back
@@ -50,6 +55,7 @@ final class NodeConnections: Service {
     func run() async throws {
         await cancelWhenGracefulShutdown {
             await withDiscardingTaskGroup { group in
+                group.addTask { try? await self.closeOfflineRegularly() }
                 for await client in self.made {
                     group.addTask {
                         try? await withTaskCancellationHandler {
@@ -105,6 +111,7 @@ final class NodeConnections: Service {
             if let entry = entries[peer.id], entry.addresses == addresses,
                 entry.pingAfter == pingAfter, entry.peer.installation == peer.installation
             {
+                entries[peer.id]?.isUsed = true
                 return entry.client
             }
             entries[peer.id]?.client.beginGracefulShutdown()
@@ -153,6 +160,26 @@ final class NodeConnections: Service {
         }
     }
 
+    /// After one call, grpc-swift dials an unreachable node forever.
+    func closeOffline() {
+        let offline = entries.withLock { Array($0.keys) }.filter(isOffline)
+        entries.withLock { entries in
+            for peer in offline where entries[peer]?.isUsed == false {
+                entries.removeValue(forKey: peer)?.client.beginGracefulShutdown()
+            }
+            for peer in offline { entries[peer]?.isUsed = false }
+        }
+    }
+
+    private func closeOfflineRegularly() async throws {
+        while true {
+            try await Tick.next(every: Limits.offlineDialing, skipping: .max) { [pace] in
+                !pace().isLarge
+            }
+            closeOffline()
+        }
+    }
+
     private func connect(
         to address: HostPort, _ peer: Peer
     ) throws -> (client: Client, monitor: HostMonitor) {
@@ -172,30 +199,7 @@ final class NodeConnections: Service {
     ) throws -> Transport {
         try Transport(
             target: address.target, transportSecurity: security,
-            config: .defaults { config in
-                config.backoff.initial = .milliseconds(Limits.reconnectMinMs)
-                // `peer add` waits until the new node has restarted. In a large cluster, frequent
-                // attempts from all nodes would overload a voter.
-                if monitor != nil, !pace.isLarge {
-                    config.backoff.initial = .milliseconds(Limits.nodeReconnectMinMs)
-                    config.backoff.multiplier = Limits.nodeReconnectGrowth
-                }
-                config.backoff.max = .milliseconds(Limits.reconnectMaxMs * 5)
-                config.connection.maxIdleTime = Limits.nodeIdle
-                // Coalescing adds 0.1 ms each way, which would be most of a call's latency.
-                config.connection.flushCoalescing = nil
-                config.connection.keepalive = .init(
-                    time: pace.ping.after, timeout: pace.ping.timeout, allowWithoutCalls: true)
-                config.channelDebuggingCallbacks.onCreateTCPConnection = { channel in
-                    sparePings(on: channel).flatMap {
-                        guard let monitor else {
-                            return channel.eventLoop.makeSucceededVoidFuture()
-                        }
-                        return pace.isLarge
-                            ? monitor.install(on: channel) : monitor.observe(channel)
-                    }
-                }
-            })
+            config: .toNode(pace: pace, monitor: monitor))
     }
 
     /// Makes one call over a temporary connection.

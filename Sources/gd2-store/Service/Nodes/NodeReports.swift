@@ -10,13 +10,27 @@ struct NodeReports: Sendable {
     let liveness: Liveness
     let own: OwnReport
 
-    /// Queries `peers` concurrently.
+    /// Queries `peers` concurrently. Many peers take turns, members first, because their handshakes
+    /// would otherwise all time out together.
     func ask(
         _ peers: Set<PeerID>, within limit: Duration = Limits.nodeReport
     ) async -> [PeerID: PolledNode] {
-        await withTaskGroup(of: PolledNode.self) { group in
-            for peer in peers { group.addTask { await ask(peer, limit) } }
+        let limit = peers.count > Limits.reportsAtOnce ? Limits.patientReport : limit
+        let first = peers.filter { $0 == self.peers.own || self.peers.isMember($0) }
+        let end = ContinuousClock.now + Limits.reportsStartFor
+        return await withTaskGroup(of: PolledNode.self) { group in
             var polled: [PeerID: PolledNode] = [:]
+            for (index, peer) in (Array(first) + peers.subtracting(first).sorted()).enumerated() {
+                if index >= Limits.reportsAtOnce, let one = await group.next() {
+                    polled[one.peer] = one
+                }
+                group.addTask {
+                    if .now < end { return await ask(peer, limit) }
+                    return PolledNode(
+                        peer: peer, report: nil,
+                        message: "the query timed out before it reached this node")
+                }
+            }
             for await one in group { polled[one.peer] = one }
             return polled
         }

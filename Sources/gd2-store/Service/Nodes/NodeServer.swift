@@ -24,6 +24,8 @@ struct NodeServer: Service {
             config: .defaults { config in
                 // Coalescing only adds latency, because a response is already a single write.
                 config.connection.flushCoalescing = nil
+                // Beyond the default of 100, a node's check-ins would queue behind its other calls.
+                config.http2.maxConcurrentStreams = Limits.nodeStreamsMax
                 config.rpc.maxRequestPayloadSize = LocalGRPC.Limits.messageBytes
                 config.connection.keepalive.clientBehavior = .init(
                     minPingIntervalWithoutCalls: .seconds(1), allowWithoutCalls: true)

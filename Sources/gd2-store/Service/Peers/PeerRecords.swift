@@ -105,9 +105,10 @@ struct PeerRecords: Sendable {
         let networks = NetworkMap(
             record(keys.networks, StoredNetworks.self)?.networks ?? [])
         if let back = networks.back {
-            backAddresses = peers.compactMapValues { peer in
-                networks.anyAddress(of: peer, in: back)?.description
-            }
+            let isSame = old(\.backAddresses, below: keys.networks) != nil
+            backAddresses =
+                (isSame ? old(\.backAddresses, below: keys.peers) : nil)
+                ?? peers.compactMapValues { networks.anyAddress(of: $0, in: back)?.description }
         }
     }
 }

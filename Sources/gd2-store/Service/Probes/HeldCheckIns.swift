@@ -28,6 +28,8 @@ final class HeldCheckIns: Service {
     private let renew: @Sendable (Int64) async throws -> Int64
     private let log: Logger
     private let now: Now
+    private let isOverloaded: @Sendable () -> Bool
+    private let writes = Batcher<String, Int64>(sizeMax: Limits.batchMax)
     private let state = Mutex(State())
     private let arrivals = AsyncStream.makeStream(
         of: Void.self, bufferingPolicy: .bufferingNewest(1))
@@ -36,8 +38,9 @@ final class HeldCheckIns: Service {
     init(
         store: any KeyValueStore, keys: StoreKeys, view: @escaping @Sendable () -> MirrorView,
         renew: @escaping @Sendable (Int64) async throws -> Int64, log: Logger,
-        now: @escaping Now = { .now }
+        now: @escaping Now = { .now }, isOverloaded: @escaping @Sendable () -> Bool = { false }
     ) {
+        self.isOverloaded = isOverloaded
         self.store = store
         self.keys = keys
         self.view = view
@@ -53,14 +56,21 @@ final class HeldCheckIns: Service {
             state.nodes[peer, default: Node()].idleSeconds = 0
             return (state.nodes[peer]?.written ?? 0, isFirst)
         }
+        // The node sends its next check-in only after the response to this one.
+        defer { state.withLock { $0.nodes[peer]?.idleSeconds = 0 } }
         if isFirst { arrivals.continuation.yield() }
         let lease = try await lastingLease()
         let (key, view) = (keys.alive(peer), view())
         // The node's previous voter may have written the key late, or deleted it.
         guard view.revision >= written, view.values[key]?.lease != lease else { return }
-        let result = try await store.txn(
-            if: [], then: [.put(key: key, value: CheckIn.value, lease: lease)])
-        state.withLock { $0.nodes[peer]?.written = result.revision }
+        let revision = try await writes.submit(key) { keys in
+            let lease = try await lastingLease()
+            // etcd rejects a Txn that writes a key twice.
+            return try await store.txn(
+                if: [], then: Set(keys).map { .put(key: $0, value: CheckIn.value, lease: lease) }
+            ).revision
+        }
+        state.withLock { $0.nodes[peer]?.written = revision }
     }
 
     /// Has no timeout, because the calling node sets its own.
@@ -89,9 +99,10 @@ final class HeldCheckIns: Service {
 
     /// A voter that cannot delete the keys of unresponsive nodes lets its lease expire.
     func round() async throws {
+        let limit = isOverloaded() ? Limits.overloadedTTLSeconds : Limits.aliveTTLSeconds
         let (unreachable, lease) = state.withLock { state in
             for peer in state.nodes.keys { state.nodes[peer]?.idleSeconds += 1 }
-            let unreachable = state.nodes.filter { $0.value.idleSeconds >= Limits.aliveTTLSeconds }
+            let unreachable = state.nodes.filter { $0.value.idleSeconds >= limit }
             return (Array(unreachable.keys), state.lease?.id)
         }
         if !unreachable.isEmpty { try await drop(unreachable, from: lease) }

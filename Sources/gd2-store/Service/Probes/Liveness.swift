@@ -210,7 +210,7 @@ final class Liveness: Service {
         let clock = Date().timeIntervalSince1970
         do {
             let reply = try await nodes.probe(
-                peer, request, within: isPatient ? Limits.patientProbe : Limits.probe)
+                peer, request, within: isPatient ? longTimeout : Limits.probe)
             let roundTrip = now() - began
             // A regular probe may have succeeded meanwhile.
             if isPatient, seen.withLock({ $0[peer.id]?.isQuick }) == true { return }
@@ -227,10 +227,23 @@ final class Liveness: Service {
             await followers.answered(reply, by: peer.id)
         } catch {
             guard !Task.isCancelled, !isPatient || of(peer.id).isSlow else { return }
+            guard !isOnlyBusy(peer.id, error) else {
+                if !isPatient { waitLonger(for: peer) }
+                return
+            }
             failed(peer, error)
             if !isPatient, (error as? RPCError)?.code == .deadlineExceeded { waitLonger(for: peer) }
             if NodeRefusal.isRemoval(error) { await followers.refused(by: peer.id) }
         }
+    }
+
+    private var longTimeout: Duration { max(Limits.patientProbe, peers.pace.slowVoter) }
+
+    /// A voter of a crowded cluster that still renews its lease is busy, not dead.
+    private func isOnlyBusy(_ peer: PeerID, _ error: any Error) -> Bool {
+        (error as? RPCError)?.code == .deadlineExceeded && peers.pace.isCrowded && peers.isCurrent
+            && peers.checkIns[peer] != nil
+            && seen.withLock { $0[peer]?.lastSeen }.map { now() - $0 < Limits.busyVoter } == true
     }
 
     private func answered(
@@ -265,7 +278,7 @@ final class Liveness: Service {
         // Trying another address closes the connection, which may be the route to the store.
         let mayBeBusy =
             known?.code == .deadlineExceeded && peers.pace.isLarge
-            && of(peer.id).unreachable(for: now) < Limits.patientProbe
+            && of(peer.id).unreachable(for: now) < longTimeout
         if !mayBeBusy { nodes.failed(peer.id) }
         let was = seen.withLock { seen in
             let was = seen[peer.id]

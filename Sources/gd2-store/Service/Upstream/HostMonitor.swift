@@ -25,6 +25,7 @@ public final class HostMonitor: Sendable {
     }
 
     private let timeout: Duration
+    private let handshake: Duration
     private let report: @Sendable (Event) -> Void
     private let state = Mutex(State())
 
@@ -33,7 +34,11 @@ public final class HostMonitor: Sendable {
         self.init(timeout: Limits.hostTimeout, report: report)
     }
 
-    init(timeout: Duration, report: @escaping @Sendable (Event) -> Void) {
+    init(
+        timeout: Duration, handshake: Duration = Limits.dialHandshake,
+        report: @escaping @Sendable (Event) -> Void
+    ) {
+        self.handshake = handshake
         self.timeout = timeout
         self.report = report
     }
@@ -52,7 +57,14 @@ public final class HostMonitor: Sendable {
     func observe(_ channel: any Channel) -> EventLoopFuture<Void> {
         channel.eventLoop.makeCompletedFuture {
             let pipeline = channel.pipeline.syncOperations
+            // The kernel accepts connections for a frozen process, and grpc-swift waits for the
+            // handshake forever, even after the client has shut down (Subchannel.swift).
+            let deadline = channel.eventLoop.scheduleTask(in: TimeAmount(handshake)) {
+                channel.close(promise: nil)
+            }
+            channel.closeFuture.whenComplete { _ in deadline.cancel() }
             let observer = FirstReadObserver { [self] channel in
+                deadline.cancel()
                 restart { $0.channel = channel }
                 report(.connected)
             }

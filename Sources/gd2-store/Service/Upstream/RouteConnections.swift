@@ -3,6 +3,7 @@ import FoundationEssentials
 import GRPCCore
 import GRPCNIOTransportHTTP2Posix
 import GlusterModel
+import Membership
 import SwiftProtobuf
 
 /// How the store is reached.
@@ -56,10 +57,10 @@ struct RouteConnections: Sendable {
 }
 
 extension RouteConnections {
-    /// `external` replaces `own` if set. `timeout` returns the timeout for a read.
+    /// `external` replaces `own` if set.
     init(
         own: EtcdConnection, external: ExternalEtcd?, others: NodeConnections,
-        timeout: @escaping @Sendable () -> Duration
+        pace: @escaping @Sendable () -> ClusterPace
     ) {
         let endpoints = external?.endpoints.map { endpoint -> End in
             (.endpoint(endpoint.url.description), endpoint.connection.client)
@@ -70,9 +71,13 @@ extension RouteConnections {
         hostEvents = others.hostEvents
         read = { client, key in
             var options = EtcdConnection.options
-            options.timeout = timeout()
-            return try await Etcdserverpb_KV.Client(wrapping: client).range(
-                .with { $0.key = Data(key.utf8) }, options: options)
+            let pace = pace()
+            options.timeout = pace.isCrowded ? pace.slowVoter : pace.timeout
+            let read = { [options] in
+                try await Etcdserverpb_KV.Client(wrapping: client).range(
+                    .with { $0.key = Data(key.utf8) }, options: options)
+            }
+            return try await pace.isLarge ? CallFailure.repeatingAfterElection(read) : read()
         }
     }
 }

@@ -18,11 +18,11 @@ final class Upstream: Service, StoreRoute {
     typealias Client = RouteConnections.Client
 
     private let ends: RouteConnections
-    private let peers: PeerDirectory
-    private let store: StoreState
+    let peers: PeerDirectory
+    let store: StoreState
     private let now: Now
     private let log: Logger
-    private let state: Mutex<RouteState>
+    let state: Mutex<RouteState>
     /// Whether this node runs a member at all.
     private let runsMember: @Sendable () async -> Bool
 
@@ -51,7 +51,7 @@ final class Upstream: Service, StoreRoute {
     var retryPause: Duration { peers.pace.search(after: 2) / 5 }
     private var calls: Int { state.withLock { $0.calls } }
     private var isWaitedFor: Bool { state.withLock { $0.users.hasCalls } }
-    private var hasCheckedRoute: Bool { state.withLock { $0.hasCheckedRoute } }
+    var hasCheckedRoute: Bool { state.withLock { $0.hasCheckedRoute } }
 
     func run() async throws {
         await cancelWhenGracefulShutdown {
@@ -85,122 +85,6 @@ final class Upstream: Service, StoreRoute {
         }
     }
 
-    // MARK: Availability
-
-    /// Throws UNAVAILABLE, with the reason, if the last check did not reach the store.
-    func check() throws {
-        try checkEpoch()
-        guard answers || !hasCheckedRoute else {
-            let status = store.status
-            // The status may be older than the last check.
-            let message =
-                status.available
-                ? "the store did not respond to this node's last health check; try again, "
-                    + "or see glustercli cluster members" : status.message
-            throw RPCError(code: .unavailable, message: message)
-        }
-    }
-
-    /// Throws UNAVAILABLE while the route leads to a store with an older epoch than this node's.
-    /// After a recovery on another node, the old voters may still serve discarded data.
-    func checkEpoch() throws {
-        let (hasCheckedRoute, found, isEmptied) = state.withLock {
-            ($0.hasCheckedRoute, $0.epoch, $0.emptied.contains($0.route))
-        }
-        guard !isEmptied else {
-            throw RPCError(code: .unavailable, message: store.identity.emptied)
-        }
-        let wanted = store.identity.epoch
-        guard !hasCheckedRoute || found >= wanted else {
-            throw RPCError(
-                code: .unavailable,
-                message:
-                    "this node can reach only an outdated copy of the store (etcd), from before "
-                    + "the last recovery, restore or migration (epoch \(found), expected "
-                    + "\(wanted)); check the connection to the other nodes"
-            )
-        }
-    }
-
-    /// Like ``checkEpoch()``, but first waits for the initial route check.
-    func checkRouteAndEpoch() async throws {
-        await ensureRouteChecked()
-        try checkEpoch()
-        try spareVoters()
-    }
-
-    /// In a large cluster, a node that has lost the store sends the voters only its route checks.
-    func spareVoters() throws {
-        guard peers.isOneOfMany, hasCheckedRoute, !answers else { return }
-        throw RPCError(
-            code: .unavailable,
-            message:
-                "the store is unreachable: "
-                + "no voting etcd member responded to this node's last health check; "
-                + "see glustercli peer status")
-    }
-
-    /// Keeps the first caller after startup from reading a store that has lost its data.
-    private func ensureRouteChecked() async {
-        if !hasCheckedRoute, store.identity.expectsStore { await refresh() }
-    }
-
-    /// Throws if a missing epoch record shows that the store has lost the cluster.
-    func check(found epoch: Data?) throws {
-        guard epoch == nil, store.identity.expectsStore else { return }
-        state.withLock { _ = $0.emptied.insert($0.route) }
-        try checkEpoch()
-    }
-
-    // MARK: Calls
-
-    func calling<Value: Sendable>(
-        _ body: @escaping @Sendable () async throws -> Value
-    ) async throws -> Value {
-        try await using(isStream: false, body)
-    }
-
-    func following<Value: Sendable>(
-        _ body: @escaping @Sendable () async throws -> Value
-    ) async throws -> Value {
-        try await using(isStream: true, body)
-    }
-
-    /// Aborts the call when the route changes. It would otherwise hang on an unresponsive node or
-    /// on an etcd without quorum.
-    private func using<Value: Sendable>(
-        isStream: Bool, _ body: @escaping @Sendable () async throws -> Value
-    ) async throws -> Value {
-        await ensureRouteChecked()
-        try check()
-        let (stream, continuation) = AsyncStream.makeStream(of: Void.self)
-        let (number, route) = state.withLock { state in
-            if !isStream { state.calls += 1 }
-            return (state.users.add(isStream: isStream, continuation), state.route)
-        }
-        defer { state.withLock { $0.users.remove(number) } }
-        return try await withThrowingTaskGroup(of: Value?.self) { group in
-            group.addTask {
-                do { return try await body() } catch { throw CallFailure.named(error, "\(route)") }
-            }
-            group.addTask {
-                for await _ in stream {}
-                return nil
-            }
-            defer { group.cancelAll() }
-            guard let value = try await group.next() ?? nil else {
-                // The call may already have taken effect.
-                throw RPCError(
-                    code: .deadlineExceeded,
-                    message:
-                        "the request was interrupted because the etcd leader "
-                        + "or the connection to etcd changed; "
-                        + "if you requested a change, check whether it took effect")
-            }
-            return value
-        }
-    }
-
     // MARK: Finding the store
 
     /// Checks the store now, for a caller whose stream failed. Switches routes if necessary.
@@ -208,8 +92,8 @@ final class Upstream: Service, StoreRoute {
         get async {
             let (route, client, answers) = state.withLock { ($0.route, $0.client, $0.answers) }
             guard answers else { return false }
-            if await reaches(client, route) != nil { return true }
-            await findAnother(than: route, hasOwn: runsMember())
+            if !peers.pace.isCrowded, await reaches(client, route) != nil { return true }
+            await findAnother(than: route, hasOwn: runsMember(), within: Limits.urgentSearch)
             return self.answers
         }
     }
@@ -237,11 +121,14 @@ final class Upstream: Service, StoreRoute {
         if !route.isDirect, hasOwn, ownIsDue {
             state.withLock { $0.ownTriedAt = now }
             // Running calls finish on the old route.
-            if let found = await first(of: ends.direct) {
+            if let found = await first(of: ends.direct, within: peers.pace.timeout) {
                 return take(found, after: route, onlyStreamsEnd: true)
             }
         }
-        if !route.isDirect || hasOwn, let epoch = await reaches(client, route) {
+        // In a crowded cluster, the search starts with the current route.
+        if !peers.pace.isCrowded, !route.isDirect || hasOwn,
+            let epoch = await reaches(client, route)
+        {
             return take(Found(route: route, client: client, epoch: epoch), after: route)
         }
         await findAnother(than: route, hasOwn: hasOwn)
@@ -260,23 +147,43 @@ final class Upstream: Service, StoreRoute {
         case .unreachable:
             guard answers, route == .through(peer) else { return }
             let others = throughOthers.filter { $0.route != route }
+            guard !peers.pace.isCrowded else {
+                let current = throughOthers.filter { $0.route == route }
+                return await choose(
+                    from: others + current, after: route, within: Limits.urgentSearch)
+            }
             if let found = await first(of: others) { return take(found, after: route) }
             // The reads fail if they are running when a new leader is elected.
             await findAnother(than: route, hasOwn: runsMember())
         case .connected:
             guard !answers, hasCheckedRoute, peers.otherVoters.contains(peer) else { return }
             let voter = throughOthers.filter { $0.route == .through(peer) }
-            if let found = await first(of: voter) { take(found, after: route) }
+            if let found = await first(of: voter, within: Limits.urgentSearch) {
+                take(found, after: route)
+            }
         }
     }
 
-    private func findAnother(than route: Route, hasOwn: Bool) async {
-        let successes = state.withLock { $0.successes }
+    private func findAnother(than route: Route, hasOwn: Bool, within limit: Duration? = nil) async {
         var candidates: [RouteConnections.End] = []
         if hasOwn { candidates += ends.direct.filter { $0.route != route } }
         // Include the current route, because its connection may have been replaced.
         candidates += throughOthers
-        if let found = await first(of: candidates) { return take(found, after: route) }
+        if peers.pace.isCrowded {
+            let current = ((hasOwn ? ends.direct : []) + candidates).filter { $0.route == route }
+            candidates = current + candidates.filter { $0.route != route }
+        }
+        await choose(
+            from: candidates, after: route, within: limit ?? (hasOwn ? Limits.memberSearch : nil))
+    }
+
+    private func choose(
+        from candidates: [RouteConnections.End], after route: Route, within limit: Duration?
+    ) async {
+        let successes = state.withLock { $0.successes }
+        if let found = await first(of: candidates, within: limit) {
+            return take(found, after: route)
+        }
         let (isNotable, ended) = state.withLock { state in
             guard state.route == route, state.successes == successes else {
                 return (false, [RouteUsers.End]())
@@ -307,16 +214,25 @@ final class Upstream: Service, StoreRoute {
         var epoch: Epoch
     }
 
-    /// Returns the first candidate that responds.
-    private func first(of candidates: [RouteConnections.End]) async -> Found? {
-        await withTaskGroup(of: Found?.self) { group in
-            for (route, client) in candidates {
-                group.addTask {
-                    await self.reaches(client, route).map {
-                        Found(route: route, client: client, epoch: $0)
-                    }
-                }
+    /// Returns the first candidate that responds. A crowded cluster prefers earlier candidates, and
+    /// `limit` shortens its long wait.
+    private func first(
+        of candidates: [RouteConnections.End], within limit: Duration? = nil
+    ) async -> Found? {
+        let attempt = { @Sendable (end: RouteConnections.End) in
+            await self.reaches(end.client, end.route).map {
+                Found(route: end.route, client: end.client, epoch: $0)
             }
+        }
+        let pace = peers.pace
+        guard !pace.isCrowded else {
+            let limit = limit ?? pace.slowVoter
+            // Every candidate gets its attempt, even if all earlier ones hang.
+            let delay = min(pace.nextVoter, limit / max(1, candidates.count))
+            return await StaggeredSearch(delay: delay, limit: limit).first(of: candidates, attempt)
+        }
+        return await withTaskGroup(of: Found?.self) { group in
+            for candidate in candidates { group.addTask { await attempt(candidate) } }
             for await result in group {
                 guard let result else { continue }
                 group.cancelAll()

@@ -26,7 +26,7 @@ struct UpstreamStore: KeyValueStore {
             let page = request
             let reply = try await Self.translating {
                 try await upstream.checkRouteAndEpoch()
-                return try await upstream.kv.range(page, options: EtcdConnection.options)
+                return try await upstream.read(page)
             }
             if request.revision == 0 { request.revision = reply.header.revision }
             values += reply.kvs.map(KeyValue.init)
@@ -39,8 +39,7 @@ struct UpstreamStore: KeyValueStore {
     func get(_ key: String) async throws -> KeyValue? {
         let reply = try await Self.translating {
             try await upstream.checkRouteAndEpoch()
-            return try await upstream.kv.range(
-                .with { $0.key = Data(key.utf8) }, options: EtcdConnection.options)
+            return try await upstream.read(.with { $0.key = Data(key.utf8) })
         }
         return reply.kvs.first.map(KeyValue.init)
     }

@@ -1,19 +1,37 @@
 import EtcdAPI
 import FoundationEssentials
+import Metrics
 import StoreAPI
 import SwiftProtobuf
 import Synchronization
+
+/// A message with only the last event of each key, for a node that is far behind. It must be
+/// applied as one change, because the revisions inside it are incomplete. etcd and older voters
+/// treat these watch IDs like any other.
+public enum MergedUpdate {
+    /// The ID with which a node requests a watch if it supports merged updates.
+    public static let accepted: Int64 = 1 << 40
+    /// The ID in a merged update.
+    public static let sent = accepted + 1
+}
 
 /// Converts changes to etcd watch messages, encoding each change once for all nodes.
 final class FeedEncoder: Sendable {
     private struct Key: Hashable {
         var epoch: UInt64
         var revision: Int64
-        var isWhole: Bool
     }
 
-    private let encoded = Mutex((changes: [Key: [UInt8]](), bytes: 0))
+    private struct Event {
+        var key: String
+        var isFollowed: Bool
+        /// A watch response with only this event.
+        var bytes: [UInt8]
+    }
+
+    private let encoded = Mutex((changes: [Key: [Event]](), bytes: 0))
     private let unfollowed: [String]
+    private let sentBytes = Counter(label: "gd2_store_feed_bytes_total")
 
     /// `unfollowed` lists the prefixes that programs read only on demand.
     init(leavingOut unfollowed: [String]) { self.unfollowed = unfollowed }
@@ -30,33 +48,81 @@ final class FeedEncoder: Sendable {
             let next = changes.dropFirst(index + 1).first
             let isLast = change.isEmpty || next?.isEmpty != false || part.count >= Limits.feedBytes
             // In a message with events, only the last event shows how far the watch has come.
-            part += try events(of: change, in: epoch, isWhole: isLast)
+            for event in try events(of: change, in: epoch) where isLast || event.isFollowed {
+                part += event.bytes
+            }
             guard isLast else { continue }
-            // Concatenated messages parse as one message, and unknown fields are sent unchanged
-            // (protobuf.dev, "Encoding").
-            var message = Etcdserverpb_WatchResponse()
-            message.header.revision = change.revision
-            message.unknownFields = try Google_Protobuf_Empty(serializedBytes: part).unknownFields
+            try await write(message(part, through: change.revision))
             part.removeAll(keepingCapacity: true)
-            try await write(message)
         }
     }
 
-    private func events(of change: Change, in epoch: UInt64, isWhole: Bool) throws -> [UInt8] {
+    /// Like ``send(_:in:to:)``, but sends ``MergedUpdate`` messages.
+    func sendMerged(
+        _ changes: [Change], in epoch: UInt64,
+        to write: (Etcdserverpb_WatchResponse) async throws -> Void
+    ) async throws {
+        var left = changes[...]
+        while !left.isEmpty { try await write(merge(from: &left, in: epoch)) }
+    }
+
+    private func merge(from left: inout ArraySlice<Change>, in epoch: UInt64) throws
+        -> Etcdserverpb_WatchResponse
+    {
+        var (all, size, revision) = ([Event](), 0, Int64(0))
+        while size < Limits.mergedBytes, let change = left.popFirst() {
+            revision = change.revision
+            for event in try events(of: change, in: epoch) where event.isFollowed {
+                all.append(event)
+                size += event.bytes.count
+            }
+        }
+        var (seen, part) = (Set<String>(minimumCapacity: all.count), [UInt8]())
+        let newest = all.reversed().filter { seen.insert($0.key).inserted }
+        for event in newest.reversed() { part += event.bytes }
+        var message = try message(part, through: revision)
+        message.watchID = MergedUpdate.sent
+        return message
+    }
+
+    /// Concatenated messages parse as one message, and unknown fields are sent unchanged
+    /// (protobuf.dev, "Encoding").
+    private func message(_ events: [UInt8], through revision: Int64) throws
+        -> Etcdserverpb_WatchResponse
+    {
+        sentBytes.increment(by: events.count)
+        var message = Etcdserverpb_WatchResponse()
+        message.header.revision = revision
+        message.unknownFields = try Google_Protobuf_Empty(serializedBytes: events).unknownFields
+        return message
+    }
+
+    private func events(of change: Change, in epoch: UInt64) throws -> [Event] {
         guard !change.isEmpty else { return [] }
-        let key = Key(epoch: epoch, revision: change.revision, isWhole: isWhole)
+        let key = Key(epoch: epoch, revision: change.revision)
         if let known = encoded.withLock({ $0.changes[key] }) { return known }
-        let events = Self.events(change).filter { event in
-            isWhole || !unfollowed.contains { event.kv.key.starts(with: $0.utf8) }
+        // This node received a merged update before it became a voter.
+        guard change.puts.allSatisfy({ $0.modRevision == change.revision }) else {
+            throw SharedWatch.tooFarBehind
         }
-        let bytes: [UInt8] = try Etcdserverpb_WatchResponse.with { $0.events = events }
-            .serializedBytes()
+        let events = try Self.events(change).map { event in
+            let key = String(decoding: event.kv.key, as: UTF8.self)
+            return Event(
+                key: key, isFollowed: !unfollowed.contains(where: key.hasPrefix),
+                bytes: try Etcdserverpb_WatchResponse.with { $0.events = [event] }.serializedBytes()
+            )
+        }
         encoded.withLock { encoded in
-            if encoded.bytes > Limits.watchBytes { encoded = ([:], 0) }
-            encoded.changes[key] = bytes
-            encoded.bytes += bytes.count + MemoryLayout<Key>.size
+            // The cache must hold a whole window, or each node that catches up would refill it.
+            if encoded.bytes > Limits.feedWindowBytes * 5 / 4
+                || encoded.changes.count > Limits.watchRevisions * 5 / 4
+            {
+                encoded = ([:], 0)
+            }
+            encoded.changes[key] = events
+            encoded.bytes += change.bytes
         }
-        return bytes
+        return events
     }
 
     private static func events(_ change: Change) -> [Mvccpb_Event] {

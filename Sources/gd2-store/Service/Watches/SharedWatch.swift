@@ -41,6 +41,7 @@ final class SharedWatch: Service {
     /// Signals that a follower has started waiting for a revision.
     private let waits: AsyncStream<Void>
     private let waiter: AsyncStream<Void>.Continuation
+    private let extensions = Batcher<Int64, Void>(sizeMax: 1)
     private let followers = Gauge(label: "gd2_store_followers")
     private let watches = Gauge(label: "gd2_store_watches")
 
@@ -190,6 +191,44 @@ final class SharedWatch: Service {
             state.followers[subscription.number] = nil
             followers.record(state.followers.count)
         }
+    }
+
+    /// Loads the changes after `after` into the window, so that etcd sends them once instead of
+    /// once for each node. Throws OUT_OF_RANGE if they do not fit.
+    func extend(backTo after: Int64, epoch: UInt64) async throws {
+        state.withLock { $0.window?.bytesMax = Limits.feedWindowBytes }
+        guard after < floor else { return }
+        try await extensions.submit(after) { _ in
+            guard let window = state.withLock({ $0.window }), after < window.floor, !window.isFull,
+                window.reached - after <= Limits.watchRevisions
+            else { return }
+            let older = try await history(after: after, through: window.floor, epoch: epoch)
+            state.withLock { if $0.epoch == epoch { $0.window?.prepend(older) } }
+        }
+        guard after >= floor else { throw Self.tooFarBehind }
+    }
+
+    static let tooFarBehind = RPCError(
+        code: .outOfRange, message: "the node is too far behind, and must reload its cache")
+
+    private struct Loaded: Error {}
+
+    private func history(after: Int64, through last: Int64, epoch: UInt64) async throws
+        -> WatchWindow
+    {
+        let older = Mutex(
+            WatchWindow(
+                after: after, revisionsMax: Limits.watchRevisions, bytesMax: Limits.feedWindowBytes)
+        )
+        do {
+            try await source.watch(after: after, epoch: epoch) { changes in
+                try older.withLock { older in
+                    for change in changes { older.append(change) }
+                    if older.reached >= last { throw Loaded() }
+                }
+            }
+        } catch is Loaded {}
+        return older.withLock { $0 }
     }
 
     /// The oldest revision from which a follower can subscribe.

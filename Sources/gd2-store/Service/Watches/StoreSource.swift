@@ -2,6 +2,7 @@ import EtcdAPI
 import FoundationEssentials
 import GRPCCore
 import GlusterModel
+import Membership
 import StoreAPI
 import SwiftProtobuf
 
@@ -19,14 +20,17 @@ protocol WatchSource: Sendable {
 struct StoreSource: WatchSource {
     let upstream: Upstream
     let state: StoreState
+    let reads = Batcher<Void, Etcdserverpb_RangeResponse>(sizeMax: .max)
 
     /// Returns the store's current revision. Throws if `epoch` is not the current epoch, or if
     /// `after` is ahead of the store.
     func current(after: Int64, epoch: UInt64) async throws -> Int64 {
         try await upstream.checkRouteAndEpoch()
         let keys = state.identity.store.keys
-        let reply = try await upstream.kv.range(
-            .with { $0.key = Data(keys.epoch.utf8) }, options: EtcdConnection.options)
+        let request = Etcdserverpb_RangeRequest.with { $0.key = Data(keys.epoch.utf8) }
+        let reply =
+            try await upstream.peers.pace.isCrowded
+            ? reads.submit(()) { _ in try await upstream.read(request) } : upstream.read(request)
         try upstream.check(found: reply.kvs.first?.value)
         try check(epoch)
         // etcd has lost data, so the caller's state is from a different history.
@@ -60,6 +64,7 @@ struct StoreSource: WatchSource {
                             // Missed events arrive in one response of up to 1,000 revisions
                             // (mvcc/watcher_group.go), which may exceed the message size limit.
                             $0.fragment = true
+                            if upstream.peers.isOneOfMany { $0.watchID = MergedUpdate.accepted }
                         }
                     })
                 // Keep the request side open. etcd ends the watch through a response.
@@ -85,7 +90,15 @@ struct StoreSource: WatchSource {
     }
 
     /// Generates an event by rewriting this node's `alive/<peer>` key unchanged.
+    ///
+    /// In a large cluster, a late change usually means a busy voter, and every node would write.
+    /// Only an external etcd has other users.
     func makeEvent() async throws {
+        if upstream.peers.isOneOfMany {
+            guard state.isExternal else { return }
+            try await Task.sleep(
+                for: upstream.peers.pace.search(after: .max) * .random(in: 0..<1.0))
+        }
         let key = state.identity.store.keys.alive(state.identity.peer)
         _ = try await upstream.kv.put(
             .with {
@@ -120,14 +133,16 @@ struct StoreSource: WatchSource {
             code: .unavailable, message: "etcd closed the watch: \(answer.cancelReason)")
     }
 
-    /// Returns one change per revision.
+    /// Returns one change per revision, or one in total for a merged update.
     static func changes(
         in answer: Etcdserverpb_WatchResponse, after: Int64
     ) -> [Change] {
         var changes: [Change] = []
         for event in answer.events {
-            if changes.last?.revision != event.kv.modRevision {
-                changes.append(Change(revision: event.kv.modRevision, puts: [], deletes: []))
+            let isMerged = answer.watchID == MergedUpdate.sent
+            let revision = isMerged ? answer.header.revision : event.kv.modRevision
+            if changes.last?.revision != revision {
+                changes.append(Change(revision: revision, puts: [], deletes: []))
             }
             switch event.type {
             case .put: changes[changes.count - 1].puts.append(KeyValue(event.kv))

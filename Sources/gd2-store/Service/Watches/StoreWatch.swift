@@ -20,19 +20,22 @@ struct StoreWatch: Sendable {
     }
 
     /// Delivers all changes since the last call as one batch. Nil `prefixes` matches all keys.
+    /// Another node's watch, for which `isRemote` is set, never gets its own watch on etcd.
     func follow(
-        prefixes: [String]?, after: Int64, epoch: UInt64,
+        prefixes: [String]?, after: Int64, epoch: UInt64, isRemote: Bool = false,
         batches body: @escaping @Sendable ([Change]) async throws -> Void
     ) async throws {
         let target = try await source.current(after: after, epoch: epoch)
         if after >= target { try await body([Change(revision: after, puts: [], deletes: [])]) }
         var reached = after
         while true {
+            if isRemote { try await shared.extend(backTo: reached, epoch: epoch) }
             if let subscription = shared.subscribe(after: reached, current: target, epoch: epoch) {
                 defer { shared.leave(subscription) }
                 reached = try await follow(
                     subscription, prefixes: prefixes, after: reached, epoch: epoch, body)
             }
+            if isRemote { throw SharedWatch.tooFarBehind }
             // This follower is behind the shared window, so it uses its own watch to catch up.
             reached = try await catchUp(
                 prefixes: prefixes, after: reached, epoch: epoch, body)

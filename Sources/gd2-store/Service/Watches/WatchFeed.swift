@@ -4,6 +4,7 @@ import FoundationEssentials
 import GRPCCore
 import GlusterModel
 import Membership
+import Metrics
 import StoreAPI
 import SwiftProtobuf
 import Synchronization
@@ -19,19 +20,22 @@ final class WatchFeed: Sendable {
     private let watch: StoreWatch
     private let state: StoreState
     private let peers: PeerDirectory
-    private let answersDirectly: @Sendable () -> Bool
+    private let upstream: Upstream
+    private let reloads: ReloadQueue
+    private let reloadCount = Counter(label: "gd2_store_reloads_total")
     private let encoder: FeedEncoder
     private let followers = Mutex<[PeerID: Follower]>([:])
 
     init(
         watch: StoreWatch, state: StoreState, peers: PeerDirectory,
-        answersDirectly: @escaping @Sendable () -> Bool
+        reloads: ReloadQueue
     ) {
         self.watch = watch
         self.state = state
         self.peers = peers
         encoder = FeedEncoder(leavingOut: [state.keys.audit, state.keys.requests])
-        self.answersDirectly = answersDirectly
+        self.reloads = reloads
+        upstream = watch.source.upstream
     }
 
     /// Whether `request` is a node's watch on all keys (``StoreSource``).
@@ -54,32 +58,63 @@ final class WatchFeed: Sendable {
 
     /// Streams changes until the watch ends. The last message reports the cancellation.
     func send(
-        after: Int64, to peer: PeerID, _ response: RPCWriter<Etcdserverpb_WatchResponse>
+        _ request: Etcdserverpb_WatchCreateRequest, to peer: PeerID,
+        _ response: RPCWriter<Etcdserverpb_WatchResponse>
     ) async throws {
-        // Two voters must not feed each other, and etcd could not feed all nodes itself.
-        guard answersDirectly() else {
-            throw RPCError(
-                code: .unavailable,
-                message: "cannot get configuration updates: the node that relays them cannot "
-                    + "reach etcd")
-        }
-        let epoch = state.identity.epoch.number
+        try await waitUntilCurrent()
         followers.withLock { $0[peer] = Follower() }
         defer { followers.withLock { $0[peer] = nil } }
-        try await response.write(.with { $0.created = true })
+        let isOpen = Atomic(false)
         do {
-            try await watch.follow(prefixes: nil, after: after, epoch: epoch) {
-                changes in
-                try await self.encoder.send(changes, in: epoch) { try await response.write($0) }
-                await self.pause(for: peer)
+            // If this voter loses its etcd, the node must look for another voter.
+            try await upstream.following {
+                try await self.follow(request, for: peer) { message in
+                    if !isOpen.exchange(true, ordering: .relaxed) {
+                        try await response.write(.with { $0.created = true })
+                    }
+                    try await response.write(message)
+                }
             }
         } catch let error as RPCError {
-            try await response.write(
-                .with {
-                    $0.canceled = true
-                    $0.cancelReason = error.message
-                    if error.code == .outOfRange { $0.compactRevision = after + 1 }
-                })
+            var end = Etcdserverpb_WatchResponse()
+            (end.canceled, end.cancelReason) = (true, error.message)
+            if error.code == .outOfRange, !isOpen.load(ordering: .relaxed),
+                try await reloads.admit(peer)
+            {
+                end.compactRevision = request.startRevision
+                reloadCount.increment()
+            }
+            try await response.write(end)
+        }
+    }
+
+    /// Two voters must not feed each other. This voter's own mirror must start the shared watch,
+    /// because a start at a compacted revision would make every follower reload.
+    private func waitUntilCurrent() async throws {
+        for _ in 0..<Limits.feedStartChecks {
+            if upstream.answersDirectly, peers.isCurrent { return }
+            try await Tick.next(every: Limits.heldLeaseWait)
+        }
+        throw RPCError(
+            code: .unavailable,
+            message: "cannot get configuration updates: the node that relays them cannot "
+                + "reach etcd")
+    }
+
+    private func follow(
+        _ request: Etcdserverpb_WatchCreateRequest, for peer: PeerID,
+        _ write: @escaping @Sendable (Etcdserverpb_WatchResponse) async throws -> Void
+    ) async throws {
+        let epoch = state.identity.epoch.number
+        try await watch.follow(
+            prefixes: nil, after: request.startRevision - 1, epoch: epoch, isRemote: true
+        ) { [self] changes in
+            if request.watchID == MergedUpdate.accepted, changes.count >= Limits.mergedFrom {
+                try await encoder.sendMerged(changes, in: epoch, to: write)
+            } else {
+                try await encoder.send(changes, in: epoch, to: write)
+            }
+            await pause(for: peer)
         }
     }
 

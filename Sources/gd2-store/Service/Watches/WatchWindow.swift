@@ -11,7 +11,9 @@ struct WatchWindow {
     /// The watch has delivered everything up to this revision.
     private(set) var reached: Int64
     private let revisionsMax: Int
-    private let bytesMax: Int
+    var bytesMax: Int
+    /// Whether the window has dropped changes to stay within its limits.
+    private(set) var isFull = false
 
     /// A window that begins after `revision`.
     init(after revision: Int64, revisionsMax: Int, bytesMax: Int) {
@@ -31,9 +33,20 @@ struct WatchWindow {
         sizes.append(size)
         bytes += size
         while changes.count > revisionsMax || bytes > bytesMax {
+            isFull = true
             floor = changes.removeFirst().revision
             bytes -= sizes.removeFirst()
         }
+    }
+
+    /// Adds the history in `older`, unless that would leave a gap.
+    mutating func prepend(_ older: WatchWindow) {
+        isFull = isFull || older.isFull
+        guard older.floor < floor, older.reached >= floor else { return }
+        var whole = older
+        for change in changes { whole.append(change) }
+        whole.reached = max(whole.reached, reached)
+        self = whole
     }
 
     /// Returns the changes after `revision` under `prefixes`, plus an empty change if the watch has

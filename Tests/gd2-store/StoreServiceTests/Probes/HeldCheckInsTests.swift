@@ -22,7 +22,7 @@ import Testing
         let outside = Outside()
         let checkIns: HeldCheckIns
 
-        init(_ store: InMemoryStore) async throws {
+        init(_ store: InMemoryStore, isOverloaded: Bool = false) async throws {
             self.store = store
             let time = TestTime()
             checkIns = HeldCheckIns(
@@ -31,7 +31,7 @@ import Testing
                 renew: { [outside] lease in
                     outside.renewed.withLock { $0.append(lease) }
                     return outside.secondsLeft.withLock { $0 }
-                }, log: TestNode.log, now: { time.now })
+                }, log: TestNode.log, now: { time.now }, isOverloaded: { isOverloaded })
             try await checkIns.round()
         }
 
@@ -103,5 +103,14 @@ import Testing
         try await voter.pass(seconds: 1, hearing: [])
         try await voter.checkIns.take(from: one)
         #expect(try await voter.refresh()[one] != nil)
+    }
+
+    @Test func overloadedVoterKeepsASilentNodeForAMinute() async throws {
+        let voter = try await Voter(store, isOverloaded: true)
+        try await voter.pass(seconds: 1, hearing: [one])
+        try await voter.pass(seconds: 58, hearing: [])
+        #expect(try await voter.refresh().count == 1)
+        try await voter.pass(seconds: 1, hearing: [])
+        #expect(try await voter.refresh().isEmpty)
     }
 }

@@ -68,4 +68,15 @@ import Testing
             #expect(client.isActive)
         }
     }
+
+    @Test func connectionToAFrozenProcessIsClosed() async throws {
+        let monitor = HostMonitor(timeout: .seconds(3_600), handshake: .milliseconds(200)) { _ in }
+        let server = try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
+            .bind(host: "127.0.0.1", port: 0).get()
+        let client = try await ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup)
+            .connect(to: #require(server.localAddress)).get()
+        try await client.eventLoop.flatSubmit { monitor.observe(client) }.get()
+        try await until { !client.isActive }
+        try await server.close()
+    }
 }

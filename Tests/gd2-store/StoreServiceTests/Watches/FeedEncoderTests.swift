@@ -1,4 +1,5 @@
 import EtcdAPI
+import GRPCCore
 import StoreAPI
 import SwiftProtobuf
 import Testing
@@ -37,5 +38,26 @@ import Testing
                 in: try .init(serializedBytes: $0.serializedBytes() as [UInt8]), after: 4)
         }
         #expect(got == [Change(revision: 5, puts: [], deletes: ["b"]), change(6, bytes: 1)])
+    }
+
+    @Test func mergedUpdateIsOneChangeWithTheLastEventOfEachKey() async throws {
+        let back = KeyValue(key: "b", value: [2], createRevision: 7, modRevision: 7)
+        let changes = [
+            change(5, bytes: 1), change(6, bytes: 2),
+            Change(revision: 7, puts: [back], deletes: ["c"]),
+            Change(revision: 9, puts: [], deletes: []),
+        ]
+        var got: [Change] = []
+        try await FeedEncoder(leavingOut: []).sendMerged(changes, in: 1) {
+            got += StoreSource.changes(
+                in: try .init(serializedBytes: $0.serializedBytes() as [UInt8]), after: 4)
+        }
+        #expect(got == [Change(revision: 9, puts: changes[1].puts + [back], deletes: ["c"])])
+
+        // A receiver would split the change by revision, and discard its older parts.
+        let error = await #expect(throws: RPCError.self) {
+            try await FeedEncoder(leavingOut: []).send(got, in: 1) { _ in }
+        }
+        #expect(error?.code == .outOfRange)
     }
 }

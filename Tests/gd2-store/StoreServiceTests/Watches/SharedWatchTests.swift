@@ -18,6 +18,19 @@ import Testing
         }
     }
 
+    @Test func missedHistoryIsLoadedOnceForAllNodes() async throws {
+        let store = ScriptedStore([
+            .init(opens: true, gives: 6...7, stays: true), .init(opens: true, gives: 3...7),
+        ])
+        try await Self.follow(store) { watch, subscription in
+            _ = try await Self.reads(2, from: watch, subscription)
+            for after: Int64 in [2, 3, 2] { try await watch.extend(backTo: after, epoch: 1) }
+            #expect(store.askedFrom == [5, 2])
+            let changes = try watch.changes(after: 2, below: nil, subscription)
+            #expect(changes?.map(\.revision).prefix(5) == [3, 4, 5, 6, 7])
+        }
+    }
+
     @Test func followersGetAnErrorIfTheHistoryDiverges() async throws {
         let store = ScriptedStore(
             [.init(opens: true, gives: 6...7), .init(opens: true, gives: 8...9, stays: true)],
