@@ -43,6 +43,7 @@ struct DoctorRoute: Sendable {
         info: DoctorInfo, volumes: [SurveyedVolume], gaps: CheckGaps
     ) {
         let state = cluster.cluster.current
+        let skipped = local.nodeCalls.skippedCount
         async let ofVolumes = features.all()
         async let ofCredentials = credentials.examine()
         async let ofRemovals = isThorough ? credentials.removalNote() : nil
@@ -83,6 +84,7 @@ struct DoctorRoute: Sendable {
             info.addWebhooks(in: events.view)
             info.addMail(in: events.view)
         }
+        if local.nodeCalls.skippedCount > skipped { found.gaps.recordSkippedNodes() }
         let causes = Causes(
             info.findings, found.volumes, failed: found.failedBricks,
             withoutBrickd: facts.nodesWithoutBrickd)

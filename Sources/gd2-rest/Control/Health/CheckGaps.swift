@@ -48,6 +48,10 @@ struct CheckGaps: Sendable {
         }
     }
 
+    mutating func recordSkippedNodes() {
+        errors["some nodes"] = GD2Error(.timedOut, "the queries timed out before their turn")
+    }
+
     /// True if this problem may exist although the run did not find it.
     func mayHide(_ code: String, ofVolume volume: String?) -> Bool {
         codes.contains(code) || codesByVolume[volume ?? ""]?.contains(code) == true

@@ -46,7 +46,7 @@ extension Diagnosis {
         Finding(
             code: .storeOverloaded, severity: .warning, object: .cluster,
             why: "the store (etcd) is overloaded on \(voters.joined(separator: ", ")); new changes "
-                + "are refused, and role failover and automatic repair are on hold",
+                + "may be refused, and role failover and automatic repair may be delayed",
             next: "send fewer changes; if the overload lasts, check the CPU and disk load of the "
                 + "etcd voters. To list the voters, run",
             command: "glustercli cluster members")

@@ -28,9 +28,11 @@ extension NodeBricks {
         within limit: Duration
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         let seen = await probes(of: peers)
-        // An action, such as a barrier, must reach every node without delay.
+        // An action, such as a barrier, must reach every node without delay. A slow query would
+        // use up the time before the last nodes had their turn.
         let isQuery = (call as Any) is NodeQuery<Argument, Answer>
-        var results = await fanOut(to: peers, isSimultaneous: !isQuery) {
+        var results = await fanOut(to: peers, isSimultaneous: !isQuery || limit > Limits.fanOutTime)
+        {
             peer -> Result<Answer, GD2Error> in
             if let error = TimedOutNodes.current?[peer] { return .failure(error) }
             let isUnresponsive = seen[peer].map { !$0.isReachable && $0.seenAgo != nil } ?? false

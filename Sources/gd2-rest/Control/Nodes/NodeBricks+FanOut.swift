@@ -3,6 +3,7 @@ import Feature
 import GlusterModel
 import StoreAPI
 import StoreMirror
+import Synchronization
 
 extension NodeBricks {
     /// Runs `call`, which needs its own timeout, for all `peers`. Many peers take turns, unless
@@ -19,7 +20,10 @@ extension NodeBricks {
         let found = await peers.sorted().gather(atOnce: atOnce) { peer -> [(PeerID, Value)] in
             guard takesTurns, !isOwn(peer) else { return [(peer, await call(peer))] }
             guard clock.now() < end, !Task.isCancelled, await slots.take(until: end, on: clock)
-            else { return [] }
+            else {
+                if !Task.isCancelled { slots.skipped.add(1, ordering: .relaxed) }
+                return []
+            }
             defer { slots.release() }
             return [(peer, await call(peer))]
         }

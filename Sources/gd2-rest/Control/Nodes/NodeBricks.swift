@@ -81,7 +81,9 @@ struct NodeBricks: StepTarget {
         ClusterNames(view: local.mirror.view).name(of: peer)
     }
 
+    /// Most steps end before the first check, which makes gd2-store list all nodes.
     private func failWhenUnreachable(_ peer: PeerID) async throws -> Never {
+        try await local.clock.sleep(Limits.freshPoll)
         while await local.unreachable(of: [peer]).isEmpty {
             try await local.clock.sleep(Limits.reachabilityEvery)
         }

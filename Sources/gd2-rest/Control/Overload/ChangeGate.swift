@@ -16,7 +16,8 @@ final class ChangeGate: Sendable {
         "ClearLocks", "VolumeStatedump", "PluginRegister", "PluginRemove", "WebLinkCreate",
         "WebSignIn", "WebSignOut", "CredentialReplace", "CredentialRevoke",
         "CredentialReportStolen", "CertificateRevoke", "JoinTokenRevoke", "UserSet", "UserDelete",
-        "UserTokenRevoke", "SMBUserDelete",
+        "UserTokenRevoke", "SMBUserDelete", "MaintenanceEnter", "VolumeStart",
+        "CertificateRotateCA",
     ]
     /// These routes compare and swap a record without a lock. Of the concurrent writes to one
     /// volume, all but one would fail and be repeated.
@@ -49,7 +50,7 @@ final class ChangeGate: Sendable {
         async throws -> Value
     {
         guard !Self.exempt.contains(route) else { return try await body() }
-        if !overload.refresh().voters.isEmpty {
+        if overload.refresh().refusesChanges {
             try await clock.sleep(Limits.busyPause)
             try requireCapacity()
         }
@@ -71,7 +72,7 @@ final class ChangeGate: Sendable {
     }
 
     private func requireCapacity() throws {
-        guard overload.refresh().voters.isEmpty else {
+        guard !overload.refresh().refusesChanges else {
             throw refusal("the store (etcd) is overloaded")
         }
     }

@@ -20,6 +20,10 @@ extension Limits {
     static let busyReportedFor = Duration.seconds(60)
     /// The time that nodes get to check in again after an overload.
     static let overloadGrace = Duration.seconds(30)
+    /// After this time, failover resumes although the overload continues.
+    static let overloadHoldMax = Duration.seconds(300)
+    /// After this time, changes are refused only while several voters are overloaded.
+    static let oneSlowVoter = Duration.seconds(60)
     /// Replaces `sessionTTL` in a wide cluster, where voters can be slow to renew a lease.
     static let wideSessionTTL = Duration.seconds(20)
     static let renewalRetry = Duration.seconds(1)

@@ -16,8 +16,12 @@ final class Slots: Sendable {
     private let count: Int
     private let queues = Mutex<[String: Queue]>([:])
     private let lastID = Atomic<Int>(0)
+    /// Counts the tasks that were skipped because their turn did not come in time.
+    let skipped = Atomic<Int>(0)
 
     init(_ count: Int) { self.count = count }
+
+    var skippedCount: Int { skipped.load(ordering: .relaxed) }
 
     /// Returns false if the queue is full, the deadline passes or the task is cancelled while it
     /// waits. Otherwise, the caller must call ``release(_:)``.

@@ -10,6 +10,8 @@ final class StoreOverload: Sendable {
     struct Status: Sendable {
         /// The overloaded voters. Empty if the view is stale.
         var voters: Set<PeerID> = []
+        /// False if only one voter has been slow for long. Its disk or CPU is then the cause.
+        var refusesChanges = false
         /// True during an overload and shortly afterwards, when a missing check-in proves nothing.
         var holdsFailover = false
         /// The nodes whose check-ins have expired during the hold.
@@ -22,6 +24,8 @@ final class StoreOverload: Sendable {
         var marked: Set<PeerID> = []
         var expired: Set<PeerID> = []
         var markedAt: Duration?
+        /// When the current hold began.
+        var since: Duration?
 
         mutating func read(_ view: MirrorView, below prefix: String) {
             var changed: [String]? = number.flatMap { view.keysChanged(since: $0) }
@@ -45,9 +49,9 @@ final class StoreOverload: Sendable {
 
         /// Extends the hold or ends it.
         mutating func advance(to now: Duration) {
-            if !marked.isEmpty { markedAt = now }
+            if !marked.isEmpty { (markedAt, since) = (now, since ?? now) }
             if let markedAt, now - markedAt < Limits.overloadGrace { return }
-            markedAt = nil
+            (markedAt, since) = (nil, nil)
             expired = []
         }
     }
@@ -73,9 +77,13 @@ final class StoreOverload: Sendable {
                 state.read(view, below: identity.keys.alive)
                 state.advance(to: now)
             }
+            guard let since = state.since else { return Status() }
+            let voters = view.freshness == .current ? state.marked : []
+            let holds = now - since < Limits.overloadHoldMax
             return Status(
-                voters: view.freshness == .current ? state.marked : [],
-                holdsFailover: state.markedAt != nil, presumedAlive: state.expired)
+                voters: voters,
+                refusesChanges: voters.count > (now - since < Limits.oneSlowVoter ? 0 : 1),
+                holdsFailover: holds, presumedAlive: holds ? state.expired : [])
         }
     }
 }

@@ -61,8 +61,18 @@ package struct RouteRunner: Sendable {
 
     private func admit(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
         if try call.flag(dryRunParameter) { return try await runOrPlan(route, call) }
-        return try await cluster.changeGate.admitting(route.description.name, volume: call.volume) {
-            try await runOrPlan(route, call)
+        do {
+            return try await cluster.changeGate.admitting(
+                route.description.name, volume: call.volume
+            ) {
+                try await runOrPlan(route, call)
+            }
+        } catch let error as GD2Error where error.fields["reason"] == "busy" {
+            // The request may repeat a change that has succeeded.
+            guard let response = try? await repeated.answer(to: ChangeRequest(call)) else {
+                throw error
+            }
+            return response
         }
     }
 

@@ -105,6 +105,19 @@ import Testing
         }
     }
 
+    @Test func oneSlowVoterBlocksNeitherChangesNorFailoverForLong() async throws {
+        try await RESTFixture.with { rest in
+            try await Self.mark(true, rest)
+            let clock = ManualClock()
+            let overload = StoreOverload(mirror: rest.mirror, clock: clock.service)
+            #expect(overload.refresh().refusesChanges)
+            clock.advance(by: RESTControl.Limits.oneSlowVoter)
+            #expect(!overload.refresh().refusesChanges && overload.refresh().holdsFailover)
+            clock.advance(by: RESTControl.Limits.overloadHoldMax)
+            #expect(!overload.refresh().holdsFailover && overload.refresh().voters == [Self.own])
+        }
+    }
+
     @Test func aFanOutIsBoundedAndOmitsLateNodes() async throws {
         try await RESTFixture.with { rest in
             let peers = Set((0..<1_000).map { PeerID(high: 9, low: UInt64($0)) })
