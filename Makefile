@@ -240,7 +240,7 @@ install:
 	pages=$$(mktemp -d) && packaging/man/generate $(BIN) $$pages && cd $$pages && \
 		for page in man*/*; do install -d $(DESTDIR)$(MAN)/$${page%/*}; gzip -9nc $$page >$(DESTDIR)$(MAN)/$$page.gz; done; \
 		status=$$?; rm -rf $$pages; exit $$status
-	for page in README.md CHANGELOG.md LICENSE $$(find docs -type f); do \
+	for page in README.md CHANGELOG.md SECURITY.md LICENSE $$(find docs -type f); do \
 		install -D -m 644 $$page $(DESTDIR)$(DOC)/$$page; done
 	# gd2-rest embeds dygraphs, whose licence must accompany it.
 	install -m 644 $(firstword $(wildcard Sources/gd2-rest/Web/LICENSE.txt) /usr/share/doc/libjs-dygraphs/copyright) $(DESTDIR)$(DOC)/dygraphs.copyright
