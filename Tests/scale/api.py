@@ -18,7 +18,7 @@ class API(http.client.HTTPConnection):
             self.request(method, "/v1" + path, None if body is None else json.dumps(body))
             answer = self.getresponse()
             text = answer.read()
-        except OSError:
+        except (OSError, http.client.HTTPException):
             self.close()
             raise
         if answer.status >= 300:

@@ -1,9 +1,10 @@
 # A cluster of PEERS (1000) nodes handles RATE (20) changes per second through restarts, voter loss, a partition and an upgrade.
 # VOTERS (3) voters and one node without an etcd member are real, and the rest are simulated. After each event, every node must
 # be online and have the newest change. Steady state is measured for STEADY (30) seconds.
-# CASES selects some of: steady restart leader partition upgrade.
+# CASES selects some of the cases below, and the recoveries are repeated RUNS (5) times. READS (0) adds that many reads to each
+# reconnection of a simulated node. The overload lasts FLOOD (60) seconds.
 . Tests/e2e/nodes.sh
-all_cases="steady restart leader partition upgrade"
+all_cases="steady restart leader partition power overload frozen doctor upgrade"
 for name in ${CASES:=$all_cases}; do [[ " $all_cases " = *" $name "* ]] || fail "unknown case $name: expected some of $all_cases"; done
 runs() { [[ " $CASES " = *" $1 "* ]]; }
 voters=${VOTERS:-3} total=${PEERS:-1000} steady=${STEADY:-30} groups=(1 2 3 4 5 6)
@@ -17,8 +18,9 @@ voting() { [ "$(cli_on 1 cluster status -o json | jq '.writable and .quorum."vot
 for i in $(seq 2 "$voters"); do joins "$i"; done
 wait_for 90 voters voting || fail "$(cli_on 1 cluster members)"
 joins $own
-for v in 0 1 2 3; do must volume create v$v h$own:/run/bricks/v$v force >/dev/null; done
+for v in v{0..3} f{0..19}; do must volume create $v h$own:/run/bricks/$v force >/dev/null; done
 on 1 bash -c 'cat /var/lib/gd2/store/pki/$(jq -r .cluster /var/lib/gd2/store/identity.json)/node-ca.pem' >"$folder/ca.pem"
+alive=/gluster/$(on 1 jq -r .cluster /var/lib/gd2/store/identity.json)/alive/
 
 # Each group is a process in its own network namespace, with the addresses 10.(100 + GROUP).0.0/16.
 for g in "${groups[@]}"; do
@@ -32,8 +34,10 @@ for g in "${groups[@]}"; do
 done
 size() { echo $(((total - own + 6 - $1) / 6)); }
 group_start() { # GROUP [VERSION]
-    ip netns exec "g$1" "$BIN/gd2-scale-nodes" --directory "$folder/$1" --network "10.10$1" --count "$(size "$1")" --peers "$total" \
-        --authority "$folder/ca.pem" --build "${2:-0.2.0}" $(seq -f '--voter 10.9.0.%g' "$voters") >>"$folder/$1.out" 2>&1 &
+    # In this script's session, all simulated nodes together would get a ninth of one voter's CPU share (see `keep`).
+    setsid sh -c '[ ! -e /proc/self/autogroup ] || echo -5 >/proc/self/autogroup; exec "$@"' - \
+        ip netns exec "g$1" "$BIN/gd2-scale-nodes" --directory "$folder/$1" --network "10.10$1" --count "$(size "$1")" --peers "$total" \
+        --authority "$folder/ca.pem" --reads "${READS:-0}" --build "${2:-0.2.0}" $(seq -f '--voter 10.9.0.%g' "$voters") >>"$folder/$1.out" 2>&1 &
     pids[$1]=$!
 }
 group_kill() { kill -9 "${pids[$1]}"; wait "${pids[$1]}" 2>/dev/null; }
@@ -43,22 +47,46 @@ slowly() { "$@" || { sleep 2; return 1; }; }
 has_change() { # GROUP MS: true if the group has received a change made after that time
     tail -n 50 "$folder/$1.out" | awk -v since="$2" '$1 == "arrived" && $2 >= since { found = 1 } END { exit !found }'
 }
+follows() { wait_for 60 "a change" has_change "$@" || fail "group $1 gets no changes: $(tail -n 5 "$folder/$1.out" "$folder/changes.out")"; }
 all_follow() { # GROUP...
     local since g; since=$(milliseconds)
-    for g; do wait_for 60 "a change" slowly has_change "$g" "$since" || fail "group $g gets no changes: $(tail -n 5 "$folder/$g.out" "$folder/changes.out")"; done
+    for g; do follows "$g" "$since"; done
 }
 report() { # TITLE PROCESSES
     echo "$1: $(python3 -B Tests/scale/nodes.py report "$folder" "$began" "$(milliseconds)" "$2")"
 }
-recovered() { # TITLE MS: uses the nodes' own timestamps, because this script polls only every 2 s
-    local seconds
-    seconds=$(python3 -B Tests/scale/nodes.py recovered "$2" "$folder"/[1-6].out) || fail "$1: a group has no later change"
+recovered() { # TITLE: measures from $since, with the nodes' own timestamps
+    local g seconds
+    for g in "${groups[@]}"; do follows "$g" "$since"; done
+    seconds=$(python3 -B Tests/scale/nodes.py recovered "$since" "$folder"/[1-6].out) || fail "$1: a group has no later change"
     echo "$1; all nodes get changes again after $seconds s"
+    echo "$1:$seconds" >>"$folder/recoveries"
+    counters | python3 -B Tests/scale/nodes.py work "$folder/counters" "$total"
+}
+counters() {
+    local i
+    for i in $(seq "$voters"); do on "$i" python3 -B Tests/scale/nodes.py counters; done
+    python3 -B Tests/scale/nodes.py simulated "${pids[@]}"
+}
+start_clock() { counters >"$folder/counters"; since=$(milliseconds); }
+# A node that was marked as dead, even briefly, has a key with a new create revision.
+check_ins() {
+    on $own etcdctl --endpoints unix:///run/gd2/store.sock --command-timeout 30s get --prefix "$alive" -w json |
+        jq -r '.kvs[] | "\(.key | @base64d) \(.create_revision)"'
+}
+note_check_ins() {
+    check_ins >"$folder/check-ins"
+    equal "live nodes" "$total" "$(wc -l <"$folder/check-ins")"
+}
+stayed_online() { # COUNT
+    local kept; kept=$(check_ins | grep -cxFf "$folder/check-ins")
+    [ "$kept" -ge "$1" ] || fail "$(($1 - kept)) healthy nodes were marked as dead"
 }
 settled() { # TITLE
     local from; from=$(milliseconds)
     all_follow "${groups[@]}"
     wait_for 60 "all nodes" slowly peers_online "$total" || fail "$1: not all nodes are online"
+    wait_for 90 voters slowly voting || fail "$(cli_on 1 cluster members)"
     report "$1; all are back after $((($(milliseconds) - from) / 1000)) s" 6
     began=$(milliseconds)
 }
@@ -89,43 +117,11 @@ for rate in 0.5 "${RATE:-20}"; do
     ! runs steady || measure "steady"
 done
 
+. Tests/scale/node-cases
 began=$(milliseconds)
-if runs restart; then
-    group_kill 1; group_kill 2
-    wait_for 30 "the loss" slowly peers_online $((total - $(size 1) - $(size 2))) || fail "nodes that are gone are online, or others offline"
-    group_start 1; group_start 2
-    settled "a third restarts"
-fi
-
-if runs leader; then
-    leader=$(cli_on 1 cluster members -o json | jq -r '.members[] | select(.role == "leader").name[1:]')
-    cut "$leader"
-    since=$(milliseconds)
-    off "$leader"
-    all_follow "${groups[@]}"
-    recovered "the leader is lost" "$since"
-    boots "$leader"
-    settled "the leader returns"
-fi
-
-if runs partition; then
-    mapfile -t minority < <(printf "%s\n" s4 s5 s6; seq -f n%g $((voters / 2 + 2)) "$voters")
-    ip link add br1 type bridge && ip link set br1 up
-    for port in "${minority[@]}"; do ip link set "$port" master br1; done
-    all_follow 1 2 3
-    wait_for 30 "the cut" slowly peers_online $((total - $(size 4) - $(size 5) - $(size 6) - voters / 2)) || fail "the other half is online, or this one is not"
-    for port in "${minority[@]}"; do ip link set "$port" master br0; done
-    since=$(milliseconds)
-    settled "the network is cut in half and mended"
-    recovered "the partition ends" "$since"
-fi
-
-if runs upgrade; then
-    for i in $(seq "$voters"); do
-        on "$i" bash -c 'kill $(cat /run/gd2-node/gd2-{store,etcd}.pid)'
-        all_follow "${groups[@]}"
-        wait_for 90 voters slowly voting || fail "$(cli_on 1 cluster members)"
-    done
-    for g in "${groups[@]}"; do group_kill "$g"; group_start "$g" 0.2.1; all_follow "$g"; done
-    settled "a rolling upgrade"
-fi
+! runs restart || case_restart
+for _ in $(seq "${RUNS:-5}"); do
+    for name in leader partition power overload; do ! runs $name || "case_$name"; done
+done
+for name in frozen doctor upgrade; do ! runs $name || "case_$name"; done
+[ ! -e "$folder/recoveries" ] || python3 -B Tests/scale/nodes.py worst "$folder/recoveries"
