@@ -18,7 +18,7 @@ voting() { [ "$(cli_on 1 cluster status -o json | jq '.writable and .quorum."vot
 for i in $(seq 2 "$voters"); do joins "$i"; done
 wait_for 90 voters voting || fail "$(cli_on 1 cluster members)"
 joins $own
-for v in v{0..3} f{0..19}; do must volume create $v h$own:/run/bricks/$v force >/dev/null; done
+for v in v{0..3} f{0..19}; do prints "" cli_on 1 volume create $v h$own:/run/bricks/$v force >/dev/null; done
 on 1 bash -c 'cat /var/lib/gd2/store/pki/$(jq -r .cluster /var/lib/gd2/store/identity.json)/node-ca.pem' >"$folder/ca.pem"
 alive=/gluster/$(on 1 jq -r .cluster /var/lib/gd2/store/identity.json)/alive/
 

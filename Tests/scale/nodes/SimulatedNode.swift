@@ -94,7 +94,7 @@ final class SimulatedNode: Sendable {
         }
     }
 
-    /// Uses a voter until it fails. Returns the voter that replaces it without interruption, if any.
+    /// Uses a voter until it fails. Returns the voter that takes over at once, if any.
     private func stay(with voter: Int, isStarted: Bool) async throws -> Int? {
         let events = hostEvents.subscribe()
         return try await withThrowingTaskGroup(of: Int?.self) { group in

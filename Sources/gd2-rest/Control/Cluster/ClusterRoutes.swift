@@ -23,9 +23,11 @@ struct ClusterRoutes: Sendable {
     private var reads: [RouteHandler] {
         [
             .read(API.getCluster) { _ in
+                // Calls to many nodes would delay the store's status until it timed out.
+                let early = local.mirror.view.isWideCluster ? try await summary() : nil
                 // With many volumes this can exceed the read timeout. Only doctor waits for it.
                 async let found = local.answer(within: local.waits.read) { await features.all() }
-                var info = try await summary().info
+                var info = if let early { early.info } else { try await summary().info }
                 if let checked = await found {
                     info.warnings += checked.findings.map { "volume \($0.volume): \($0.why)" }
                     info.warnings += checked.gaps.warnings

@@ -43,6 +43,8 @@ struct DoctorRoute: Sendable {
         info: DoctorInfo, volumes: [SurveyedVolume], gaps: CheckGaps
     ) {
         let state = cluster.cluster.current
+        // Calls to many nodes would delay the checks of the local daemons until they timed out.
+        let early = local.mirror.view.isWideCluster ? try await patient.facts() : nil
         let skipped = local.nodeCalls.skippedCount
         async let ofVolumes = features.all()
         async let ofCredentials = credentials.examine()
@@ -55,7 +57,7 @@ struct DoctorRoute: Sendable {
         let wasBusy = local.isHostBusy()
         let gate = features.core.cluster.changeGate
         let overloaded = gate.overload.refresh().voters
-        var facts = try await patient.facts()
+        var facts = if let early { early } else { try await patient.facts() }
         facts.store.overloadedVoters = overloaded.map { ClusterNames(state).name(of: $0) }.sorted()
         if isThorough { facts.store.refusedSecondsAgo = gate.refusedAgo?.components.seconds }
         if wasBusy || local.isHostBusy() {
