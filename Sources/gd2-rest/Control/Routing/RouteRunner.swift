@@ -69,9 +69,13 @@ package struct RouteRunner: Sendable {
             }
         } catch let error as GD2Error where error.fields["reason"] == "busy" {
             // The request may repeat a change that has succeeded.
-            guard let response = try? await repeated.answer(to: ChangeRequest(call)) else {
-                throw error
+            var unknown = error
+            unknown.message += "; an earlier request with the same key may have succeeded"
+            let response: RouteResponse?
+            do { response = try await repeated.answer(to: ChangeRequest(call)) } catch {
+                throw unknown
             }
+            guard let response else { throw error }
             return response
         }
     }

@@ -46,6 +46,22 @@ import Testing
         }
     }
 
+    @Test func aRepeatedChangeGetsItsResultDuringAnOverload() async throws {
+        try await RESTFixture.with { rest in
+            let key: HTTPFields = [
+                try #require(HTTPField.Name(idempotencyHeader)): "key-0123456789"
+            ]
+            let (path, body) = ("/v1/peers/n1", #"{"zone":"z1"}"#)
+            #expect(try await rest.send(.post, path, body: body, headers: key).status == 200)
+            try await Self.mark(true, rest)
+            async let sent = rest.send(.post, path, body: body, headers: key)
+            try await rest.clock.untilPending(RESTControl.Limits.busyPause)
+            rest.clock.advance(by: RESTControl.Limits.busyPause)
+            let answer = try await sent
+            #expect(answer.status == 200)
+        }
+    }
+
     @Test func aSlowChangeDelaysOnlyItsOwnVolume() async throws {
         try await RESTFixture.with { rest in
             try await Self.addPeers(10, rest)
