@@ -112,6 +112,12 @@ enum Limits {
     static let nodeIdle = Duration.seconds(120)
     /// A node that has just written gets changes at once for this long.
     static let feedHurriedFor = Duration.seconds(2)
+    /// Batches last this many times longer while a voter's reads take this long, or while this many
+    /// nodes have connected within this time.
+    static let feedSlowdown = 4
+    static let busyLatency = Duration.milliseconds(200)
+    static let feedArrivals = 4
+    static let feedArrivalsWithin = Duration.seconds(2)
     /// A feed message ends with the first revision that exceeds this size.
     static let feedBytes = 64 << 10
     /// A node that is this many revisions behind gets merged updates, each of which replaces about

@@ -285,7 +285,8 @@ struct StoreServices {
 
     private func nodeServer(_ checkIns: HeldCheckIns, _ load: LoadMonitor) throws -> NodeServer {
         let feed = WatchFeed(
-            watch: watch, state: state, peers: peers, reloads: ReloadQueue { load.isOverloaded })
+            watch: watch, state: state, peers: peers, reloads: ReloadQueue { load.isOverloaded },
+            isBusy: { load.isBusy })
         let access = Access.peers(state.keys, writes: feed.hurry)
         let route: any StoreRoute = external == nil ? etcd : DirectRoute(upstream: upstream)
         let reads = SharedReads(keys: state.keys, isEnabled: { [peers] in peers.pace.isLarge }) {

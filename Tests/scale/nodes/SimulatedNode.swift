@@ -84,7 +84,7 @@ final class SimulatedNode: Sendable {
             group.addTask { [self] in
                 for await (voter, event) in events
                 where event == .connected && isTroubled.load(ordering: .relaxed) {
-                    if let found = await first(of: [voter], within: Self.urgent) { return found }
+                    if let found = await first(of: [voter]) { return found }
                 }
                 throw CancellationError()
             }

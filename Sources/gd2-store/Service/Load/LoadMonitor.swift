@@ -32,6 +32,7 @@ final class LoadMonitor: Service {
     }
 
     var isOverloaded: Bool { level.withLock { $0.isOverloaded } }
+    var isBusy: Bool { level.withLock { $0.isBusy } }
 
     private var servesMany: Bool { peers.pace.isLarge && peers.isMember(peers.own) }
     private var published: Bool? {

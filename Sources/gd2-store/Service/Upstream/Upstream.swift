@@ -135,7 +135,15 @@ final class Upstream: Service, StoreRoute {
     }
 
     private func followHosts() async {
-        for await (peer, event) in ends.hostEvents { await handle(event, of: peer) }
+        await withDiscardingTaskGroup { group in
+            for await (peer, event) in ends.hostEvents {
+                switch event {
+                // The long wait for a busy voter must not delay the response to a failed host.
+                case .connected: group.addTask { await self.handle(event, of: peer) }
+                case .unreachable: await handle(event, of: peer)
+                }
+            }
+        }
     }
 
     /// In a large cluster, checks are rare and have long timeouts, so they are slow to detect a
@@ -158,7 +166,7 @@ final class Upstream: Service, StoreRoute {
         case .connected:
             guard !answers, hasCheckedRoute, peers.otherVoters.contains(peer) else { return }
             let voter = throughOthers.filter { $0.route == .through(peer) }
-            if let found = await first(of: voter, within: Limits.urgentSearch) {
+            if let found = await first(of: voter) {
                 take(found, after: route)
             }
         }

@@ -25,11 +25,15 @@ final class WatchFeed: Sendable {
     private let reloadCount = Counter(label: "gd2_store_reloads_total")
     private let encoder: FeedEncoder
     private let followers = Mutex<[PeerID: Follower]>([:])
+    /// When the most recent watches were requested, oldest first.
+    private let arrivals = Mutex<[ContinuousClock.Instant]>([])
+    private let isBusy: @Sendable () -> Bool
 
     init(
         watch: StoreWatch, state: StoreState, peers: PeerDirectory,
-        reloads: ReloadQueue
+        reloads: ReloadQueue, isBusy: @escaping @Sendable () -> Bool
     ) {
+        self.isBusy = isBusy
         self.watch = watch
         self.state = state
         self.peers = peers
@@ -61,6 +65,7 @@ final class WatchFeed: Sendable {
         _ request: Etcdserverpb_WatchCreateRequest, to peer: PeerID,
         _ response: RPCWriter<Etcdserverpb_WatchResponse>
     ) async throws {
+        arrivals.withLock { $0 = $0.suffix(Limits.feedArrivals - 1) + [.now] }
         try await waitUntilCurrent()
         followers.withLock { $0[peer] = Follower() }
         defer { followers.withLock { $0[peer] = nil } }
@@ -126,7 +131,10 @@ final class WatchFeed: Sendable {
         }
         guard !isHurried else { return }
         let pace = peers.pace
-        let wait = Tick.wait(every: pace.feed, offset: pace.offset(of: peer, in: pace.feed))
+        // Messages to connected nodes would take the CPU time that reconnecting nodes need.
+        let yields = isBusy() || arrivals.withLock { .now - $0[0] < Limits.feedArrivalsWithin }
+        let period = yields ? pace.feed * Limits.feedSlowdown : pace.feed
+        let wait = Tick.wait(every: period, offset: pace.offset(of: peer, in: period))
         let timer = LoopTimer(after: wait) { wake.finish() }
         defer { timer.cancel() }
         for await _ in end {}
