@@ -8,8 +8,9 @@ class API(http.client.HTTPConnection):
 
     def connect(self):
         self.sock = socket.socket(socket.AF_UNIX)
-        self.sock.settimeout(self.timeout)
+        # With a timeout, connect fails at once if the backlog is full (connect(2), EAGAIN).
         self.sock.connect(self.path)
+        self.sock.settimeout(self.timeout)
 
     def call(self, method, path, body=None):
         """Returns the response and the latency in milliseconds."""
