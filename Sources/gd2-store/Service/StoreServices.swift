@@ -289,11 +289,13 @@ struct StoreServices {
             isBusy: { load.isBusy })
         let access = Access.peers(state.keys, writes: feed.hurry)
         let route: any StoreRoute = external == nil ? etcd : DirectRoute(upstream: upstream)
-        let reads = SharedReads(keys: state.keys, isEnabled: { [peers] in peers.pace.isLarge }) {
-            [peers] request in
-            let options = LocalClient.options(timeout: peers.pace.slowVoter, wait: false)
-            return try await route.calling { try await route.kv.txn(request, options: options) }
-        }
+        let reads = SharedReads(
+            keys: state.keys, isEnabled: { [peers] in peers.pace.isLarge },
+            txn: {
+                [peers] request in
+                let options = LocalClient.options(timeout: peers.pace.slowVoter, wait: false)
+                return try await route.calling { try await route.kv.txn(request, options: options) }
+            })
         let bounds = ConnectionBounds(peers: peers, log: context.log)
         var recovery = clusterGateway.recovery
         recovery.quorum.hasMoved = true

@@ -29,24 +29,28 @@ import Testing
 
     @Test func sharedReadSurvivesAnElectionAndHasTheTerm() async throws {
         let calls = Atomic(0)
-        let reads = SharedReads(keys: keys, isEnabled: { true }) { _ in
-            guard calls.add(1, ordering: .relaxed).newValue > 1 else {
-                throw RPCError(code: .unavailable, message: "etcdserver: leader changed")
-            }
-            return .with {
-                $0.header.raftTerm = 7
-                $0.responses = [.with { $0.responseRange.count = 1 }]
-            }
-        }
+        let reads = SharedReads(
+            keys: keys, isEnabled: { true },
+            txn: { _ in
+                guard calls.add(1, ordering: .relaxed).newValue > 1 else {
+                    throw RPCError(code: .unavailable, message: "etcdserver: leader changed")
+                }
+                return .with {
+                    $0.header.raftTerm = 7
+                    $0.responses = [.with { $0.responseRange.count = 1 }]
+                }
+            })
         let reply = try await reads.read(.with { $0.key = Data(keys.epoch.utf8) })
         #expect(reply?.header.raftTerm == 7 && reply?.count == 1)
         #expect(try await reads.read(.with { $0.key = Data(keys.volumes.utf8) }) == nil)
     }
 
     @Test func fullStoreIsReadWithoutATransaction() async throws {
-        let reads = SharedReads(keys: keys, isEnabled: { true }) { _ in
-            throw RPCError(code: .resourceExhausted, message: "database space exceeded")
-        }
+        let reads = SharedReads(
+            keys: keys, isEnabled: { true },
+            txn: { _ in
+                throw RPCError(code: .resourceExhausted, message: "database space exceeded")
+            })
         #expect(try await reads.read(.with { $0.key = Data(keys.epoch.utf8) }) == nil)
     }
 
