@@ -152,7 +152,7 @@ struct MachineTakeover {
         do throws(GD2Error) {
             let replacement = try await DiskReplacement(request, core)
             let peer = try await core.peer(request.peer)
-            // The first node's job starts by itself, so the user has seen no plan for this disk.
+            // The first node's job starts automatically, so the user saw no plan for this disk.
             if replacement.formatsDisk, peer.restoration == .first {
                 throw GD2Error(
                     .conflict,
