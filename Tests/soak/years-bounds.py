@@ -11,10 +11,10 @@ from pathlib import Path
 
 # The anonymous memory in MiB, and the open descriptors.
 DAEMONS = {
-    "gd2-store": (100, 150), "gd2-etcd": (200, 150), "gd2-rest": (150, 150), "gd2-pmap": (100, 250),
-    "gd2-brickd": (100, 150), "gd2-links": (50, 100), "gluster-gateway@office": (100, 100),
+    "gd2-store": (40, 60), "gd2-etcd": (150, 70), "gd2-rest": (60, 70), "gd2-pmap": (30, 100),
+    "gd2-brickd": (40, 70), "gd2-links": (15, 30), "gluster-gateway@office": (30, 25),
 }
-PLUGINS = {"gd2-docker": (100, 100), "gd2-csi": (100, 100)}
+PLUGINS = {"gd2-docker": (20, 40), "gd2-csi": (20, 40)}
 PKI = "/var/lib/gd2/store/pki"
 
 
@@ -24,7 +24,7 @@ def output(*command: str) -> str:
 
 def mebibytes(directory: str) -> int:
     # du fails if a file disappears, but still prints the total.
-    return int(subprocess.run(["du", "-sxm", directory], capture_output=True, text=True).stdout.split()[0])
+    return int(subprocess.run(["du", "-sm", directory], capture_output=True, text=True).stdout.split()[0])
 
 
 def etcd(*arguments: str) -> str:
