@@ -84,6 +84,15 @@ case_power() {
     old=$(active)
     power_off "$old"; progress; power_on "$old"
 }
+# A brick that returns must accept writes to a file that has been open since its creation.
+case_reopen() {
+    local HOST
+    HOST=$(standby)
+    check "cannot kill the bricks" 'truncate -s 0 /var/log/glusterfs/bricks/*.log && pkill -KILL -x glusterfsd'
+    progress
+    healed; progress
+    omits 'write failed.*Bad file descriptor' run 'cat /var/log/glusterfs/bricks/*.log'
+}
 case_without_links() { each systemctl stop gd2-links; case_power; each systemctl start gd2-links; }
 under_load() { # COMMAND...
     local name

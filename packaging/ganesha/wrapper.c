@@ -3,6 +3,7 @@
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdbool.h>
 
 // The start of the structure in include/fsal_api.h.
@@ -19,6 +20,7 @@ extern __thread bool gd2_is_locking;
 // Ganesha 4.3 neither passes nor reads the second argument.
 static void (*next_fini)(struct fsal_obj_handle *, bool);
 static int (*next_init)(void *);
+static void *(*next_create)(void *, void *, const char *, int, mode_t, void *, void *);
 static int (*next_set_owner)(void *, void *, int);
 static struct status (*next_start_io)(void *, void *, void *, void *, void *, int, bool, void *, bool, void *);
 static int (*set_option)(void *, const char *, const char *, const char *);
@@ -26,6 +28,7 @@ static int (*set_option)(void *, const char *, const char *, const char *);
 __attribute__((constructor)) static void load(void) {
     next_fini = dlsym(RTLD_NEXT, "fsal_obj_handle_fini");
     next_init = dlsym(RTLD_NEXT, "glfs_init");
+    next_create = dlsym(RTLD_NEXT, "glfs_h_creat_open");
     next_set_owner = dlsym(RTLD_NEXT, "glfs_fd_set_lkowner");
     next_start_io = dlsym(RTLD_NEXT, "fsal_start_io");
     set_option = dlsym(RTLD_NEXT, "glfs_set_xlator_option");
@@ -44,6 +47,12 @@ void fsal_obj_handle_fini(struct fsal_obj_handle *handle, bool is_listed) {
 // A client's fsync would then succeed for data that a full brick has rejected.
 int glfs_init(void *volume) {
     return set_option(volume, "*-write-behind", "pass-through", "true") ? -1 : next_init(volume);
+}
+
+// glusterfs_create_my_fd passes no flags, for which a brick substitutes these (posix-entry-ops.c, posix_create). After a
+// reconnection, the client would reopen the file with 0, which is O_RDONLY, and that brick would reject every write.
+void *glfs_h_creat_open(void *volume, void *parent, const char *name, int flags, mode_t mode, void *status, void *file) {
+    return next_create(volume, parent, name, flags ?: O_CREAT | O_RDWR | O_EXCL, mode, status, file);
 }
 
 // glusterfs_lock_op2 calls this before it locks or unlocks, and takes the result for an errno.
