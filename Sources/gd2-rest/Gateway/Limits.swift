@@ -22,7 +22,6 @@ enum Limits {
     /// How much the head or the end of a discarded request counts against `droppedBytes`.
     static let droppedPartBytes = 1 << 10
     static let connectionsWaiting = 1_024
-    static let backlog: Int32 = 4_096
     /// The maximum number of open connections per listener. Further connections are closed
     /// immediately.
     static let connectionsMax = 10_000

@@ -17,7 +17,6 @@ extension Limits {
     static let reusedAnswerBytes = 256
     /// Reading from a connection pauses while its waiting calls total this many bytes.
     static let waitingBytes = 64 << 10
-    static let backlog: Int32 = 4_096
     /// The maximum number of open TCP connections. Further connections are closed immediately.
     static let connectionsMax = 20_000
 }

@@ -58,9 +58,6 @@ struct RPCServer: Sendable {
         let listener = Listener(log: log)
         let server = try await ServerBootstrap(group: Self.loops)
             .serverChannelInitializer(listener.install)
-            // NIO calls listen again, with a default backlog of 128, and GlusterFS does not wait
-            // when the backlog is full.
-            .serverChannelOption(.backlog, value: Limits.backlog)
             .bind(descriptor) { channel in
                 UnixCredentials.ask(channel).flatMapThrowing { peer in
                     try install(on: channel, peer)

@@ -48,8 +48,6 @@ struct HTTPServer: Service {
         let acceptor = Listener(log: log)
         let server = try await ServerBootstrap(group: httpLoops)
             .serverChannelInitializer(acceptor.install)
-            // NIO calls listen() again, with a default backlog of 128.
-            .serverChannelOption(.backlog, value: Limits.backlog)
             .childChannelOption(.allowRemoteHalfClosure, value: true)
             .childChannelOption(.recvAllocator, value: Self.reads)
             .bind(listener) { channel in child.setup(channel: channel, logger: log) }

@@ -1,3 +1,4 @@
+import Glibc
 public import Logging
 public import NIOCore
 import NIOPosix
@@ -20,6 +21,13 @@ public final class Listener: Sendable {
     /// For the initializer of a server's channel.
     public func install(on channel: any Channel) -> EventLoopFuture<Void> {
         channel.eventLoop.makeCompletedFuture {
+            // NIO reduces an inherited socket's backlog to 128, and ignores its own option
+            // (`ServerSocketChannel.init(socket:)`). GlusterFS does not wait if a backlog is full.
+            if try channel.isListening() {
+                _ = try channel.pipeline.syncOperations.withUnsafeTransportIfAvailable(
+                    of: NIOBSDSocket.Handle.self
+                ) { listen($0, Limits.backlog) }
+            }
             let made = AcceptGate(log: log)
             try channel.pipeline.syncOperations.addHandler(made)
             let bound = NIOLoopBound((channel: channel, gate: made), eventLoop: channel.eventLoop)
@@ -44,5 +52,11 @@ public final class Listener: Sendable {
         for loop in MultiThreadedEventLoopGroup.singleton.makeIterator() {
             try? await loop.submit {}.get()
         }
+    }
+}
+
+extension Channel {
+    fileprivate func isListening() throws -> Bool {
+        try syncOptions?.getOption(.socketOption(.init(rawValue: SO_ACCEPTCONN))) == 1
     }
 }

@@ -1,3 +1,4 @@
+import Glibc
 import Logging
 import NIOCore
 import NIOPosix
@@ -35,6 +36,23 @@ import Testing
             #expect(accepted.count.withLock { $0 } == 0)
             try await client.close()
         }
+    }
+
+    @Test func inheritedSocketGetsTheFullBacklog() async throws {
+        let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
+        try SocketAddress(ipAddress: "127.0.0.1", port: 0).withSockAddr { address, size in
+            let result = bind(descriptor, address, socklen_t(size))
+            #expect(result == 0)
+        }
+        let listener = Listener(log: Logger(label: "test"))
+        let server = try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
+            .serverChannelInitializer { listener.install(on: $0) }
+            .withBoundSocket(descriptor).get()
+        // For a listening socket, this field is the backlog (Linux, `tcp_get_info`).
+        let backlog = try await (server as? any SocketOptionProvider)?.getTCPInfo().get()
+            .tcpi_sacked
+        #expect(backlog ?? 0 > 128)
+        try await server.close()
     }
 
     @Test func listenerThatWasNeverInstalledStopsAtOnce() async {
