@@ -1,5 +1,6 @@
 # In a cluster of 120 nodes, a real node without an etcd member catches up correctly after it was cut off: from a merged
-# update, from etcd's history, or by a reload. Also covers a starved voter and frozen nodes. ONLY=REGEX selects cases.
+# update, from etcd's history, or by a reload. Also covers a starved voter, frozen nodes and a restore.
+# ONLY=REGEX selects cases.
 export PEERS=120 RATE=5 RUNS=0 CASES=leader VOTERS=3
 . Tests/scale/nodes.sh
 prefix=${alive%alive/} pki=/var/lib/gd2/store/pki
@@ -139,7 +140,22 @@ case_frozen_descriptors() {
     echo "  at the end: $(descriptors) descriptors, $(sockets | wc -l) sockets"
 }
 
-for name in merged stale_before_dead reload starved_store parallel_sets frozen_descriptors history; do
+# Must be the last case, because simulated nodes do not follow a restore.
+case_restore() {
+    local i snapshot
+    must cluster snapshot save
+    snapshot=$(cli_on 1 cluster snapshot list -o name | head -n 1)
+    must volume set f8 user.discarded yes
+    settle 4
+    for i in 1 2 3; do on $i node_hold gd2-etcd; done
+    wait_for 60 restore cli_on 1 cluster snapshot restore "$snapshot" --yes || fail "the restore is refused"
+    for i in 1 2 3; do on $i node_release gd2-etcd; done
+    reloaded() { view 4 >"$folder/view" && ! grep -q user.discarded "$folder/view" && agrees; }
+    wait_for 120 reload reloaded || fail "h4 has not loaded the restored store"
+    wait_for 60 change cli_on 4 volume set f8 user.restored yes || fail "h4 accepts no changes"
+}
+
+for name in merged stale_before_dead reload starved_store parallel_sets frozen_descriptors history restore; do
     [[ $name =~ ${ONLY:-.} ]] || continue
     wait_for 60 nodes peers_online "$total" && wait_for 20 marks no_match overloaded marks 1 || fail "no recovery before $name"
     settle 1 4

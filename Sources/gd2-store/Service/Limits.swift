@@ -17,6 +17,8 @@ enum Limits {
     /// The limit after a watch or a voter's host has failed. With ``hostTimeout``, it is below the
     /// time after which other nodes count a disconnected node as dead.
     static let urgentSearch = Duration.seconds(4)
+    /// A watch message shows for this long that a voter is working.
+    static let fedFor = Duration.seconds(5)
     /// Reads or check-ins in one etcd call.
     static let batchMax = 100
     static let relayedRequestsMax = 1_024
@@ -124,6 +126,8 @@ enum Limits {
     /// this many bytes of changes.
     static let mergedFrom = 100
     static let mergedBytes = 2 << 20
+    /// The number of recent messages, and of merges, that a voter keeps for other nodes.
+    static let messagesKept = 8
     /// How often a voter that has just reconnected checks whether it can serve a waiting watch.
     static let feedStartChecks = 12
     /// Clock skew above this is reported.
@@ -181,6 +185,8 @@ enum Limits {
     static let handshakesMax = 256
     static let nodeConnectionsMax = 4_096
     static let nodeStreamsMax = 1_000
+    /// Connections accepted in one pass of the event loop. A pass is slow on a busy voter.
+    static let acceptsAtOnce: UInt = 16
     /// Minimum interval between log messages about refused connections.
     static let refusalLogEvery = Duration.seconds(60)
     /// Size of the cache of keys with verified certificates.

@@ -17,8 +17,9 @@ import Synchronization
 final class SimulatedNode: Sendable {
     private typealias Client = GRPCClient<HTTP2ClientTransport.Posix>
 
-    /// gd2-store's `Limits.urgentSearch`.
+    /// gd2-store's `Limits.urgentSearch` and `Limits.fedFor`.
     private static let urgent = Duration.seconds(4)
+    private static let fedFor = Duration.seconds(5)
 
     private let number: Int
     private let record: NodeRecord
@@ -30,6 +31,7 @@ final class SimulatedNode: Sendable {
     private let monitors: [HostMonitor]
     private let hostEvents: HostEvents
     private let revision: Atomic<Int64>
+    private let fedAt = Mutex(ContinuousClock.now)
     private let isTroubled = Atomic(false)
 
     init(_ number: Int, _ record: NodeRecord, _ options: ScaleNodes, _ arrivals: Arrivals) throws {
@@ -108,6 +110,7 @@ final class SimulatedNode: Sendable {
             }
             group.addTask { [self] in
                 for await (host, event) in events where host == voter && event == .unreachable {
+                    say("unreachable \(record.address)")
                     let others = voters.indices.filter { $0 != voter }.shuffled()
                     return await first(of: others + [voter], within: Self.urgent)
                 }
@@ -213,7 +216,8 @@ final class SimulatedNode: Sendable {
                 try await writer.write(.init())
                 try await Tick.next(
                     every: pause, offset: self.pace.offset(of: self.record.peer, in: pause))
-                if answered.withLock({ $0 < sent && .now - $0 > pause }) { whenLate.yield() }
+                let isLate = answered.withLock { $0 < sent && .now - $0 > pause }
+                if isLate, self.fedAt.withLock({ .now - $0 }) >= Self.fedFor { whenLate.yield() }
             }
             throw RPCError(code: .deadlineExceeded, message: "no answer in time")
         } onResponse: { answers in
@@ -242,6 +246,7 @@ final class SimulatedNode: Sendable {
                 // A real node would list everything again.
                 if message.compactRevision > 0 { revision.store(0, ordering: .relaxed) }
                 guard !message.canceled else { return }
+                fedAt.withLock { $0 = .now }
                 guard !message.created else { continue }
                 let reached = message.events.last?.kv.modRevision ?? message.header.revision
                 revision.store(reached, ordering: .relaxed)

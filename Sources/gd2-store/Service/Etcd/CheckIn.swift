@@ -99,9 +99,9 @@ struct CheckIn: Sendable {
         try await writer.write(.with { $0.id = lease })
         try await pause()
         let isCrowded = peers.pace.isCrowded
-        // The route check finds another voter if this one hangs.
-        if isCrowded, !isDone() { etcd.store.changes.happened() }
         while !isDone() {
+            // The route check finds another voter if this one hangs.
+            if isCrowded { etcd.store.changes.happened() }
             guard .now < end, etcd.answers || !isCrowded else {
                 throw RPCError(
                     code: .deadlineExceeded,

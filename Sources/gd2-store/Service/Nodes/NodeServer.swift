@@ -31,7 +31,10 @@ struct NodeServer: Service {
                     minPingIntervalWithoutCalls: .seconds(1), allowWithoutCalls: true)
                 config.connection.keepalive.time = .seconds(40)
                 config.connection.keepalive.timeout = .seconds(30)
-                config.channelDebuggingCallbacks.onBindTCPListener = listener.install
+                config.channelDebuggingCallbacks.onBindTCPListener = { channel in
+                    channel.setOption(.maxMessagesPerRead, value: Limits.acceptsAtOnce)
+                        .flatMap { listener.install(on: channel) }
+                }
                 config.channelDebuggingCallbacks.onAcceptTCPConnection = { channel in
                     answerPings(on: channel, asServerOf: listener.calls)
                         .flatMap { bounds.install(on: channel) }

@@ -97,15 +97,22 @@ final class HeldCheckIns: Service {
         }
     }
 
-    /// A voter that cannot delete the keys of unresponsive nodes lets its lease expire.
+    /// A voter that cannot delete the keys of unresponsive nodes lets its lease expire, unless it is
+    /// overloaded. A slow deletion would then mark all its other nodes as dead.
     func round() async throws {
-        let limit = isOverloaded() ? Limits.overloadedTTLSeconds : Limits.aliveTTLSeconds
+        let isOverloaded = isOverloaded()
+        let limit = isOverloaded ? Limits.overloadedTTLSeconds : Limits.aliveTTLSeconds
         let (unreachable, lease) = state.withLock { state in
             for peer in state.nodes.keys { state.nodes[peer]?.idleSeconds += 1 }
             let unreachable = state.nodes.filter { $0.value.idleSeconds >= limit }
             return (Array(unreachable.keys), state.lease?.id)
         }
+        if isOverloaded { try await keep(lease) }
         if !unreachable.isEmpty { try await drop(unreachable, from: lease) }
+        if !isOverloaded { try await keep(lease) }
+    }
+
+    private func keep(_ lease: Int64?) async throws {
         let began = now()
         if let lease, try await renew(lease) > 0 {
             return state.withLock { $0.lease = (lease, began) }

@@ -76,8 +76,7 @@ public final class HostMonitor: Sendable {
         }
     }
 
-    /// Starts or stops the probes, on this and later connections. Start them only when the host has
-    /// just responded, because the time before counts toward the timeout.
+    /// Starts or stops the probes, on this and later connections.
     public func setProbing(_ isProbing: Bool) {
         guard state.withLock({ $0.isProbing != isProbing }) else { return }
         restart { $0.isProbing = isProbing }
@@ -98,7 +97,11 @@ public final class HostMonitor: Sendable {
             }
             try? channel.syncOptions?.setOption(
                 .socketOption(.so_keepalive), value: now.isProbing ? 1 : 0)
-            if now.isProbing { check(channel, run: now.run) }
+            guard now.isProbing else { return }
+            // The host had nothing to acknowledge before the first probe.
+            channel.eventLoop.scheduleTask(in: TimeAmount(timeout)) {
+                self.check(channel, run: now.run)
+            }
         }
     }
 

@@ -22,6 +22,17 @@ struct RouteState {
     /// When a check found a new term, and the number of the last user before that.
     var election: (seenAt: ContinuousClock.Instant, lastUser: Int)?
 
+    /// When a watch last received a message.
+    var fedAt: ContinuousClock.Instant?
+    /// The start of the last regular check, and ``calls`` at that time.
+    var checked: (at: ContinuousClock.Instant, calls: Int)?
+
+    /// Whether a recent watch message can replace a check, which is still due after `quiet`.
+    func isProvenByFeed(now: ContinuousClock.Instant, quiet: Duration) -> Bool {
+        guard answers, !users.hasCalls, let fedAt, let checked else { return false }
+        return calls == checked.calls && now - fedAt < Limits.fedFor && now - checked.at < quiet
+    }
+
     /// Records the term of a successful read. Returns the calls that an election has lost.
     ///
     /// etcd does not resend a write that it forwarded to a dead leader, so the call would run until

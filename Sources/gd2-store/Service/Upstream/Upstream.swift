@@ -59,7 +59,7 @@ final class Upstream: Service, StoreRoute {
             var failures = 0
             while !Task.isCancelled {
                 let seen = (changes: self.store.changes.number, calls: self.calls)
-                await self.refresh()
+                await self.refreshUnlessFed()
                 let pace = self.peers.pace
                 failures = self.answers ? 0 : failures + 1
                 let isMember = await self.runsMember()
@@ -110,6 +110,24 @@ final class Upstream: Service, StoreRoute {
         }
         log.info("connected to the store", metadata: ["route": "\(found.route)"])
         try? await Task.sleep(for: Limits.lastAnswers)
+    }
+
+    func noteWatchMessage() {
+        let now = now()
+        state.withLock { $0.fedAt = now }
+    }
+
+    /// Every node that joins or returns would otherwise make all other nodes check their routes.
+    func refreshUnlessFed() async {
+        let (now, pace, isOneOfMany) = (now(), peers.pace, peers.isOneOfMany)
+        let isNeeded = state.withLock { state in
+            if pace.isCrowded, isOneOfMany, state.isProvenByFeed(now: now, quiet: pace.quietCheck) {
+                return false
+            }
+            state.checked = (now, state.calls)
+            return true
+        }
+        if isNeeded { await refresh() }
     }
 
     /// Checks the current route, and switches to another if it no longer leads to the store.

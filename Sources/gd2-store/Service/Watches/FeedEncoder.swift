@@ -24,11 +24,28 @@ final class FeedEncoder: Sendable {
 
     private struct Event {
         var key: String
+        var revision: Int64
         var isFollowed: Bool
         /// A watch response with only this event.
         var bytes: [UInt8]
     }
 
+    /// The last event of each key in a range of revisions, oldest first. Any suffix is the merged
+    /// update for a later start, so nodes that were cut off at different times can share it.
+    private struct Merge {
+        var epoch: UInt64
+        var revisions: ClosedRange<Int64>
+        var bytes: [UInt8] = []
+        var starts: [(revision: Int64, offset: Int)] = []
+
+        func events(from revision: Int64) -> [UInt8] {
+            Array(bytes[(starts.first { $0.revision >= revision }?.offset ?? bytes.count)...])
+        }
+    }
+
+    private let merges = Mutex<[Merge]>([])
+    /// Nodes that are fed at the same moment get the same message.
+    private let parsed = Mutex<[(bytes: [UInt8], fields: UnknownStorage)]>([])
     private let encoded = Mutex((changes: [Key: [Event]](), bytes: 0))
     private let unfollowed: [String]
     private let sentBytes = Counter(label: "gd2_store_feed_bytes_total")
@@ -63,26 +80,49 @@ final class FeedEncoder: Sendable {
         to write: (Etcdserverpb_WatchResponse) async throws -> Void
     ) async throws {
         var left = changes[...]
-        while !left.isEmpty { try await write(merge(from: &left, in: epoch)) }
+        while let first = left.first?.revision, let last = left.last?.revision {
+            let merge = try known(from: first, atMost: last, in: epoch) ?? merge(left, in: epoch)
+            let reached = merge.revisions.upperBound
+            var message = try message(merge.events(from: first), through: reached)
+            message.watchID = MergedUpdate.sent
+            try await write(message)
+            left = left.drop { $0.revision <= reached }
+        }
     }
 
-    private func merge(from left: inout ArraySlice<Change>, in epoch: UInt64) throws
-        -> Etcdserverpb_WatchResponse
-    {
-        var (all, size, revision) = ([Event](), 0, Int64(0))
-        while size < Limits.mergedBytes, let change = left.popFirst() {
-            revision = change.revision
+    /// Returns the kept merge that reaches furthest, unless it would gain only a few revisions.
+    private func known(from first: Int64, atMost last: Int64, in epoch: UInt64) -> Merge? {
+        let ends = min(first + Int64(Limits.mergedFrom), last)...last
+        return merges.withLock { merges in
+            merges.lazy.filter {
+                $0.epoch == epoch && $0.revisions.contains(first)
+                    && ends.contains($0.revisions.upperBound)
+            }.max { $0.revisions.upperBound < $1.revisions.upperBound }
+        }
+    }
+
+    /// Merges as many of `changes` as fit in a message, and at least one.
+    private func merge(_ changes: ArraySlice<Change>, in epoch: UInt64) throws -> Merge {
+        let first = changes[changes.startIndex].revision
+        var (all, size, last) = ([Event](), 0, first)
+        for change in changes where size < Limits.mergedBytes {
+            last = change.revision
             for event in try events(of: change, in: epoch) where event.isFollowed {
                 all.append(event)
                 size += event.bytes.count
             }
         }
-        var (seen, part) = (Set<String>(minimumCapacity: all.count), [UInt8]())
+        var merge = Merge(epoch: epoch, revisions: first...last)
+        var seen = Set<String>(minimumCapacity: all.count)
         let newest = all.reversed().filter { seen.insert($0.key).inserted }
-        for event in newest.reversed() { part += event.bytes }
-        var message = try message(part, through: revision)
-        message.watchID = MergedUpdate.sent
-        return message
+        for event in newest.reversed() {
+            merge.starts.append((event.revision, merge.bytes.count))
+            merge.bytes += event.bytes
+        }
+        if merge.revisions.count > Limits.mergedFrom {
+            merges.withLock { [merge] in $0 = $0.suffix(Limits.messagesKept - 1) + [merge] }
+        }
+        return merge
     }
 
     /// Concatenated messages parse as one message, and unknown fields are sent unchanged
@@ -93,7 +133,12 @@ final class FeedEncoder: Sendable {
         sentBytes.increment(by: events.count)
         var message = Etcdserverpb_WatchResponse()
         message.header.revision = revision
-        message.unknownFields = try Google_Protobuf_Empty(serializedBytes: events).unknownFields
+        message.unknownFields = try parsed.withLock { parsed in
+            if let known = parsed.last(where: { $0.bytes == events }) { return known.fields }
+            let fields = try Google_Protobuf_Empty(serializedBytes: events).unknownFields
+            parsed = parsed.suffix(Limits.messagesKept - 1) + [(events, fields)]
+            return fields
+        }
         return message
     }
 
@@ -108,7 +153,8 @@ final class FeedEncoder: Sendable {
         let events = try Self.events(change).map { event in
             let key = String(decoding: event.kv.key, as: UTF8.self)
             return Event(
-                key: key, isFollowed: !unfollowed.contains(where: key.hasPrefix),
+                key: key, revision: change.revision,
+                isFollowed: !unfollowed.contains(where: key.hasPrefix),
                 bytes: try Etcdserverpb_WatchResponse.with { $0.events = [event] }.serializedBytes()
             )
         }

@@ -73,6 +73,7 @@ struct StoreSource: WatchSource {
                 var earlier: [Mvccpb_Event] = []
                 for try await part in answers.messages {
                     if part.canceled { throw Self.canceled(part) }
+                    upstream.noteWatchMessage()
                     // One revision may be in several parts.
                     if part.fragment {
                         earlier += part.events

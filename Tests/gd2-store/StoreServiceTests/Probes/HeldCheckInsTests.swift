@@ -105,6 +105,17 @@ import Testing
         #expect(try await voter.refresh()[one] != nil)
     }
 
+    @Test(arguments: [true, false])
+    func failedDeletionStopsRenewalsUnlessOverloaded(isOverloaded: Bool) async throws {
+        let voter = try await Voter(store, isOverloaded: isOverloaded)
+        try await voter.pass(seconds: 1, hearing: [one, two])
+        try await voter.pass(seconds: isOverloaded ? 58 : 8, hearing: [two])
+        voter.outside.renewed.withLock { $0 = [] }
+        await store.setOutage("slow")
+        await #expect(throws: StoreError.self) { try await voter.checkIns.round() }
+        #expect(voter.outside.renewed.withLock { $0.count } == (isOverloaded ? 1 : 0))
+    }
+
     @Test func overloadedVoterKeepsASilentNodeForAMinute() async throws {
         let voter = try await Voter(store, isOverloaded: true)
         try await voter.pass(seconds: 1, hearing: [one])

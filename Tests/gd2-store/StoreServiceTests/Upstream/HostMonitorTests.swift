@@ -69,6 +69,18 @@ import Testing
         }
     }
 
+    @Test func idleTimeBeforeTheProbesDoesNotCount() async throws {
+        let timeout = Duration.milliseconds(200)
+        try await with(timeout: timeout) { monitor, client, events in
+            try await client.eventLoop.scheduleTask(in: TimeAmount(timeout * 2)) {}.futureResult
+                .get()
+            let began = ContinuousClock.now
+            monitor.setProbing(true)
+            try await until { events.all.contains(.unreachable) }
+            #expect(.now - began >= timeout)
+        }
+    }
+
     @Test func connectionToAFrozenProcessIsClosed() async throws {
         let monitor = HostMonitor(timeout: .seconds(3_600), handshake: .milliseconds(200)) { _ in }
         let server = try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)

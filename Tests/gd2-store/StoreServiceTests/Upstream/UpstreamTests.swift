@@ -119,6 +119,26 @@ import Testing
         }
     }
 
+    @Test(arguments: [false, true])
+    func watchMessagesReplaceChecksOfACrowdedClustersRoute(makesCall: Bool) async throws {
+        try await Node.with(others: 101) { node in
+            node.ends.set(node.ends.others[node.voters[0]], 2)
+            await node.upstream.refreshUnlessFed()
+            node.upstream.noteWatchMessage()
+            node.ends.set(node.ends.others[node.voters[0]], nil)
+            await node.upstream.refreshUnlessFed()
+            #expect(node.upstream.answers && node.ends.failures(of: node.voters[0]) == 0)
+
+            if makesCall {
+                try await node.upstream.calling {}
+            } else {
+                node.time.advance(by: StoreService.Limits.fedFor)
+            }
+            await node.upstream.refreshUnlessFed()
+            #expect(!node.upstream.answers)
+        }
+    }
+
     @Test func callOnALostRouteFails() async throws {
         try await Node.with { node in
             node.ends.set(node.ends.own, 2)

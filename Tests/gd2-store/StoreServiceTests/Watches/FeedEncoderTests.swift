@@ -40,6 +40,39 @@ import Testing
         #expect(got == [Change(revision: 5, puts: [], deletes: ["b"]), change(6, bytes: 1)])
     }
 
+    @Test func sharedMergesGiveEachNodeExactlyWhatItMissed() async throws {
+        let encoder = FeedEncoder(leavingOut: [])
+        let apply = { (state: inout [String: KeyValue], change: Change) in
+            for key in change.deletes { state[key] = nil }
+            for put in change.puts { state[put.key] = put }
+        }
+        for epoch: UInt64 in [1, 2] {
+            let history = (Int64(1)...600).map { revision in
+                let put = KeyValue(
+                    key: "k\(revision % 350)", value: [UInt8(epoch)], createRevision: 1,
+                    modRevision: revision)
+                return Change(
+                    revision: revision, puts: [put], deletes: ["k\((revision + 50) % 350)"])
+            }
+            var ends: [[Int64]] = []
+            for range in [10..<400, 200..<420, 5..<420, 20..<300, 390..<600, 30..<600] {
+                var state = history[..<range.lowerBound].reduce(into: [:], apply)
+                var got: [Change] = []
+                try await encoder.sendMerged(Array(history[range]), in: epoch) {
+                    got += StoreSource.changes(
+                        in: try .init(serializedBytes: $0.serializedBytes() as [UInt8]), after: 0)
+                }
+                for change in got {
+                    apply(&state, change)
+                    #expect(state == history[..<Int(change.revision)].reduce(into: [:], apply))
+                    #expect(change.puts.allSatisfy { $0.modRevision > range.lowerBound })
+                }
+                ends.append(got.map(\.revision))
+            }
+            #expect(ends == [[400], [400, 420], [420], [300], [600], [420, 600]])
+        }
+    }
+
     @Test func mergedUpdateIsOneChangeWithTheLastEventOfEachKey() async throws {
         let back = KeyValue(key: "b", value: [2], createRevision: 7, modRevision: 7)
         let changes = [
