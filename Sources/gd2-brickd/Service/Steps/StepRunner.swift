@@ -57,7 +57,7 @@ actor StepRunner {
         let action = try action(of: step)
         var marksIn: MirrorView?
         if action.marksBricks, !command.isUndo {
-            let view = try await view(with: revision)
+            let view = try await view(with: revision, in: record.fence.epoch)
             for left in PendingCleanups.of(identity.peer, in: view) where left.touches(step) {
                 try await clean(left)
             }
@@ -183,9 +183,14 @@ actor StepRunner {
     }
 
     /// Returns a view with everything that was written before the journal, including each volume
-    /// that has a brick on this node or is about to get one.
-    private func view(with revision: Int64) async throws -> MirrorView {
-        do { return try await mirror.wait(for: revision, timeout: Limits.viewWait) } catch {
+    /// that has a brick on this node or is about to get one. A view from before a store restore
+    /// can have a higher revision.
+    private func view(with revision: Int64, in epoch: Epoch) async throws -> MirrorView {
+        do {
+            return try await mirror.first(timeout: Limits.viewWait) {
+                $0.revision >= revision && $0.identity?.epoch ?? epoch >= epoch
+            }
+        } catch {
             throw GD2Error(
                 .unavailable,
                 "this node has not received the latest configuration changes yet (\(error)); "

@@ -3,6 +3,7 @@ import GD2Error
 import GlusterModel
 import Processes
 import RESTAPI
+import StoreAPI
 import StoreMirror
 import Synchronization
 
@@ -65,6 +66,9 @@ final class VolfileCheck: Sendable {
     {
         let deadline = ContinuousClock.now + subject.settleLimit
         let isApplied: @Sendable (ClusterState) -> Bool = { cluster in
+            if let wanted = subject.epoch, let epoch = cluster.identity?.epoch, epoch < wanted {
+                return false
+            }
             if subject.isDeleted == true { return cluster.volumes[volume] == nil }
             return (cluster.volumeRevisions[volume] ?? 0) >= subject.revision
         }

@@ -125,7 +125,9 @@ struct VolfileProblems: Sendable {
     private func ask(_ subject: VolfileCalls.Subject, of peers: Set<PeerID>) async
         -> [PeerID: Result<[VolfileProblem], GD2Error>]
     {
-        await nodes.query(
+        var subject = subject
+        subject.epoch = cluster.mirror.view.identity?.epoch
+        return await nodes.query(
             VolfileCalls.problems, subject, on: peers,
             within: subject.settleLimit + subject.timeLimit + Limits.volfileProbe)
     }

@@ -53,6 +53,7 @@ struct StepFixture: Sendable {
     let mirror: StoreMirror
     let steps: StepRunner
     let log: Logger
+    let clock: ManualClock
     var keys: StoreKeys { Self.identity.keys }
 
     struct Node: QuietNode {
@@ -66,13 +67,15 @@ struct StepFixture: Sendable {
             var log = Logger(label: "test")
             log.logLevel = .critical
             let store = InMemoryStore(identity: identity)
+            let clock = ManualClock()
             let mirror = StoreMirror(
                 store: store, prefixes: { [$0.prefix] }, stateFile: directory + "/view", log: log,
-                clock: ManualClock().timersOnly)
+                clock: clock.timersOnly)
             let steps = StepRunner(
                 store: store, mirror: mirror, actions: actions, node: Node(),
                 fences: Fences(path: directory + "/fences"), log: log)
-            let fixture = StepFixture(store: store, mirror: mirror, steps: steps, log: log)
+            let fixture = StepFixture(
+                store: store, mirror: mirror, steps: steps, log: log, clock: clock)
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { try await mirror.run() }
                 try await body(fixture)
@@ -84,7 +87,7 @@ struct StepFixture: Sendable {
     /// A journal with one step of `name` at `path`, on `peer`, written under a lock with `token`.
     func journal(
         _ name: String, volume: UInt64 = 1, at path: String = "/b/x", on peer: PeerID = peer,
-        token: Int64 = 5
+        token: Int64 = 5, epoch: Epoch = Epoch(1)
     ) async throws -> TransactionRecord {
         let brick = Brick(
             id: BrickID(high: 3, low: volume), peer: peer, path: try BrickPath(validating: path),
@@ -97,7 +100,7 @@ struct StepFixture: Sendable {
                 flags: BrickFlags()))
         let record = TransactionRecord(
             id: TransactionID(high: 5, low: volume), owner: IncarnationID(high: 6, low: 1),
-            lock: "volume/\(volumeName)", fence: FencingToken(epoch: Epoch(1), token: token),
+            lock: "volume/\(volumeName)", fence: FencingToken(epoch: epoch, token: token),
             operation: .createVolume, steps: [step])
         try await put(record, at: keys.transaction(record.id))
         return record

@@ -47,6 +47,19 @@ import Transaction
         #expect(action.done.withLock(\.self) == [])
     }
 
+    @Test func bricksAreNotMarkedWithAViewFromBeforeARestore() async throws {
+        let action = NotedAction("prepare", marksBricks: true)
+        try await StepFixture.with([action]) { node in
+            let record = try await node.journal("prepare", epoch: Epoch(2))
+            async let run: Void = node.run(record)
+            try await until { node.clock.pending.contains(BrickService.Limits.viewWait) }
+            #expect(action.done.withLock(\.self) == [])
+            await node.store.raiseEpoch()
+            try await run
+        }
+        #expect(action.done.withLock(\.self) == ["run gv1"])
+    }
+
     @Test func anOldCoordinatorIsRefused() async throws {
         let action = NotedAction("barrier-on")
         try await StepFixture.with([action]) { node in

@@ -111,6 +111,8 @@ public enum VolfileCalls {
         public var volume: VolumeID?
         /// The node first waits for this revision of the volume.
         public var revision: Int64
+        /// The epoch of `revision`. A view from before a store restore can have a higher revision.
+        public var epoch: Epoch?
         /// If true, the node instead waits until the volume is gone from its view.
         public var isDeleted: Bool?
 
