@@ -18,7 +18,8 @@ package enum CopyCalls {
 
     /// The response is keyed by brick index.
     package static let reports = NodeQuery<Bricks, [Int: CopyReport]>("copies.reports")
-    /// The paths of the node's bricks that have a fill mark. The argument is unused.
+    /// The paths of the node's bricks that have a fill mark. With false, the node may
+    /// skip stopped volumes.
     package static let unfilled = NodeQuery<Bool, Set<BrickPath>>("copies.unfilled")
     package static let markFilled = NodeAction<Bricks, Bool>("copies.mark-filled", from: .ownNode)
 }

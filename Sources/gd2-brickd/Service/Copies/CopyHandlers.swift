@@ -30,9 +30,9 @@ enum CopyHandlers {
             }
             return reports
         },
-        NodeHandler(CopyCalls.unfilled) { _, node in
+        NodeHandler(CopyCalls.unfilled) { includesStopped, node in
             var found: Set<BrickPath> = []
-            for path in await node.brickPaths()
+            for path in await includesStopped ? node.brickPaths() : startedPaths(on: node)
             where await onDisk(of: path, { FillMark(path).isSet }) == true {
                 found.insert(path)
             }
@@ -46,6 +46,11 @@ enum CopyHandlers {
             return true
         },
     ]
+
+    private static func startedPaths(on node: any NodeTools) async -> [BrickPath] {
+        await node.managedVolumes().filter { $0.head.state == .started }
+            .flatMap { $0.bricks(of: node.peer).map(\.path) }
+    }
 
     /// The bricks with a call that has exceeded its time limit and still holds a thread.
     private static let hung = Mutex<Set<BrickPath>>([])

@@ -66,7 +66,7 @@ struct FillWatcher: Sendable {
         -> [GD2Error]
     {
         // The doctor reports a gd2-brickd that is down, and an older one sets no marks.
-        let answer = await core.query(CopyCalls.unfilled, true, on: [node])[node]
+        let answer = await core.query(CopyCalls.unfilled, false, on: [node])[node]
         guard case .success(let paths) = answer else { return [] }
         stalled.forget(except: paths)
         guard !paths.isEmpty else { return [] }
