@@ -73,7 +73,7 @@ package struct RouteRunner: Sendable {
             unknown.message += "; an earlier request with the same key may have succeeded"
             let response: RouteResponse?
             do { response = try await repeated.answer(to: ChangeRequest(call)) } catch {
-                throw unknown
+                throw (error as? GD2Error)?.code == .conflict ? error : unknown
             }
             guard let response else { throw error }
             return response
