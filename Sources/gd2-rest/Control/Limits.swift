@@ -29,7 +29,7 @@ enum Limits {
     static let passingWait: Duration = .seconds(6)
     /// The same wait if gd2-store reports that the store is unavailable for any other reason.
     static let refusalGrace: Duration = .milliseconds(300)
-    /// How long a writable status is cached. gd2-store itself takes longer to detect an outage.
+    /// How long a healthy status is cached. gd2-store itself takes longer to detect an outage.
     static let writableFor: Duration = .milliseconds(500)
     static let freshPoll: Duration = .milliseconds(50)
     /// How long a read waits for other daemons and nodes before it responds with partial data.

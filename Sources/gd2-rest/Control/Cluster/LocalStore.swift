@@ -20,7 +20,8 @@ struct LocalStore: Sendable {
     var isHostBusy: @Sendable () -> Bool = { HostLoad.isBusy }
     /// Shared by the queries that call many nodes.
     let nodeCalls = Slots(Limits.nodeCallsAtOnce)
-    private let writable = WritableAnswer()
+    private let writable = RecentAnswer()
+    private let allReachable = RecentAnswer()
 
     /// Timeouts, measured by `clock`.
     struct Waits: Sendable {
@@ -73,7 +74,7 @@ struct LocalStore: Sendable {
             let storeStatus = await answer(within: limit) { try? await status() }
             let late = clock.now() - startedAt - waits.read
             if storeStatus != nil, late > .zero { began += late }
-            writable.take(storeStatus, at: startedAt)
+            writable.take(storeStatus?.available == true, at: startedAt)
             if storeStatus?.available == true, mirror.view.freshness == .current { return }
             if let storeStatus {
                 refused = storeStatus.available ? nil : storeStatus
@@ -180,6 +181,7 @@ struct LocalStore: Sendable {
         let began = clock.now()
         while true {
             guard let probed = await peers() else { return nil }
+            allReachable.take(probed.values.allSatisfy(\.isReachable), at: began)
             let isInDoubt = needed.contains { peer in
                 guard let seen = probed[peer], !seen.isReachable else { return false }
                 return seen.seenAgo.map { $0 < Limits.unreachableAfter } ?? false
@@ -189,6 +191,9 @@ struct LocalStore: Sendable {
             try? await clock.sleep(Limits.freshPoll)
         }
     }
+
+    /// True if a change has just found all nodes reachable, so that its queries need not check again.
+    var wereAllReachable: Bool { allReachable.isRecent(at: clock.now()) }
 
     /// Returns the latest probe result for each node, or nil if gd2-store is not responding.
     func peers() async -> [PeerID: PeerState]? {
@@ -220,15 +225,15 @@ func firstAnswer<Value: Sendable>(
     }
 }
 
-/// Caches that the store is writable, so that a burst of changes queries gd2-store only once.
-private final class WritableAnswer: Sendable {
+/// Caches a positive result, so that a burst of requests queries gd2-store only once.
+private final class RecentAnswer: Sendable {
     private let requestedAt = Mutex<Duration?>(nil)
 
     func isRecent(at now: Duration) -> Bool {
         requestedAt.withLock { $0.map { now - $0 < Limits.writableFor } ?? false }
     }
 
-    func take(_ storeStatus: StoreStatus?, at now: Duration) {
-        requestedAt.withLock { $0 = storeStatus?.available == true ? now : nil }
+    func take(_ isPositive: Bool, at now: Duration) {
+        requestedAt.withLock { $0 = isPositive ? now : nil }
     }
 }

@@ -27,7 +27,7 @@ extension NodeBricks {
         _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>,
         within limit: Duration
     ) async -> [PeerID: Result<Answer, GD2Error>] {
-        let seen = await probes(of: peers)
+        let seen = local.wereAllReachable ? [:] : await probes(of: peers)
         // An action, such as a barrier, must reach every node without delay. A slow query would
         // use up the time before the last nodes had their turn.
         let isQuery = (call as Any) is NodeQuery<Argument, Answer>
