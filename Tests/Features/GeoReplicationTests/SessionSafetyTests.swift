@@ -175,6 +175,16 @@ import Testing
         #expect(losses == (assigned == 0 ? nil : []))
     }
 
+    @Test func aWorkerIsPassiveOnlyIfItsSetIsAssignedElsewhere() throws {
+        var session = GeoVolumes.session()
+        session.active = [1]
+        let volume = try GeoVolumes([session]).current.volume
+        let passive = volume.topology.bricks.filter {
+            WorkerReport.isPassive($0, in: session, of: volume)
+        }
+        #expect(passive.map(\.index) == [0])
+    }
+
     @Test func unreadableSessionsAreNeitherIgnoredNorOverwritten() async throws {
         let core = try GeoVolumes()
         let task = VolumeTask(

@@ -27,6 +27,10 @@ enum WorkerReport {
                     worker.status = "Stopped"
                 } else if await !node.isOnline(session.workerKind(on: brick), of: volume) {
                     worker.status = "Faulty"
+                } else if worker.status == "Active", isPassive(brick, in: session, of: volume) {
+                    // The file keeps the previous worker's status until the new worker has
+                    // connected to its brick, which never happens on a failed disk.
+                    worker.status = "Initializing..."
                 } else if worker.status == "Active" {
                     addProgress(
                         of: session, brick, SessionFiles(volume, node.directories), to: &worker)
@@ -46,6 +50,13 @@ enum WorkerReport {
             }
         }
         return lines
+    }
+
+    /// True if the session has assigned the brick's set to another brick.
+    static func isPassive(_ brick: Brick, in session: GeoSession, of volume: Volume) -> Bool {
+        let set = volume.topology.subvolumes.first { $0.contains(brick) } ?? []
+        let chosen = set.first { session.active?.contains($0.index) == true }
+        return chosen != nil && chosen != brick
     }
 
     private static func removalEnd(of volume: Volume, _ node: any NodeTools) async -> Int? {
