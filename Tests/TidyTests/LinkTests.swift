@@ -4,7 +4,9 @@ import Testing
 /// Pages that are mentioned anywhere exist.
 @Suite struct LinkTests {
     private static let directories = ["Sources", "Tests", "docs", "packaging", "units"]
-    private static let files = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "Makefile"]
+    private static let files = [
+        "README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "Makefile",
+    ]
     /// The file types that mention pages. Other types are skipped because they are large.
     private static let kinds = [".swift", ".md", ".sh", ".service"]
 
