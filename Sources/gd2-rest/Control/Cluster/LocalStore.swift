@@ -192,7 +192,7 @@ struct LocalStore: Sendable {
         }
     }
 
-    /// True if a change has just found all nodes reachable, so that its queries need not check again.
+    /// True if a change has just found all nodes reachable. Its queries need not check again.
     var wereAllReachable: Bool { allReachable.isRecent(at: clock.now()) }
 
     /// Returns the latest probe result for each node, or nil if gd2-store is not responding.

@@ -97,8 +97,8 @@ final class HeldCheckIns: Service {
         }
     }
 
-    /// A voter that cannot delete the keys of unresponsive nodes lets its lease expire, unless it is
-    /// overloaded. A slow deletion would then mark all its other nodes as dead.
+    /// A voter that cannot delete the keys of unresponsive nodes lets its lease expire, unless it
+    /// is overloaded. A slow deletion would then mark all its other nodes as dead.
     func round() async throws {
         let isOverloaded = isOverloaded()
         let limit = isOverloaded ? Limits.overloadedTTLSeconds : Limits.aliveTTLSeconds
