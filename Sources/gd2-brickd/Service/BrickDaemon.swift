@@ -285,7 +285,7 @@ private struct Supervising: Service {
                 BrickGateway(
                     supervisor: supervisor, steps: steps, checks: checks, mirror: mirror,
                     incarnation: incarnation,
-                    handlers: NodeHandlers(handlers, tools: node))
+                    handlers: NodeHandlers(handlers, tools: node) { mirror.view.identity?.peer })
             ], log: log)
     }
 

@@ -5,6 +5,7 @@ import GD2Error
 import GlusterModel
 import NodeTesting
 import SwiftProtobuf
+import Synchronization
 import Testing
 
 @testable import BrickService
@@ -34,6 +35,26 @@ import Testing
         let reply = await Self.ask("demo.repeat", "2")
         #expect(String(decoding: reply.answer, as: UTF8.self) == #""xx1""#)
         #expect(reply.error.isEmpty && !reply.unknown)
+    }
+
+    @Test func refusesCallsOnceThePeerIDHasChanged() async {
+        let calls = Mutex(0)
+        let handler = NodeHandler(NodeQuery<Int, Bool>("demo.join")) { _, _ in
+            calls.withLock { $0 += 1 }
+            return true
+        }
+        // The ID changes during the second call.
+        let handlers = NodeHandlers([handler], tools: Tools()) {
+            PeerID(high: 1, low: calls.withLock { $0 < 2 ? 1 : 2 })
+        }
+        var codes: [ErrorCode?] = []
+        for _ in 1...3 {
+            let reply = await handlers.reply(
+                to: .with { ($0.question, $0.argument) = ("demo.join", Data("1".utf8)) })
+            codes.append(ErrorCode(rawValue: reply.code))
+        }
+        #expect(codes == [nil, .unavailable, .unavailable])
+        #expect(calls.withLock { $0 } == 2)
     }
 
     @Test func eachActionHasItsOwnCallers() {
