@@ -46,7 +46,8 @@ import Testing
         }
     }
 
-    @Test func aRepeatedChangeGetsItsResultDuringAnOverload() async throws {
+    @Test(arguments: [("z1", true), ("z2", false)])
+    func aRepeatedChangeGetsItsResultDuringAnOverload(zone: String, isSame: Bool) async throws {
         try await RESTFixture.with { rest in
             let key: HTTPFields = [
                 try #require(HTTPField.Name(idempotencyHeader)): "key-0123456789"
@@ -54,11 +55,11 @@ import Testing
             let (path, body) = ("/v1/peers/n1", #"{"zone":"z1"}"#)
             #expect(try await rest.send(.post, path, body: body, headers: key).status == 200)
             try await Self.mark(true, rest)
-            async let sent = rest.send(.post, path, body: body, headers: key)
+            async let sent = rest.send(.post, path, body: #"{"zone":"\#(zone)"}"#, headers: key)
             try await rest.clock.untilPending(RESTControl.Limits.busyPause)
             rest.clock.advance(by: RESTControl.Limits.busyPause)
             let answer = try await sent
-            #expect(answer.status == 200)
+            #expect(answer.status == (isSame ? 200 : 409))
         }
     }
 
@@ -148,6 +149,21 @@ import Testing
             clock.advance(by: Self.work)
             let called = await slow
             #expect(called.count == most)
+        }
+    }
+
+    @Test func onlyARecentGoodProbeIsReused() async throws {
+        try await RESTFixture.with { rest in
+            let local = rest.nodes.local
+            for isUp in [true, false, true] {
+                let state = PeerState(
+                    peer: Self.other, isReachable: isUp, role: .voter, seenAgo: .seconds(1))
+                await rest.cluster.set(states: [state])
+                _ = await local.peers(certainOf: [])
+                #expect(local.wereAllReachable == isUp)
+            }
+            rest.clock.advance(by: RESTControl.Limits.writableFor)
+            #expect(!local.wereAllReachable)
         }
     }
 
