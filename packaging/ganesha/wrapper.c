@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdbool.h>
+#include <sys/stat.h>
 
 // The start of the structure in include/fsal_api.h.
 struct fsal_obj_handle {
@@ -21,6 +22,8 @@ extern __thread bool gd2_is_locking;
 static void (*next_fini)(struct fsal_obj_handle *, bool);
 static int (*next_init)(void *);
 static void *(*next_create)(void *, void *, const char *, int, mode_t, void *, void *);
+static void *(*next_get_acl)(void *, void *, int);
+static int (*stat_handle)(void *, void *, struct stat *);
 static int (*next_set_owner)(void *, void *, int);
 static struct status (*next_start_io)(void *, void *, void *, void *, void *, int, bool, void *, bool, void *);
 static int (*set_option)(void *, const char *, const char *, const char *);
@@ -29,6 +32,8 @@ __attribute__((constructor)) static void load(void) {
     next_fini = dlsym(RTLD_NEXT, "fsal_obj_handle_fini");
     next_init = dlsym(RTLD_NEXT, "glfs_init");
     next_create = dlsym(RTLD_NEXT, "glfs_h_creat_open");
+    next_get_acl = dlsym(RTLD_NEXT, "glfs_h_acl_get");
+    stat_handle = dlsym(RTLD_NEXT, "glfs_h_stat");
     next_set_owner = dlsym(RTLD_NEXT, "glfs_fd_set_lkowner");
     next_start_io = dlsym(RTLD_NEXT, "fsal_start_io");
     set_option = dlsym(RTLD_NEXT, "glfs_set_xlator_option");
@@ -53,6 +58,15 @@ int glfs_init(void *volume) {
 // reconnection, the client would reopen the file with 0, which is O_RDONLY, and that brick would reject every write.
 void *glfs_h_creat_open(void *volume, void *parent, const char *name, int flags, mode_t mode, void *status, void *file) {
     return next_create(volume, parent, name, flags ?: O_CREAT | O_RDWR | O_EXCL, mode, status, file);
+}
+
+// DHT follows a migrated file for stat, but not for getxattr, and Ganesha reports the error as a stale handle. Ganesha's
+// own stat may have come from md-cache. The error drops that entry (md-cache.c, mdc_getxattr_cbk).
+void *glfs_h_acl_get(void *volume, void *handle, int type) {
+    void *acl = next_get_acl(volume, handle, type);
+    if (acl || (errno != ENOENT && errno != ESTALE)) return acl;
+    struct stat status;
+    return stat_handle(volume, handle, &status) ? acl : next_get_acl(volume, handle, type);
 }
 
 // glusterfs_lock_op2 calls this before it locks or unlocks, and takes the result for an errno.
