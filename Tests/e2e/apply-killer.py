@@ -26,7 +26,7 @@ class Proxy(socketserver.StreamRequestHandler):
             server.sendall(head + body)
             if method != "GET" and "dry-run" not in path and change not in interrupted:
                 interrupted.add(change)
-                print("killed during", method, path, flush=True)
+                print("killed during", method, *change, flush=True)
                 with starting:
                     run.kill()
                 # gd2-rest drops most requests whose connection closes immediately.

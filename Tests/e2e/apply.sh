@@ -42,7 +42,7 @@ equal "nodes" h1 "$(cli_on 1 peer list -o name)"
 
 say "killed at every step"
 apply_killed
-equal "kills" 16 "$(wc -l <"$E2E_DISK/kills")"
+[ "$(wc -l <"$E2E_DISK/kills")" = 16 ] || fail "expected 16 kills, got: $(cut -c15-90 "$E2E_DISK/kills" | paste -sd ';')"
 equal "the volume" "Started 3 none off 010" \
     "$(volume '.state, ."replica-count", (.options | ."auth.allow", ."performance.write-behind", ."user.code")')"
 prints "nothing to change" cli_on 1 apply -f "$F"

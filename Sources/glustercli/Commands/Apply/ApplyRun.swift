@@ -77,9 +77,13 @@ final class ApplyRun {
 
     private func planOnce() async throws -> ApplyPlan {
         let limited = source.file.volumes.filter { !$0.quota.isEmpty }.map(\.name)
-        let live = try await host.cluster(quotaOf: Set(limited))
+        var live = try await host.cluster(quotaOf: Set(limited))
         for node in NodeNames(source.file, live.peers, identified: identified).missing {
             try await identify(node)
+        }
+        // The request of an interrupted run may have added a node since the first read.
+        if !Set(identified.values).isSubset(of: live.peers.map(\.id)) {
+            live = try await host.cluster(quotaOf: Set(limited))
         }
         let nodes = NodeNames(source.file, live.peers, identified: identified)
         let planner = ApplyPlanner(source, live, nodes) { [host] in try host.secret(at: $0) }

@@ -97,6 +97,15 @@ import Testing
         #expect(host.routes.isEmpty)
     }
 
+    @Test func nodeThatJoinsDuringThePlanIsNotAdded() async throws {
+        let host = FakeApplyHost()
+        host.joining = "h2"
+        host.refusals["AddPeer"] = GD2Error(
+            .conflict, "already a member", because: .member, fields: ["peer-id": "id-h2"])
+        try await host.apply("nodes: [h1, h2]")
+        #expect(host.routes.isEmpty)
+    }
+
     @Test func trashIsNeverEmptied() async throws {
         let host = try await built()
         host.agrees = true

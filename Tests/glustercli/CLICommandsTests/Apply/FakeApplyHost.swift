@@ -27,6 +27,8 @@ final class FakeApplyHost: ApplyHost {
     var former = FormerVolumes()
     /// Whether a dry run still reports a change after that change was sent.
     var ignoresChanges = false
+    /// A node that joins just after the next read.
+    var joining: String?
 
     init(nodes: [String] = ["h1"]) {
         for name in nodes { addPeer(name) }
@@ -52,7 +54,11 @@ final class FakeApplyHost: ApplyHost {
         return nil
     }
 
-    func cluster(quotaOf volumes: Set<String>) async throws -> LiveCluster { live }
+    func cluster(quotaOf volumes: Set<String>) async throws -> LiveCluster {
+        let read = live
+        if let name = joining.take() { addPeer(name) }
+        return read
+    }
 
     func formerVolumes() async throws -> FormerVolumes { former }
 
