@@ -15,6 +15,8 @@ PROFILES=links
 # The timeouts outlast every wait below, so only gd2-links can end a stall.
 NEW_OPTIONS="client.tcp-user-timeout 900 server.tcp-user-timeout 900 network.ping-timeout 900"
 begin
+# By default, a receive buffer can grow to hold everything that the load has in flight.
+on 3 sysctl -qw net.ipv4.tcp_rmem='4096 131072 262144' || fail "cannot limit the receive buffers"
 place far 101
 for name in a-replica-links a-disperse-links; do
     volume $name; attach $name far; attach $name h3
@@ -31,8 +33,14 @@ say "paused bricks with full sockets"
 load a-replica-links.far stream own
 loads_ready
 mapfile -t bricks < <(brick_pid a-replica-links.2)
-kill -STOP "${bricks[@]}" || fail "cannot stop the brick"
-wait_for 60 "a zero window" unacknowledged || fail "the window did not close"
+has_unsent_data() { ip netns exec far ss -Htin 'dst 10.9.0.3' | grep 'backoff:.* notsent:'; }
+# A client that first needs a lock from the paused brick sends no data (cluster.eager-lock), so the pause may need repeating.
+pause_during_write() {
+    kill -STOP "${bricks[@]}" || fail "cannot stop the brick"
+    PATIENCE=1 wait_for 3 "unsent data" has_unsent_data || { kill -CONT "${bricks[@]}"; false; }
+}
+wait_for 60 "a full socket" pause_during_write || fail "the socket did not fill"
+wait_for 60 "a zero window" unacknowledged || fail "the window did not stay closed; closed connections: $(closures)"
 kill -CONT "${bricks[@]}"
 loads_finish
 no_errors a-replica-links.far.own
@@ -41,8 +49,11 @@ say "the client loses its network"
 load a-disperse-links.far commit cable
 loads_ready
 ip link set far down
+# The load may be waiting for the reply to a request that has its ACK.
+stat -f "$W/a-disperse-links.far" >/dev/null & request=$!
 wait_for 60 "retransmissions" unacknowledged || fail "the client sent nothing"
 ip link set far up
+wait $request || fail "the request failed"
 loads_finish
 no_errors a-disperse-links.far.cable
 equal "closed connections" "" "$(closures)"
