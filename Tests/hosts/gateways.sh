@@ -202,6 +202,21 @@ if long office; then
     all_ready
 fi
 
+if long migration-lock; then
+    # A rebalance takes the same lock at the end of a file's migration, but too briefly for a test.
+    with_lock='import fcntl, subprocess, sys
+with open(sys.argv[1], "r+") as file:
+    fcntl.lockf(file, fcntl.LOCK_EX)
+    sys.exit(subprocess.call(sys.argv[2:]))'
+    cp "$DATA/ann" "$LABDIR/h1/data"
+    smb projects 'put /etc/hostname migrating' && on h1 mount -t glusterfs h1:/gv0 /mnt || fail "cannot prepare the file"
+    for request in 'get migrating /dev/null' 'put /etc/hostname migrating'; do
+        on h1 python3 -c "$with_lock" /mnt/projects/migrating smbclient -A /data/ann "//$VIP/projects" -c "$request" ||
+            fail "a migration's lock fails the request: $request"
+    done
+    on h1 umount /mnt || fail umount
+fi
+
 if long product; then
     exits 3 "export projects would pause" cluster_cli --yes volume stop gv0 --dry-run
     refused "gateway office stores its state" cluster_cli --yes volume set all cluster.enable-shared-storage disable --dry-run

@@ -74,6 +74,9 @@ enum SambaConfig {
             "fruit:nfs_aces = no", "fruit:veto_appledouble = no",
             // Samba cannot see changes by NFS and GlusterFS clients, so its clients must not cache.
             "oplocks = no", "durable handles = no",
+            // A rebalance locks each file at the end of its migration (dht-rebalance.c,
+            // `dht_migrate_file`). Strict locking would fail reads and writes during that time.
+            "strict locking = no",
             "create mask = 0664", "directory mask = 2775",
             "include = /etc/gd2/gateways/\(gateway.name).smb.conf",
         ]
