@@ -376,7 +376,7 @@ let package = Package(
         testSupport("StoreTesting", ["StoreAPI"]),
         testSupport("TemporaryFolder"),
         testSupport("TestTiming", ["EventLoops"]),
-        tests("DisksTests", in: "Shared/Contracts", ["Disks", "NodeTesting"]),
+        tests("DisksTests", in: "Shared/Contracts", ["Disks", "NodeTesting", "TestTiming"]),
         tests("FeatureTests", in: "Shared/Contracts", ["Feature", "TestTiming"]),
         tests("GD2ClientTests", in: "Shared/Contracts", ["GD2Client", "Seeded"]),
         tests("RESTAPITests", in: "Shared/Contracts", ["RESTAPI"]),

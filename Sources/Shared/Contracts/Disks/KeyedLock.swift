@@ -1,10 +1,31 @@
 public import GD2Error
 import Synchronization
 
-/// Runs operations with the same key one at a time. It is not reentrant.
+/// Runs operations with the same key one at a time, in order of arrival. It is not reentrant.
 public final class KeyedLock<Key: Hashable & Sendable>: Sendable {
-    /// The waiting tasks for each key that is locked.
-    private let waiters = Mutex<[Key: [AsyncStream<Void>.Continuation]]>([:])
+    /// A release wakes only the next task, because thousands can wait for one disk.
+    private struct Queue {
+        var holder = 0
+        var last = 0
+        var waiters: [Int: AsyncStream<Void>.Continuation] = [:]
+
+        mutating func add(_ waiter: AsyncStream<Void>.Continuation) -> Int {
+            last += 1
+            waiters[last] = waiter
+            return last
+        }
+
+        mutating func next() -> AsyncStream<Void>.Continuation? {
+            while holder < last {
+                holder += 1
+                if let waiter = waiters.removeValue(forKey: holder) { return waiter }
+            }
+            return nil
+        }
+    }
+
+    /// Has an entry for each key that is locked.
+    private let queues = Mutex<[Key: Queue]>([:])
 
     public init() {}
 
@@ -12,11 +33,14 @@ public final class KeyedLock<Key: Hashable & Sendable>: Sendable {
     public func run<Value>(for key: Key, _ body: () async throws(GD2Error) -> Value)
         async throws(GD2Error) -> Value
     {
-        while true {
-            let (released, waiter) = AsyncStream.makeStream(of: Void.self)
-            if acquire(key, orEnqueue: waiter) { break }
-            for await _ in released {}
+        let (granted, waiter) = AsyncStream.makeStream(of: Void.self)
+        if let ticket = acquire(key, orEnqueue: waiter) {
+            for await _ in granted {}
             if Task.isCancelled {
+                let isHolder = queues.withLock {
+                    $0[key]?.waiters.removeValue(forKey: ticket) == nil
+                }
+                if isHolder { release(key) }
                 throw GD2Error(.unavailable, "another operation is still running; try again")
             }
         }
@@ -24,16 +48,23 @@ public final class KeyedLock<Key: Hashable & Sendable>: Sendable {
         return try await body()
     }
 
-    private func acquire(_ key: Key, orEnqueue waiter: AsyncStream<Void>.Continuation) -> Bool {
-        waiters.withLock { waiters in
-            let queue = waiters[key]
-            waiters[key] = queue.map { $0 + [waiter] } ?? []
-            return queue == nil
+    func waiterCount(for key: Key) -> Int { queues.withLock { $0[key]?.waiters.count ?? 0 } }
+
+    /// Returns the place in the queue, or nil if the key was free.
+    private func acquire(_ key: Key, orEnqueue waiter: AsyncStream<Void>.Continuation) -> Int? {
+        queues.withLock { queues in
+            let ticket = queues[key]?.add(waiter)
+            if ticket == nil { queues[key] = Queue() }
+            return ticket
         }
     }
 
     private func release(_ key: Key) {
-        let queue = waiters.withLock { $0.removeValue(forKey: key) }
-        for waiter in queue ?? [] { waiter.finish() }
+        let next = queues.withLock { queues in
+            let next = queues[key]?.next()
+            if next == nil { queues[key] = nil }
+            return next
+        }
+        next?.finish()
     }
 }
