@@ -37,7 +37,7 @@ group_start() { # GROUP [VERSION]
     # In this script's session, all simulated nodes together would get a ninth of one voter's CPU share (see `keep`).
     setsid sh -c '[ ! -e /proc/self/autogroup ] || echo -5 >/proc/self/autogroup; exec "$@"' - \
         ip netns exec "g$1" "$BIN/gd2-scale-nodes" --directory "$folder/$1" --network "10.10$1" --count "$(size "$1")" --peers "$total" \
-        --authority "$folder/ca.pem" --reads "${READS:-0}" --build "${2:-0.2.0}" $(seq -f '--voter 10.9.0.%g' "$voters") >>"$folder/$1.out" 2>&1 &
+        --authority "$folder/ca.pem" --reads "${READS:-0}" ${2:+--build "$2"} $(seq -f '--voter 10.9.0.%g' "$voters") >>"$folder/$1.out" 2>&1 &
     pids[$1]=$!
 }
 group_kill() { kill -9 "${pids[$1]}"; wait "${pids[$1]}" 2>/dev/null; }

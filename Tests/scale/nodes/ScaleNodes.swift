@@ -1,6 +1,7 @@
 import ArgumentParser
 import EventLoops
 import FoundationEssentials
+import GlusterModel
 import NIOCore
 import NIOPosix
 
@@ -14,7 +15,7 @@ import NIOPosix
     @Option(help: "The cluster's nodes, which sets the pace.") var peers: Int
     @Option(help: "The address of a voter; the first has open-join.") var voter: [String]
     @Option(help: "The cluster's node-ca.pem.") var authority: String
-    @Option(help: "The version that the nodes report.") var build = "0.2.0"
+    @Option(help: "The version that the nodes report.") var build = suiteVersion
     @Option(help: "Further reads after a lost connection, as by a node's other programs.")
     var reads = 0
 
