@@ -24,6 +24,8 @@ pair() {
 }
 replace() {
     must peer replace h3 h3 --code "$code" --yes
+    notes_secret() { cli_on 1 doctor -o json | grep REMOVED_PEER_HAS_SECRET; }
+    wait_for 30 doctor notes_secret || fail "doctor does not note that the old disk has the cluster secret"
     wait_for 60 all_vote all_vote || fail all_vote
 }
 

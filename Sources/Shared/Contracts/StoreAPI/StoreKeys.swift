@@ -44,6 +44,10 @@ public struct StoreKeys: Hashable, Sendable {
     /// Records that a node was removed, so that it can be notified if it returns.
     public func removedPeer(_ id: PeerID) -> String { removedPeers + id.description }
 
+    /// Rewritten when a new machine takes a node's ID. Its revision shows which secrets the old
+    /// machine had.
+    public var replacedMachine: String { removedPeers + "replaced" }
+
     public var peers: String { prefix + "peers/" }
     public func peer(_ id: PeerID) -> String { peers + id.description }
 

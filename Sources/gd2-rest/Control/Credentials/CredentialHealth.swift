@@ -56,7 +56,8 @@ struct CredentialHealth: Sendable {
         return FindingInfo(
             code: "REMOVED_PEER_HAS_SECRET", severity: "note", kind: "credential",
             name: RESTSecret.kind,
-            why: "a removed node had the current cluster secret, which grants admin access",
+            why: "a removed or replaced machine had the current cluster secret, which grants "
+                + "admin access",
             next: "if its disk was stolen, run glustercli credential report-stolen NODE --gone; "
                 + "otherwise run",
             command: "glustercli credential replace rest-secret")

@@ -42,7 +42,11 @@ struct Succession {
             .createRevision(key: keys.alive(id), equals: 0),
             .createRevision(key: keys.leavingPeer(id), equals: 0), had.unchanged,
         ]
-        operations = had.operations + [.deletePrefix(keys.reported(by: id))]
+        operations =
+            had.operations + [
+                .deletePrefix(keys.reported(by: id)),
+                .put(key: keys.replacedMachine, value: Array("{\"schema\":1}".utf8)),
+            ]
     }
 
     func record(on joining: Peer, roots: [Certificate]) -> Peer {
