@@ -42,8 +42,8 @@ final class ActiveWorkers: Sendable {
             defer { doubted = [] }
             return doubted
         }
-        let own = try await core.volumes().filter { volume in
-            volume.head.state == .started && volume.head.tasks?[GeoSessions.kind] != nil
+        let own = try await core.startedVolumes().filter { volume in
+            volume.head.tasks?[GeoSessions.kind] != nil
                 && Set(volume.topology.bricks.map(\.peer)).sorted().prefix(Self.nodes).contains(
                     node)
         }

@@ -14,7 +14,7 @@ struct RunningBricks {
 
     init(_ cluster: ClusterCheck) async throws(GD2Error) {
         self.cluster = cluster
-        let started = try await cluster.core.volumes().filter { $0.head.state == .started }
+        let started = try await cluster.core.startedVolumes()
         serving = Set(started.flatMap(\.topology.bricks).map(\.peer))
     }
 

@@ -25,7 +25,7 @@ final class ClaimLimits: Sendable {
     }
 
     func resized(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) -> [Volume] {
-        let claims: [Volume] = try await core.volumes().filter { Self.isLimitedClaim($0) }
+        let claims: [Volume] = try await core.startedVolumes().filter { Self.isLimitedClaim($0) }
         let ids = Set(claims.map(\.id))
         checked.withLock { sizes in sizes = sizes.filter { ids.contains($0.key) } }
         let sizes: [VolumeID: UInt64] = checked.withLock { $0 }
@@ -53,8 +53,7 @@ final class ClaimLimits: Sendable {
     private static func isLimitedClaim(_ volume: Volume) -> Bool {
         let metadata = volume.head.metadata
         guard let name = metadata["claim.quota"], metadata["claim.state"] == "ready",
-            volume.head.state == .started, QuotaOption.isOn(volume),
-            !LimitRecovery.isPending(volume)
+            QuotaOption.isOn(volume), !LimitRecovery.isPending(volume)
         else { return false }
         return volume.allNames.contains { "\($0)" == name }
     }

@@ -16,8 +16,7 @@ enum LimitRecovery {
         schedule: .every(.seconds(15)), deadline: .seconds(3_600)
     ) { context in
         var runs: [ReconcilerRun] = []
-        for volume in try await context.core.volumes()
-        where volume.head.state == .started && isPending(volume) {
+        for volume in try await context.core.startedVolumes() where isPending(volume) {
             let workers = try await context.core.workers(1, among: QuotaRoutes.peers(of: volume))
             guard workers.contains(context.node) else { continue }
             runs.append(ReconcilerRun(volume) { try await recover(volume, context.core) })

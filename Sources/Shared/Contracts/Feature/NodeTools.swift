@@ -10,6 +10,9 @@ public protocol NodeTools: Sendable {
     func volume(_ id: VolumeID) async -> Volume?
     /// The volumes with a brick on this node. Empty while glusterd manages the node.
     func managedVolumes() async -> [Volume]
+    /// The started ``managedVolumes()``. Periodic tasks prefer this list, because stopped volumes
+    /// do not add to its cost.
+    func startedVolumes() async -> [Volume]
     /// Finds a volume by its name in volfile IDs.
     func volume(ofVolfiles name: String) async -> Volume?
     /// Calls a GlusterFS process on this node through its socket. `operation` is a procedure of
@@ -90,6 +93,10 @@ public protocol NodeTools: Sendable {
 }
 
 extension NodeTools {
+    public func startedVolumes() async -> [Volume] {
+        await managedVolumes().filter { $0.head.state == .started }
+    }
+
     public func knownVolume(_ id: VolumeID) async throws(GD2Error) -> Volume {
         guard let volume = await volume(id) else {
             throw GD2Error(

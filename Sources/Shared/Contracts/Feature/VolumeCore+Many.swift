@@ -4,6 +4,10 @@ public import GlusterModel
 extension VolumeCore {
     public var holdsFailover: Bool { false }
 
+    public func startedVolumes() async throws(GD2Error) -> [Volume] {
+        try await volumes().filter { $0.head.state == .started }
+    }
+
     public func query<Argument, Answer>(
         _ query: NodeQuery<Argument, Answer>, _ argument: Argument, on peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {

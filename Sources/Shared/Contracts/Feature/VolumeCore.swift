@@ -10,6 +10,9 @@ public protocol VolumeCore: Sendable {
     /// Finds a volume by name or ID. Throws `notFound`.
     func volume(_ name: String) async throws(GD2Error) -> Volume
     func volumes() async throws(GD2Error) -> [Volume]
+    /// The started ``volumes()``. Periodic tasks prefer this list, because stopped volumes do not
+    /// add to its cost.
+    func startedVolumes() async throws(GD2Error) -> [Volume]
     /// Finds the volume's bricks by host and path. Throws `notFound`.
     func bricks(
         _ places: [BrickReq], of volume: Volume

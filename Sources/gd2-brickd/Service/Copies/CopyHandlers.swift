@@ -48,8 +48,7 @@ enum CopyHandlers {
     ]
 
     private static func startedPaths(on node: any NodeTools) async -> [BrickPath] {
-        await node.managedVolumes().filter { $0.head.state == .started }
-            .flatMap { $0.bricks(of: node.peer).map(\.path) }
+        await node.startedVolumes().flatMap { $0.bricks(of: node.peer).map(\.path) }
     }
 
     /// The bricks with a call that has exceeded its time limit and still holds a thread.

@@ -22,8 +22,7 @@ struct CounterHandlers: Sendable {
 
     private static func counters(on node: any NodeTools) async -> [BrickID: BrickCounter] {
         var found: [BrickID: BrickCounter] = [:]
-        for volume in await node.managedVolumes()
-        where volume.head.state == .started && volume.head.snapshot == nil {
+        for volume in await node.startedVolumes() where volume.head.snapshot == nil {
             for brick in volume.bricks(of: node.peer) where volume.isUp(brick) {
                 let counter = await CopyHandlers.onDisk(of: brick.path) { () -> BrickCounter? in
                     BrickDirectory(path: brick.path).counter(of: brick.id, in: volume.id)

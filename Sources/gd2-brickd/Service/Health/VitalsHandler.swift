@@ -144,7 +144,7 @@ final class VitalsHandler: Sendable {
 
 extension Supervisor {
     func startedBricks() -> [(volume: Volume, brick: Brick, onlineSeconds: Int64?)] {
-        cluster.volumes.values.filter { $0.head.state == .started }.flatMap { volume in
+        volumeLists.startedInCluster.flatMap { volume in
             volume.allBricks(of: plan.peer).map { brick in
                 guard let slot = slots[.brick(volume.id, index: brick.index)],
                     slot.desired.brick?.path == brick.path,

@@ -15,7 +15,9 @@ struct LocalNode: NodeTools {
 
     func volume(_ id: VolumeID) async -> Volume? { await supervisor.cluster.volumes[id] }
 
-    func managedVolumes() async -> [Volume] { await supervisor.managedVolumes() }
+    func managedVolumes() async -> [Volume] { await supervisor.volumeLists.managed }
+
+    func startedVolumes() async -> [Volume] { await supervisor.volumeLists.started }
 
     func volume(ofVolfiles name: String) async -> Volume? {
         await supervisor.cluster.volumes.values.first { "\($0.head.volfileName)" == name }

@@ -27,8 +27,8 @@ actor Supervisor {
     var cluster = ClusterState() {
         didSet { cachedVolumes = nil }
     }
-    /// The result of ``managedVolumes()``, which most background tasks read on every run.
-    private var cachedVolumes: [Volume]?
+    /// Most background tasks read these lists on every run.
+    private var cachedVolumes: VolumeLists?
     var options: ClusterOptions { ClusterOptions(cluster.clusterOptions) }
     private var serverQuorum = ServerQuorum.doubtful
     /// Processes that were running at startup and have not been adopted yet, keyed by socket.
@@ -135,14 +135,10 @@ actor Supervisor {
     /// Prioritises the start of the named brick, because a client is waiting for it.
     func hurry(_ name: String) { starts.hurry { [slots] in slots[$0]?.name == name } }
 
-    /// Returns the volumes with a brick on this node, or none while glusterd manages the node.
-    func managedVolumes() -> [Volume] {
-        if cluster.selfPeer?.isUnderGlusterd == true { return [] }
-        if let cachedVolumes { return cachedVolumes }
-        let peer = plan.peer
-        let volumes: [Volume] = cluster.volumes.values.filter { !$0.bricks(of: peer).isEmpty }
-        cachedVolumes = volumes
-        return volumes
+    var volumeLists: VolumeLists {
+        let lists = cachedVolumes ?? VolumeLists(cluster, of: plan.peer)
+        cachedVolumes = lists
+        return lists
     }
 
     // MARK: What should run

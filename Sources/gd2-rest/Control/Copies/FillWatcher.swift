@@ -16,9 +16,7 @@ struct FillWatcher: Sendable {
 
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
         var failures = try await clearMarks(on: node, core)
-        let raised = try await core.volumes().filter {
-            $0.head.unhealed != nil && $0.head.state == .started
-        }
+        let raised = try await core.startedVolumes().filter { $0.head.unhealed != nil }
         let due = raised.filter { !Self.raisedSets(of: $0, on: node).isEmpty }
         failures += await Array(due.shuffled().prefix(SurveyLimits.fillsAtOnce)).gather { volume in
             await Self.failures(of: volume) {
@@ -70,7 +68,7 @@ struct FillWatcher: Sendable {
         guard case .success(let paths) = answer else { return [] }
         stalled.forget(except: paths)
         guard !paths.isEmpty else { return [] }
-        let volumes = try await core.volumes().filter { $0.head.state == .started }
+        let volumes = try await core.startedVolumes()
         // A survey can take seconds.
         let due = volumes.filter { $0.bricks(of: node).contains { paths.contains($0.path) } }
             .shuffled().prefix(SurveyLimits.fillsAtOnce)

@@ -56,10 +56,16 @@ struct FeatureCore: VolumeCore {
 
     func volumes() async throws(GD2Error) -> [Volume] {
         if let listedVolumes { return listedVolumes }
-        return try await Self.failing {
+        return try await list(onlyStarted: false)
+    }
+
+    func startedVolumes() async throws(GD2Error) -> [Volume] { try await list(onlyStarted: true) }
+
+    private func list(onlyStarted: Bool) async throws(GD2Error) -> [Volume] {
+        try await Self.failing {
             let state = try cluster.current()
             if needsAllVolumes { try state.requireAllVolumes(to: "make this change") }
-            let all: [Volume] = sorted.list(in: state)
+            let all: [Volume] = sorted.list(in: state, onlyStarted: onlyStarted)
             return grant.volumes == nil ? all : all.filter { grant.covers("\($0.name)") }
         }
     }

@@ -22,10 +22,9 @@ struct DirectoryTimes: Sendable {
 
     /// When nothing needs healing, a run costs at most one local request.
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
-        let volumes = try await core.volumes().filter { volume in
+        let volumes = try await core.startedVolumes().filter { volume in
             guard case .disperse = volume.topology.layout else { return false }
-            return volume.head.state == .started && SelfHealDaemon.isOn(volume)
-                && !volume.bricks(of: node).isEmpty
+            return SelfHealDaemon.isOn(volume) && !volume.bricks(of: node).isEmpty
         }.shuffled().prefix(SurveyLimits.fillsAtOnce)
         // Failures are retried on the next run. The doctor reports when gd2-brickd is down.
         guard !volumes.isEmpty else { return }

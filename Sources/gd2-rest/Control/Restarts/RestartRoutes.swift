@@ -21,7 +21,7 @@ struct RestartRoutes: Sendable {
     private var list: FeatureRoute {
         API.pendingRestarts.read { _, core in
             // Query the nodes directly, because their reports lag behind an option change.
-            try await core.volumes().filter { $0.head.state == .started }.gather { volume in
+            try await core.startedVolumes().gather { volume in
                 let bricks = await waiting(volume).map(core.place)
                 let info = RestartInfo(
                     volume: "\(volume.name)", bricks: bricks,

@@ -20,7 +20,11 @@ struct SortedVolumesTests {
         #expect(ids == [second, first])
         state.volumes[first]?.options["user.note"] = "new"
         #expect(sorted.list(in: state).last == state.volumes[first])
+        #expect(sorted.list(in: state, onlyStarted: true).isEmpty)
+        state.volumes[second]?.head.state = .started
+        #expect(sorted.list(in: state, onlyStarted: true).map(\.id) == [second])
         state.volumes[second] = nil
+        #expect(sorted.list(in: state, onlyStarted: true).isEmpty)
         #expect(sorted.list(in: state).count == 1)
     }
 }

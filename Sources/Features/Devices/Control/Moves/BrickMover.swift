@@ -23,8 +23,12 @@ struct BrickMover: Sendable {
     private static let triesMax = 32
 
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
-        let bricks = try await core.volumes().flatMap(\.topology.bricks).filter { $0.space != nil }
-        let peers = Set(bricks.map(\.peer))
+        var peers: Set<PeerID> = []
+        for volume in try await core.volumes() {
+            for brick in volume.topology.bricks where brick.space != nil {
+                peers.insert(brick.peer)
+            }
+        }
         guard peers.contains(node), try await core.workers(Self.nodes, among: peers).contains(node)
         else { return }
         // Bricks on devices imply an open feature gate, so an idle run needs one store request.

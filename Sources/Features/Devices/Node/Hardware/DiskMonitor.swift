@@ -120,9 +120,7 @@ final class DiskMonitor: Sendable {
     }
 
     private func sites(on node: any NodeTools) async -> [DiskSite] {
-        let volumes = await node.managedVolumes().filter {
-            $0.head.state == .started && $0.head.snapshot == nil
-        }
+        let volumes = await node.startedVolumes().filter { $0.head.snapshot == nil }
         let bricks: [Brick] = volumes.flatMap { $0.bricks(of: node.peer).filter($0.isUp) }
         guard !bricks.isEmpty else { return [] }
         let paths = await resolve(Set(bricks.map(DiskSite.directory(of:))))

@@ -59,11 +59,9 @@ final class ScheduledSnapshots: Sendable {
     }
 
     private func runs(on node: PeerID, _ core: any VolumeCore) async throws -> [ReconcilerRun] {
-        let volumes = try await core.volumes()
-        recentlyStopped(among: volumes, now: .now)
-        let own = volumes.filter {
-            !$0.bricks(of: node).isEmpty && !SnapshotSchedules(of: $0).all.isEmpty
-        }
+        let scheduled = try await core.volumes().filter { !SnapshotSchedules(of: $0).all.isEmpty }
+        recentlyStopped(among: scheduled, now: .now)
+        let own = scheduled.filter { !$0.bricks(of: node).isEmpty }
         guard !own.isEmpty else { return [] }
         let plan = try await core.roles(Snapshot.feature, with: nil)
         return own.map { volume in

@@ -68,7 +68,9 @@ extension Reconciler where Context == any NodeTools {
         return Self(
             name, summary: summary, schedule: .every(.seconds(30)), deadline: .seconds(60)
         ) { node in
-            await node.managedVolumes().filter(isDue).map { listed in
+            let volumes: [Volume] =
+                includesStopped ? await node.managedVolumes() : await node.startedVolumes()
+            return volumes.filter(isDue).map { listed in
                 ReconcilerRun(listed) {
                     // The volume may have changed while this run was queued.
                     guard let volume = await node.volume(listed.id), isDue(volume) else { return }

@@ -105,8 +105,7 @@ struct DirectoryScan: Sendable {
         on node: any NodeTools, _ startWalk: @Sendable (VolumeID) throws -> Void
     ) async throws {
         var bricks: [(volume: Volume, brick: Brick)] = []
-        for volume in await node.managedVolumes()
-        where volume.head.state == .started && volume.head.snapshot == nil {
+        for volume in await node.startedVolumes() where volume.head.snapshot == nil {
             let sets = volume.topology.subvolumes
             guard sets.count > 1 || volume.head.generation > 1,
                 let brick = sets.first?.first(where: { $0.peer == node.peer })

@@ -132,9 +132,8 @@ final class MDSMarks: Sendable {
     }
 
     private func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
-        let volumes = try await core.volumes()
-        let isScanned = volumes.contains {
-            $0.head.state == .started && $0.topology.bricks.count > $0.topology.layout.bricksCount
+        let isScanned = try await core.startedVolumes().contains {
+            $0.topology.bricks.count > $0.topology.layout.bricksCount
                 && !$0.bricks(of: node).isEmpty
         }
         if isScanned,
@@ -145,6 +144,7 @@ final class MDSMarks: Sendable {
         }
         let due = pending.withLock { $0 }
         guard !due.isEmpty || passes.withLock({ !$0.isEmpty }) else { return }
+        let volumes = try await core.volumes()
         let known = Set(volumes.map(\.id))
         pending.withLock { $0.subtract(due.subtracting(known)) }
         passes.withLock { $0 = $0.filter { known.contains($0.key) } }

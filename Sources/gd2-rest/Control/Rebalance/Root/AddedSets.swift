@@ -23,8 +23,8 @@ final class AddedSets: Sendable {
 
     /// If every root has a layout, a run costs at most one local request.
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
-        let grown = try await core.volumes().filter {
-            $0.head.state == .started && $0.head.generation > 1 && $0.head.snapshot == nil
+        let grown = try await core.startedVolumes().filter {
+            $0.head.generation > 1 && $0.head.snapshot == nil
                 && $0.topology.subvolumes.count > 1 && !$0.bricks(of: node).isEmpty
         }
         guard !grown.isEmpty,
