@@ -16,9 +16,12 @@ public enum MergedUpdate {
 }
 
 /// Converts changes to etcd watch messages, encoding each change once for all nodes.
+///
+/// The caches belong to one run of the ``SharedWatch``. An epoch would not be enough, because an
+/// etcd that was restored without gd2's knowledge reuses revisions.
 final class FeedEncoder: Sendable {
     private struct Key: Hashable {
-        var epoch: UInt64
+        var run: Int
         var revision: Int64
     }
 
@@ -33,7 +36,7 @@ final class FeedEncoder: Sendable {
     /// The last event of each key in a range of revisions, oldest first. Any suffix is the merged
     /// update for a later start, so nodes that were cut off at different times can share it.
     private struct Merge {
-        var epoch: UInt64
+        var run: Int
         var revisions: ClosedRange<Int64>
         var bytes: [UInt8] = []
         var starts: [(revision: Int64, offset: Int)] = []
@@ -57,7 +60,7 @@ final class FeedEncoder: Sendable {
     /// is built only after the previous one is sent, because hundreds of nodes may catch up at
     /// once.
     func send(
-        _ changes: [Change], in epoch: UInt64,
+        _ changes: [Change], in run: Int,
         to write: (Etcdserverpb_WatchResponse) async throws -> Void
     ) async throws {
         var part: [UInt8] = []
@@ -65,7 +68,7 @@ final class FeedEncoder: Sendable {
             let next = changes.dropFirst(index + 1).first
             let isLast = change.isEmpty || next?.isEmpty != false || part.count >= Limits.feedBytes
             // In a message with events, only the last event shows how far the watch has come.
-            for event in try events(of: change, in: epoch) where isLast || event.isFollowed {
+            for event in try events(of: change, in: run) where isLast || event.isFollowed {
                 part += event.bytes
             }
             guard isLast else { continue }
@@ -76,12 +79,12 @@ final class FeedEncoder: Sendable {
 
     /// Like ``send(_:in:to:)``, but sends ``MergedUpdate`` messages.
     func sendMerged(
-        _ changes: [Change], in epoch: UInt64,
+        _ changes: [Change], in run: Int,
         to write: (Etcdserverpb_WatchResponse) async throws -> Void
     ) async throws {
         var left = changes[...]
         while let first = left.first?.revision, let last = left.last?.revision {
-            let merge = try known(from: first, atMost: last, in: epoch) ?? merge(left, in: epoch)
+            let merge = try known(from: first, atMost: last, in: run) ?? merge(left, in: run)
             let reached = merge.revisions.upperBound
             var message = try message(merge.events(from: first), through: reached)
             message.watchID = MergedUpdate.sent
@@ -91,28 +94,28 @@ final class FeedEncoder: Sendable {
     }
 
     /// Returns the kept merge that reaches furthest, unless it would gain only a few revisions.
-    private func known(from first: Int64, atMost last: Int64, in epoch: UInt64) -> Merge? {
+    private func known(from first: Int64, atMost last: Int64, in run: Int) -> Merge? {
         let ends = min(first + Int64(Limits.mergedFrom), last)...last
         return merges.withLock { merges in
             merges.lazy.filter {
-                $0.epoch == epoch && $0.revisions.contains(first)
+                $0.run == run && $0.revisions.contains(first)
                     && ends.contains($0.revisions.upperBound)
             }.max { $0.revisions.upperBound < $1.revisions.upperBound }
         }
     }
 
     /// Merges as many of `changes` as fit in a message, and at least one.
-    private func merge(_ changes: ArraySlice<Change>, in epoch: UInt64) throws -> Merge {
+    private func merge(_ changes: ArraySlice<Change>, in run: Int) throws -> Merge {
         let first = changes[changes.startIndex].revision
         var (all, size, last) = ([Event](), 0, first)
         for change in changes where size < Limits.mergedBytes {
             last = change.revision
-            for event in try events(of: change, in: epoch) where event.isFollowed {
+            for event in try events(of: change, in: run) where event.isFollowed {
                 all.append(event)
                 size += event.bytes.count
             }
         }
-        var merge = Merge(epoch: epoch, revisions: first...last)
+        var merge = Merge(run: run, revisions: first...last)
         var seen = Set<String>(minimumCapacity: all.count)
         let newest = all.reversed().filter { seen.insert($0.key).inserted }
         for event in newest.reversed() {
@@ -142,9 +145,9 @@ final class FeedEncoder: Sendable {
         return message
     }
 
-    private func events(of change: Change, in epoch: UInt64) throws -> [Event] {
+    private func events(of change: Change, in run: Int) throws -> [Event] {
         guard !change.isEmpty else { return [] }
-        let key = Key(epoch: epoch, revision: change.revision)
+        let key = Key(run: run, revision: change.revision)
         if let known = encoded.withLock({ $0.changes[key] }) { return known }
         // This node received a merged update before it became a voter.
         guard change.puts.allSatisfy({ $0.modRevision == change.revision }) else {

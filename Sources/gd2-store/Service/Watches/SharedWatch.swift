@@ -13,7 +13,8 @@ final class SharedWatch: Service {
     /// A follower's subscription. `changes` signals new changes or the end of the watch.
     struct Subscription {
         fileprivate let number: Int
-        fileprivate let run: Int
+        /// Subscriptions of the same run get the same change for a revision.
+        let run: Int
         let changes: AsyncStream<Void>
     }
 

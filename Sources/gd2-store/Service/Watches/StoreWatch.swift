@@ -20,26 +20,41 @@ struct StoreWatch: Sendable {
     }
 
     /// Delivers all changes since the last call as one batch. Nil `prefixes` matches all keys.
-    /// Another node's watch, for which `isRemote` is set, never gets its own watch on etcd.
     func follow(
-        prefixes: [String]?, after: Int64, epoch: UInt64, isRemote: Bool = false,
+        prefixes: [String]?, after: Int64, epoch: UInt64,
         batches body: @escaping @Sendable ([Change]) async throws -> Void
     ) async throws {
         let target = try await source.current(after: after, epoch: epoch)
         if after >= target { try await body([Change(revision: after, puts: [], deletes: [])]) }
         var reached = after
         while true {
-            if isRemote { try await shared.extend(backTo: reached, epoch: epoch) }
             if let subscription = shared.subscribe(after: reached, current: target, epoch: epoch) {
                 defer { shared.leave(subscription) }
                 reached = try await follow(
                     subscription, prefixes: prefixes, after: reached, epoch: epoch, body)
             }
-            if isRemote { throw SharedWatch.tooFarBehind }
             // This follower is behind the shared window, so it uses its own watch to catch up.
             reached = try await catchUp(
                 prefixes: prefixes, after: reached, epoch: epoch, body)
         }
+    }
+
+    /// Follows all keys for another node, which never gets its own watch on etcd. `body` also gets
+    /// the run of the shared watch.
+    func relay(
+        after: Int64, epoch: UInt64,
+        _ body: @escaping @Sendable ([Change], _ run: Int) async throws -> Void
+    ) async throws {
+        let target = try await source.current(after: after, epoch: epoch)
+        if after >= target { try await body([Change(revision: after, puts: [], deletes: [])], 0) }
+        try await shared.extend(backTo: after, epoch: epoch)
+        if let subscription = shared.subscribe(after: after, current: target, epoch: epoch) {
+            defer { shared.leave(subscription) }
+            _ = try await follow(subscription, prefixes: nil, after: after, epoch: epoch) {
+                try await body($0, subscription.run)
+            }
+        }
+        throw SharedWatch.tooFarBehind
     }
 
     /// Returns the last delivered revision if a slow follower falls out of the window.

@@ -111,13 +111,12 @@ final class WatchFeed: Sendable {
         _ write: @escaping @Sendable (Etcdserverpb_WatchResponse) async throws -> Void
     ) async throws {
         let epoch = state.identity.epoch.number
-        try await watch.follow(
-            prefixes: nil, after: request.startRevision - 1, epoch: epoch, isRemote: true
-        ) { [self] changes in
+        try await watch.relay(after: request.startRevision - 1, epoch: epoch) {
+            [self] changes, run in
             if request.watchID == MergedUpdate.accepted, changes.count >= Limits.mergedFrom {
-                try await encoder.sendMerged(changes, in: epoch, to: write)
+                try await encoder.sendMerged(changes, in: run, to: write)
             } else {
-                try await encoder.send(changes, in: epoch, to: write)
+                try await encoder.send(changes, in: run, to: write)
             }
             await pause(for: peer)
         }

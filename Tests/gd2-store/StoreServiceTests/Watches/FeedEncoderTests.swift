@@ -46,10 +46,10 @@ import Testing
             for key in change.deletes { state[key] = nil }
             for put in change.puts { state[put.key] = put }
         }
-        for epoch: UInt64 in [1, 2] {
+        for run in [1, 2] {
             let history = (Int64(1)...600).map { revision in
                 let put = KeyValue(
-                    key: "k\(revision % 350)", value: [UInt8(epoch)], createRevision: 1,
+                    key: "k\(revision % 350)", value: [UInt8(run)], createRevision: 1,
                     modRevision: revision)
                 return Change(
                     revision: revision, puts: [put], deletes: ["k\((revision + 50) % 350)"])
@@ -58,7 +58,7 @@ import Testing
             for range in [10..<400, 200..<420, 5..<420, 20..<300, 390..<600, 30..<600] {
                 var state = history[..<range.lowerBound].reduce(into: [:], apply)
                 var got: [Change] = []
-                try await encoder.sendMerged(Array(history[range]), in: epoch) {
+                try await encoder.sendMerged(Array(history[range]), in: run) {
                     got += StoreSource.changes(
                         in: try .init(serializedBytes: $0.serializedBytes() as [UInt8]), after: 0)
                 }
