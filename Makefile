@@ -174,7 +174,7 @@ bench: setup build
 	BIN=$(CURDIR)/.build/release VERBOSE=1 LIMIT=7200 Tests/e2e/run Tests/bench/backups.sh
 
 NODES ?= 1000
-SCALE ?= nodes catch-up volumes side-by-side bricks roles web
+SCALE ?= nodes catch-up external-restore volumes side-by-side bricks roles web
 scale: CONFIGURATION = release
 scale: PACKAGES += chromium chromium-driver python3-selenium
 scale: setup build

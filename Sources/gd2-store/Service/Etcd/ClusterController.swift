@@ -80,7 +80,7 @@ struct ClusterController: Service {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await onEventLoop { try await checkIn.run() } }
             group.addTask {
-                while schema.schema.refusal == nil {
+                while schema.schema.refusal == nil, !wasEpochRaised {
                     let hasNetwork = configuration.hasNetwork
                     try await state.changes.pause(every: CheckIn.every, since: state.changes.number)
                     {
@@ -92,6 +92,13 @@ struct ClusterController: Service {
             defer { group.cancelAll() }
             try await group.next()
         }
+    }
+
+    /// An administrator raises the epoch of a restored external etcd, and deletes its check-ins,
+    /// after this node may have reconnected. The node must then register again.
+    private var wasEpochRaised: Bool {
+        guard state.isExternal, peers.isCurrent, let epoch = peers.epoch else { return false }
+        return epoch > state.identity.epoch
     }
 
     /// The current addresses, followed by the ones that have disappeared since gd2-store started.

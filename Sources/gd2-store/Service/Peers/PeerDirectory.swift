@@ -92,6 +92,7 @@ final class PeerDirectory: Sendable {
     var holders: [PeerID: KeyHolder] { known(\.holders) }
     var removedHolders: [PeerID: StoredRemovedHolder] { known(\.removedHolders) }
     var schemaVersion: Int? { known(\.schemaVersion) }
+    var epoch: Epoch? { known(\.epoch) }
     var builds: [PeerID: [String: BuildReport]] { known(\.builds) }
 
     var checkIns: [PeerID: Int64] { known(\.checkIns) }

@@ -26,6 +26,7 @@ struct PeerRecords: Sendable {
     var removedHolders: [PeerID: StoredRemovedHolder] = [:]
     /// The store's schema version, or nil if the view does not have it.
     var schemaVersion: Int?
+    var epoch: Epoch?
     /// What the programs of each peer last reported.
     var builds: [PeerID: [String: BuildReport]] = [:]
     /// Each peer's address in the server network.
@@ -102,6 +103,7 @@ struct PeerRecords: Sendable {
             old(\.removedHolders, below: keys.removedHolders)
             ?? records(below: keys.removedHolders, StoredRemovedHolder.self)
         schemaVersion = record(keys.schemaVersion, StoredSchemaVersion.self)?.version
+        epoch = record(keys.epoch, StoredEpoch.self)?.epoch
         let networks = NetworkMap(
             record(keys.networks, StoredNetworks.self)?.networks ?? [])
         if let back = networks.back {

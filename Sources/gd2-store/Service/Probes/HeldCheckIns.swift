@@ -13,8 +13,20 @@ final class HeldCheckIns: Service {
         /// Rounds since the last check-in. Rounds take longer on a busy voter, which also reads
         /// check-ins late.
         var idleSeconds = 0
-        /// The revision at which its key was last written here.
-        var written: Int64 = 0
+        /// The last write of its key by this voter.
+        var written: Write?
+    }
+
+    private struct Write {
+        var revision: Int64
+        /// The store and revision of this voter's view just before the write.
+        var store: StoreIdentity?
+        var seen: Int64
+
+        /// False after a restore, because the view may then never reach the discarded write.
+        func isOnItsWay(to view: MirrorView) -> Bool {
+            view.identity == store && view.revision >= seen && view.revision < revision
+        }
     }
 
     private struct State {
@@ -54,7 +66,7 @@ final class HeldCheckIns: Service {
         let (written, isFirst) = state.withLock { state in
             let isFirst = state.nodes.isEmpty
             state.nodes[peer, default: Node()].idleSeconds = 0
-            return (state.nodes[peer]?.written ?? 0, isFirst)
+            return (state.nodes[peer]?.written, isFirst)
         }
         // The node sends its next check-in only after the response to this one.
         defer { state.withLock { $0.nodes[peer]?.idleSeconds = 0 } }
@@ -62,7 +74,9 @@ final class HeldCheckIns: Service {
         let lease = try await lastingLease()
         let (key, view) = (keys.alive(peer), view())
         // The node's previous voter may have written the key late, or deleted it.
-        guard view.revision >= written, view.values[key]?.lease != lease else { return }
+        guard written?.isOnItsWay(to: view) != true, view.values[key]?.lease != lease else {
+            return
+        }
         let revision = try await writes.submit(key) { keys in
             let lease = try await lastingLease()
             // etcd rejects a Txn that writes a key twice.
@@ -70,7 +84,8 @@ final class HeldCheckIns: Service {
                 if: [], then: Set(keys).map { .put(key: $0, value: CheckIn.value, lease: lease) }
             ).revision
         }
-        state.withLock { $0.nodes[peer]?.written = revision }
+        let write = Write(revision: revision, store: view.identity, seen: view.revision)
+        state.withLock { $0.nodes[peer]?.written = write }
     }
 
     /// Has no timeout, because the calling node sets its own.

@@ -106,6 +106,19 @@ import Testing
     }
 
     @Test(arguments: [true, false])
+    func nodesAreRewrittenAfterARestore(raisesEpoch: Bool) async throws {
+        let voter = try await Voter(store)
+        try await voter.pass(seconds: 1, hearing: [two])
+        try await voter.checkIns.take(from: one)
+        _ = try await store.txn(if: [], then: [.delete(key: Voter.identity.keys.alive(one))])
+        voter.outside.view.withLock {
+            if raisesEpoch { $0.identity = Voter.identity } else { $0.revision -= 1 }
+        }
+        try await voter.checkIns.take(from: one)
+        #expect(try await voter.refresh()[one] != nil)
+    }
+
+    @Test(arguments: [true, false])
     func failedDeletionStopsRenewalsUnlessOverloaded(isOverloaded: Bool) async throws {
         let voter = try await Voter(store, isOverloaded: isOverloaded)
         try await voter.pass(seconds: 1, hearing: [one, two])
