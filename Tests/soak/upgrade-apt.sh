@@ -48,7 +48,16 @@ setup_quota() {
     create_files
     gd2 volume quota main limit-usage /fuse 100MB
 }
+# That release hides the nodes' TLS certificate from NFS-Ganesha.
+DROP_IN=/etc/systemd/system/gluster-gateway-nfs@.service.d
+allow_certificate() {
+    local HOST
+    for HOST in $NODES; do
+        check drop-in "mkdir $DROP_IN && printf '[Service]\nInaccessiblePaths=\n' >$DROP_IN/tls.conf && systemctl daemon-reload"
+    done
+}
 setup_exports() {
+    allow_certificate
     gd2 gateway create office --address "$VIP/24" --nodes h1,h2,h3
     gd2 smb-user create ann <<<secret
     remember smb-password secret
@@ -73,6 +82,7 @@ upgrade_node() { # HOST
     local bricks
     say "upgrading $1"
     bricks=$(on "$1" pgrep -x glusterfsd) || fail "$1 runs no brick"
+    HOST=$1 check drop-in "rm -rf $DROP_IN"
     install_packages "$1" new
     settle $NODES h4
     check_writers; check_vm
@@ -103,14 +113,21 @@ finish_upgrade() {
     wait_for 30 csi Probe || fail "gd2-csi does not start"
     gd2 wait cluster --for healthy --timeout $((50 * PATIENCE))
 }
+upgrade_cluster() {
+    local host
+    gd2 cluster snapshot save
+    for host in h2 h1 h3 h4; do upgrade_node $host; done
+    restart_gateways
+    finish_upgrade
+}
+check_upgrade() {
+    # This restores the old release's backup.
+    check_cluster
+    back_up; check_backup
+    setup_dump
+}
 [ $# = 0 ] || { "$@"; exit; }
 
 setup_cluster
-gd2 cluster snapshot save
-for host in h2 h1 h3 h4; do upgrade_node $host; done
-restart_gateways
-finish_upgrade
-# This restores the old release's backup.
-check_cluster
-back_up; check_backup
-setup_dump
+upgrade_cluster
+check_upgrade
