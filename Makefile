@@ -33,7 +33,7 @@ PACKAGES += $(LINT_PACKAGES)
 # Only for the scripts that `make test` skips.
 MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base locales mmdebstrap nftables prometheus python3-pexpect \
 	python3-selenium python3-xattr python3-yaml rpm zsh
-MORE_PACKAGES += docker-compose
+MORE_PACKAGES += docker-compose gpg gpg-agent lintian
 # For Tests/kubernetes.
 MORE_PACKAGES += containerd containernetworking-plugins dnsmasq-base iptables
 # zfs-fuse conflicts with OpenZFS, which apt would remove.

@@ -1,4 +1,5 @@
 # The tutorial works as written, with Linux's NFS client, and prints what the page shows. The README has the same cluster.
+# Tests/soak/repository.sh defines prepare_machines, to start from other hosts.
 # Needs up to 2400 s.
 . Tests/hosts/library
 . Tests/hosts/manual
@@ -19,6 +20,7 @@ allow_ssh() {
     done
 }
 
+! declare -F prepare_machines >/dev/null || prepare_machines
 empty_machines 20G
 allow_ssh
 kernel_start
