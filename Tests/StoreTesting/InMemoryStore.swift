@@ -154,9 +154,11 @@ extension InMemoryStore {
     /// Denies reads of keys that start with one of `prefixes`, as gd2-store does. Also ends all
     /// watches, as happens when gd2-store is replaced.
     public func refuse(_ prefixes: [String]) {
-        refused = prefixes
+        refuseKeepingWatches(prefixes)
         for waiter in waiters.values { waiter.finish() }
     }
+
+    public func refuseKeepingWatches(_ prefixes: [String]) { refused = prefixes }
 
     /// Simulates replacing gd2-store between a caller's list and its watch.
     public func endRefusalsAtNextWatch() { endsRefusalsAtWatch = true }

@@ -70,12 +70,14 @@ struct DoctorRoute: Sendable {
         var info = DoctorInfo(Diagnosis(of: facts), node: facts.localNode)
         info.add(found)
         info.add(findings: await ofGluster + ofTasks)
-        let examined = await ofCredentials
+        let (examined, removal) = await (ofCredentials, ofRemovals)
         info.add(findings: examined.findings)
         if let error = examined.error {
             let isDown = facts.programs.contains { $0.name == "gd2-brickd" && !$0.answers }
             found.gaps.record(
                 CredentialHealth.gap(error, isBrickdDown: isDown), of: CredentialHealth.check)
+        } else if let error = removal?.error {
+            found.gaps.record(.failure(error), of: CredentialHealth.check)
         } else {
             info.checks += 1
         }
@@ -93,7 +95,7 @@ struct DoctorRoute: Sendable {
         info.findings = causes.link(info.findings)
         if let gap = found.gaps.finding(among: info.findings) { info.findings.append(gap) }
         if isThorough { info.notes = DefaultsNote.note(for: state.volumes.values).map { [$0] } }
-        if let note = await ofRemovals { info.notes = (info.notes ?? []) + [note] }
+        if let note = removal?.note { info.notes = (info.notes ?? []) + [note] }
         let byVolume = Dictionary(grouping: info.findings, by: \.volume)
         let hidden: [String: Set<String>] =
             found.gaps.isEmpty ? [:] : events.announcedHealth.codes(hiddenBy: found.gaps)

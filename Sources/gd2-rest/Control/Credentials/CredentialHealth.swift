@@ -20,8 +20,9 @@ struct CredentialHealth: Sendable {
 
     let inventory: CredentialInventory
 
+    private var limit: Duration { max(inventory.local.patient.waits.read, Limits.healthWait) }
+
     func examine() async -> (findings: [FindingInfo], error: GD2Error?) {
-        let limit = max(inventory.local.patient.waits.read, Limits.healthWait)
         let ledger = inventory.ledger.current
         let listing = await inventory.list(inventory.stored, within: limit)
         var found = Self.findings(listing.credentials, ledger, at: Date.nowMs / 1_000)
@@ -40,20 +41,23 @@ struct CredentialHealth: Sendable {
     }
 
     /// A note, not a warning, because most removed nodes stay with their owner.
-    func removalNote() async -> FindingInfo? {
+    func removalNote() async -> (note: FindingInfo?, error: GD2Error?) {
         let local = inventory.local
         let view = local.mirror.view
         guard view.freshness == .current, let keys = view.identity?.keys,
             let secret = view.values[keys.restTokenSecret],
             !inventory.ledger.current.isRetired(RESTSecret.credential(secret.value))
-        else { return nil }
-        let removed: [KeyValue]? = await local.answer {
-            try await local.store.list(prefix: keys.removedPeers).values
+        else { return (nil, nil) }
+        let removed: [KeyValue]? = await local.answer(within: limit) {
+            try? await local.store.list(prefix: keys.removedPeers).values
         }
-        guard removed?.contains(where: { $0.modRevision > secret.modRevision }) == true else {
-            return nil
+        guard let removed else {
+            return (nil, GD2Error(.unavailable, "gd2-store did not list the removed nodes"))
         }
-        return FindingInfo(
+        guard removed.contains(where: { $0.modRevision > secret.modRevision }) else {
+            return (nil, nil)
+        }
+        let note = FindingInfo(
             code: "REMOVED_PEER_HAS_SECRET", severity: "note", kind: "credential",
             name: RESTSecret.kind,
             why: "a removed or replaced machine had the current cluster secret, which grants "
@@ -61,6 +65,7 @@ struct CredentialHealth: Sendable {
             next: "if its disk was stolen, run glustercli credential report-stolen NODE --gone; "
                 + "otherwise run",
             command: "glustercli credential replace rest-secret")
+        return (note, nil)
     }
 
     /// Most nodes report only their own certificates, so that the number of series and store

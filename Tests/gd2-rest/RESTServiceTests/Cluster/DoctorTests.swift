@@ -61,6 +61,22 @@ import Testing
         }
     }
 
+    @Test func aReplacedMachineIsNotedOrReportedAsNotChecked() async throws {
+        try await RESTFixture.with { rest in
+            let keys = try await rest.store.identity().keys
+            try await rest.put([.put(key: keys.restTokenSecret, value: RESTFixture.secret)])
+            #expect(try await Self.doctor(rest).notes == nil)
+            try await rest.put([.put(key: keys.replacedMachine, value: Array("{}".utf8))])
+            let noted = try await Self.doctor(rest)
+            #expect(noted.notes?.map(\.code) == ["REMOVED_PEER_HAS_SECRET"])
+            #expect(!noted.findings.contains { $0.code == "NOT_CHECKED" })
+
+            await rest.store.refuseKeepingWatches([keys.removedPeers])
+            let gap = try await Self.doctor(rest).findings.first { $0.code == "NOT_CHECKED" }
+            #expect(gap?.why.contains("removed nodes") == true)
+        }
+    }
+
     private struct Outage: Error {}
 
     @Test func aSlowDaemonGetsTheTimeoutOfABusyHost() async throws {
