@@ -17,6 +17,7 @@ TESTS = NO_COLOR=1 $(BIN)/gd2PackageTests.xctest --testing-library swift-testing
 BIN = $(CURDIR)/.build/$(CONFIGURATION)
 PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd gd2-links
 BUILD_PACKAGES = g++ libc6-dev libcap-dev libjs-dygraphs libssl-dev libsystemd-dev libyaml-dev pkg-config zlib1g-dev
+DEB_PACKAGES = $(BUILD_PACKAGES) chrpath debhelper python3
 DEMO_PACKAGES = $(BUILD_PACKAGES) curl etcd-client etcd-server glusterfs-client glusterfs-server iproute2 jq openssl procps util-linux
 PACKAGES = $(DEMO_PACKAGES) acl attr btrfs-progs chrpath dbus kmod lvm2 openssh-server pyflakes3 python3 rsync shellcheck systemd \
 	thin-provisioning-tools tzdata user-mode-linux xfsprogs xxd
@@ -277,12 +278,11 @@ install-links:
 		install -D -m 644 -t $(DESTDIR)$(MAN)/man8 $$pages/man8/gd2-links.8.gz; status=$$?; rm -rf $$pages; exit $$status
 
 deb: CONFIGURATION = release
-deb: LINT_PACKAGES =
-deb: PACKAGES += debhelper
+deb: PACKAGES = $(DEB_PACKAGES)
 deb: setup build
 	packaging/make-deb $(BIN) .build/deb
 
-release test-release: PACKAGES = $(BUILD_PACKAGES) chrpath debhelper gpg gpg-agent gpgv lintian python3
+release test-release: PACKAGES = $(DEB_PACKAGES) gpg gpg-agent gpgv lintian
 release: CONFIGURATION = release
 release: $(if $(KEY),setup build)
 	$(if $(KEY),,$(error set KEY to the fingerprint of the GnuPG key that signs the release))
