@@ -79,9 +79,7 @@ import Testing
 
     @Test func clientsOfTheLastReleaseKeepWorking() throws {
         // Under "Incompatible" in CHANGELOG.md.
-        let announced: Set = [
-            "BrickStatus.online is optional now", "BrickStatus.size is optional now",
-        ]
+        let announced: Set<String> = []
         let changes = try BreakingChanges(
             old: Self.document(Self.released), new: Self.current.get())
         #expect(changes.all == announced)
