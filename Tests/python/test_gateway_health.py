@@ -15,6 +15,7 @@ import fence  # noqa: E402
 import holds  # noqa: E402
 import mounts  # noqa: E402
 import probes  # noqa: E402
+import servers  # noqa: E402
 import timeouts  # noqa: E402
 
 
@@ -105,6 +106,36 @@ class HealthTests(AgentCase):
         self.agent.deadline, self.agent.election.state = 1000, "BACKUP"
         self.tick()
         self.assertEqual(self.tick(agent.GRACE_SECONDS + 1), ("active", [], []))
+        self.agent.volumes["gv0"].is_whole = False
+        self.tick()
+        self.assertRaises(host.Failure, self.tick, agent.GRACE_SECONDS + 1)
+
+    def begin_reclaim(self):
+        self.resume()
+        ganesha = self.agent.ganesha
+        self.agent.deadline, self.agent.election.state = 1000, "BACKUP"
+        ganesha.holds.reset({1})
+        with mock.patch.object(ganesha.holds, "recover", return_value={1}):
+            ganesha.supervise(self.agent.config)
+        ganesha._stop()
+        self.tick()
+        return ganesha
+
+    def test_a_slow_restart_for_a_reclaim_keeps_the_address_for_a_limited_time(self):
+        self.begin_reclaim()
+        self.assertEqual(self.tick(servers.START_SECONDS - 1), ("active", ["a"], []))
+        self.tick(1)
+        self.assertRaises(host.Failure, self.tick, agent.GRACE_SECONDS + 1)
+
+    def test_a_failed_restart_for_a_reclaim_gets_no_extra_time(self):
+        ganesha = self.begin_reclaim()
+        with mock.patch.object(servers.time, "sleep"):
+            ganesha._fail(self.agent.config, host.Failure("the process exited"))
+        self.tick()
+        self.assertRaises(host.Failure, self.tick, agent.GRACE_SECONDS + 1)
+
+    def test_a_node_that_loses_a_set_during_a_reclaim_gets_no_extra_time(self):
+        self.begin_reclaim()
         self.agent.volumes["gv0"].is_whole = False
         self.tick()
         self.assertRaises(host.Failure, self.tick, agent.GRACE_SECONDS + 1)

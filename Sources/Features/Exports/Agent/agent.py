@@ -169,7 +169,7 @@ class Agent:
         if self.deadline is not None:
             if self.active_since is None:
                 self._take_over(config)
-            self._check_holder(config, state, bool(failed or is_partial))
+            self._check_holder(config, state, is_partial or bool(failed and not self.ganesha.is_restarting_for_reclaim))
             self._hold_address()
             problem = self._follow_volumes(config) or problem
             state = "active"

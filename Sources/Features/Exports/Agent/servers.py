@@ -182,6 +182,12 @@ class Ganesha(Server):
         self._recovery = f"{self.directory}/private/recovery"
         # The client records on shared storage, once this node is active.
         self._shared = ""
+        self._reclaim_deadline = 0.0
+
+    @property
+    def is_restarting_for_reclaim(self) -> bool:
+        """Such a restart follows every change of a volume's graph, and is no fault of this node."""
+        return host.now() < self._reclaim_deadline
 
     def files(self, config: Config) -> list[Optional[str]]:
         return [config.files.get("ganesha.conf")]
@@ -256,9 +262,15 @@ class Ganesha(Server):
 
     def supervise(self, config: Config) -> None:
         exports = config.exports_for("nfs")
+        self._reclaim_deadline = 0
         self.holds.update(config.nfs, self.served, bool(self._shared))
         for number in self.holds.recover(self.served, lambda number: self._generation_of(exports[number]["volume"])):
             self.restart_reason = f"the clients of export {exports[number]['name']} must reclaim their files"
+            self._reclaim_deadline = host.now() + START_SECONDS
+
+    def _fail(self, config: Config, error: Exception) -> None:
+        self._reclaim_deadline = 0
+        super()._fail(config, error)
 
     def problem_of(self, number: int) -> str:
         return super().problem_of(number) or (f"{self.title} is starting" if number in self.holds.missed else "")
