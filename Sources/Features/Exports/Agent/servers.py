@@ -186,7 +186,7 @@ class Ganesha(Server):
 
     @property
     def is_restarting_for_reclaim(self) -> bool:
-        """Such a restart follows every change of a volume's graph, and is no fault of this node."""
+        """Such a restart is expected after a volume's graph changes, so it does not count as a failure."""
         return host.now() < self._reclaim_deadline
 
     def files(self, config: Config) -> list[Optional[str]]:
