@@ -52,7 +52,6 @@ struct DoctorRoute: Sendable {
         async let ofGluster = isThorough ? gluster.all() : []
         async let ofTasks = isThorough ? tasks.findings() : []
         async let ofPlugins = isThorough ? plugins.all(within: local.patient.waits.read) : nil
-        // These checks use the normal read timeout, so a busy node may yield no result.
         async let hosts = isThorough ? HostChecks(bricks: bricks, state: state).all() : [:]
         let wasBusy = local.isHostBusy()
         let gate = features.core.cluster.changeGate
@@ -67,6 +66,7 @@ struct DoctorRoute: Sendable {
         found.gaps.record(slowDaemons: facts.slowDaemons, on: facts.localNode)
         facts.volumes = await volumes(found.volumes, state)
         facts.add(await hosts)
+        found.gaps.record(slowNodes: facts.uncheckedNodes(await hosts))
         var info = DoctorInfo(Diagnosis(of: facts), node: facts.localNode)
         info.add(found)
         info.add(findings: await ofGluster + ofTasks)

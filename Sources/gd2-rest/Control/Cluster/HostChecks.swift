@@ -1,4 +1,6 @@
+import EventLoops
 import Feature
+import GD2Error
 import GlusterModel
 import Networks
 import RESTAPI
@@ -12,6 +14,7 @@ struct HostChecks: Sendable {
         var isClockSynchronized: Bool?
         var blocked: [HealthFacts.BlockedPort] = []
         var ignoredFiles: [String] = []
+        var hasTimedOut = false
     }
 
     /// A port that other nodes must reach, at an address in a network that both nodes share.
@@ -26,11 +29,16 @@ struct HostChecks: Sendable {
     /// Returns the results by node name.
     func all() async -> [String: Found] {
         let peers = Set(state.peers.keys)
+        let start = bricks.local.clock.now()
         async let clocks = bricks.query(HostCalls.clock, true, on: peers, within: wait)
         async let files = bricks.query(HostCalls.ignoredFiles, true, on: peers, within: wait)
         let ports = await bricks.query(FirewallCalls.ports, true, on: peers, within: wait)
-            .compactMapValues { try? $0.get() }
-        var found = await blocked(ports).mapValues { Found(blocked: $0) }
+        let failed = Self.failed(await clocks) + Self.failed(await files) + Self.failed(ports)
+        // The error code of a timeout depends on where the call was waiting.
+        let hasWaited = bricks.local.clock.now() - start > wait * 0.8
+        var found = await blocked(ports.compactMapValues { try? $0.get() })
+            .mapValues { Found(blocked: $0) }
+        for peer in failed where hasWaited { found[peer, default: Found()].hasTimedOut = true }
         for case (let peer, .success(let isKept?)) in await clocks {
             found[peer, default: Found()].isClockSynchronized = isKept
         }
@@ -41,7 +49,15 @@ struct HostChecks: Sendable {
         return Dictionary(named) { first, _ in first }
     }
 
-    private var wait: Duration { bricks.local.waits.read }
+    private var wait: Duration { max(bricks.local.patient.waits.read, Limits.healthWait) }
+
+    /// Older versions lack some of the queries, and return `conflict`.
+    private static func failed<Answer>(_ results: [PeerID: Result<Answer, GD2Error>]) -> [PeerID] {
+        results.compactMap { peer, result -> PeerID? in
+            guard case .failure(let error) = result, error.code != .conflict else { return nil }
+            return peer
+        }
+    }
 
     private func blocked(_ ports: [PeerID: [FirewallPort]]) async
         -> [PeerID: [HealthFacts.BlockedPort]]
@@ -94,5 +110,12 @@ extension HealthFacts {
             nodes[index].blockedPorts = found.blocked
             nodes[index].ignoredFiles = found.ignoredFiles
         }
+    }
+
+    /// Returns the nodes whose checks timed out, except those that are known to be out of service.
+    func uncheckedNodes(_ hosts: [String: HostChecks.Found]) -> [String] {
+        let withoutBrickd = nodesWithoutBrickd
+        return nodes.filter { $0.outage == nil && !$0.isInMaintenance }.map(\.name)
+            .filter { hosts[$0]?.hasTimedOut == true && !withoutBrickd.contains($0) }
     }
 }

@@ -48,6 +48,13 @@ struct CheckGaps: Sendable {
         }
     }
 
+    mutating func record(slowNodes: [String]) {
+        guard let first = slowNodes.min() else { return }
+        let nodes = slowNodes.count == 1 ? first : "\(first) and \(slowNodes.count - 1) more"
+        errors["the clock, ports and configuration files of \(nodes)"] = GD2Error(
+            .timedOut, "the request timed out")
+    }
+
     mutating func recordSkippedNodes() {
         errors["some nodes"] = GD2Error(.timedOut, "the queries timed out before their turn")
     }

@@ -14,6 +14,19 @@ import Testing
         return peer
     }
 
+    @Test func aSlowNodeIsReportedUnlessItIsInMaintenance() {
+        var nodes = ["h1", "h2", "h3"].map { HealthFacts.Node(name: $0) }
+        nodes[2].isInMaintenance = true
+        let store = HealthFacts.Store(answers: true, isWritable: true, message: "")
+        let facts = HealthFacts(now: 0, localNode: "h1", store: store, nodes: nodes)
+        let slow = HostChecks.Found(hasTimedOut: true)
+        var gaps = CheckGaps()
+        gaps.record(slowNodes: facts.uncheckedNodes(["h1": .init(), "h3": slow]))
+        #expect(gaps.finding(among: []) == nil)
+        gaps.record(slowNodes: facts.uncheckedNodes(["h1": .init(), "h2": slow, "h3": slow]))
+        #expect(gaps.finding(among: [])?.why.contains("files of h2: ") == true)
+    }
+
     @Test func probesAPortOnlyInSharedNetworksThatNeedIt() throws {
         let map = NetworkMap([
             Network(name: "back", subnets: [try Subnet("10.0.0.0/24")]),
