@@ -48,7 +48,7 @@ for kind in $(printf '%s\n' btrfs loop manual | grep -E "${CASES:-.}"); do
         refused 'quota exceeded\|No space left' on 2 fallocate -l 1300M "$path/large"
         on 2 rm "$(brick)/large"
         must volume grow "$kind" 100M
-        must trash empty --yes
+        equal "the bricks in the trash" 0 "$(cli_on 1 trash list -o json | jq '.bricks | length')"
     fi
     on 1 bash -c 'grep kept /run/mnt/file && umount /run/mnt' || fail "the client has lost its files"
 done

@@ -47,5 +47,5 @@ for command in "${commands[@]}"; do must $command; done
 on 2 grep kept "$(brick)/file" || fail "the new brick has not healed"
 must device replace h2 /dev/sdb --dry-run
 must volume grow gv0 100M
-must trash empty --yes
+equal "the bricks in the trash" 0 "$(cli_on 1 trash list -o json | jq '.bricks | length')"
 omits "$group" on 2 cat /proc/mounts

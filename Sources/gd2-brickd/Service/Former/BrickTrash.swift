@@ -97,6 +97,10 @@ extension FormerVolumes {
                 try await trash.purge(bricks, on: node)
                 return true
             },
+            NodeHandler(FormerVolumeCalls.forget) { bricks, _ throws(GD2Error) in
+                try await self.forget(Set(bricks))
+                return true
+            },
         ]
     }
 }

@@ -263,6 +263,14 @@ actor FormerVolumes {
         try save(record)
     }
 
+    /// A deleted or lost volume keeps its entries, because restoring it needs the record.
+    func forget(_ ids: Set<BrickID>) throws(GD2Error) {
+        for var record in records.values where record.definition == nil {
+            record.trash.removeAll { ids.contains($0.brick.id) }
+            if record != records[record.id] { try save(record) }
+        }
+    }
+
     /// Calls `delete` for each of these bricks that is in the trash. Returns the events to record.
     @discardableResult
     func purge(_ ids: [BrickID], _ delete: @Sendable (Brick) async throws(GD2Error) -> Void)

@@ -176,6 +176,23 @@ import Transaction
         }
     }
 
+    @Test(arguments: [true, false])
+    func aLostBrickLeavesTheTrashUnlessItsVolumeIsDeleted(isDeleted: Bool) async throws {
+        try await TemporaryFolder.with { directory in
+            let gv0 = try volume([0, 1, 2])
+            let former = open(directory, after: view(gv0))
+            let rest: Volume? = isDeleted ? nil : try volume([2], generation: 2)
+            _ = await former.see(view(rest, revision: 12), changed: [Self.id])
+            let bricks = gv0.topology.bricks
+            for brick in bricks.prefix(2) {
+                try await former.trash(brick, of: step(.removeBricks, gv0).arguments)
+            }
+            try await former.forget([bricks[0].id])
+            let left = await open(directory, after: view(rest)).summaries.flatMap(\.trash)
+            #expect(left.map(\.brick) == (isDeleted ? [bricks[0], bricks[1]] : [bricks[1]]))
+        }
+    }
+
     @Test func eachPurgedBrickHasOneEvent() async throws {
         try await TemporaryFolder.with { directory in
             let gv0 = try volume([0, 1])

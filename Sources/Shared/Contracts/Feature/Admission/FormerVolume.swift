@@ -65,6 +65,8 @@ public enum FormerVolumeCalls {
     public static let retain = NodeAction<[BrickID: Int], Bool>("former.retain")
     /// Deletes these bricks if they are in the trash.
     public static let purge = NodeAction<[BrickID], Bool>("former.purge")
+    /// Takes bricks that no longer exist out of the trash. It deletes no files.
+    public static let forget = NodeAction<[BrickID], Bool>("former.forget")
 }
 
 /// The responses to ``FormerVolumeCalls/list``.
