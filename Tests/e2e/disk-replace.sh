@@ -50,5 +50,14 @@ for kind in $(printf '%s\n' btrfs loop manual | grep -E "${CASES:-.}"); do
         must volume grow "$kind" 100M
         equal "the bricks in the trash" 0 "$(cli_on 1 trash list -o json | jq '.bricks | length')"
     fi
+    if [ "$kind" = btrfs ] && ! short; then
+        say "only the subvolume is lost, and a plain directory would have no size limit"
+        must wait volume "$kind" --for healed
+        must volume reset-brick "$kind" "h2:$path" start
+        on 2 btrfs subvolume delete "$path" || fail "cannot delete the subvolume"
+        must_not "device replace h2 $disk" volume reset-brick "$kind" "h2:$path" commit --create-brick-dir
+        must device replace h2 "$disk" --yes
+        wait_for 60 heal on 2 grep kept "$(brick)/file" || fail "the new brick has not healed"
+    fi
     on 1 bash -c 'grep kept /run/mnt/file && umount /run/mnt' || fail "the client has lost its files"
 done

@@ -70,6 +70,7 @@ btrfs_pool 3 /run/a
 pair
 replace
 wait_for 90 has_file has_file || fail has_file
+equal "the bricks of gv0 in the trash" 0 "$(cli_on 1 trash list -o json | jq '[.bricks[] | select(.volume == "gv0")] | length')"
 
 say "the old system disk cannot return"
 off 3

@@ -53,8 +53,10 @@ enum ReplacementHandlers {
         }
         let code = errno
         if code == ENOENT {
-            if let space, FileStatus(space.directory) == nil { return .unprovisioned }
-            return .blank
+            guard let space else { return .blank }
+            // On btrfs, the brick's own directory is the storage.
+            let isGone = space.kind == .btrfs || FileStatus(space.directory) == nil
+            return isGone ? .unprovisioned : .blank
         }
         guard code == ENODATA, let names = directoryEntries(path) else { return nil }
         if names.contains(where: { $0 != "lost+found" }) { return .foreign }
