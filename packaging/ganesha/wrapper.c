@@ -5,7 +5,9 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdbool.h>
+#include <stddef.h>
 #include <sys/stat.h>
+#include <sys/types.h>
 
 // The start of the structure in include/fsal_api.h.
 struct fsal_obj_handle {
@@ -23,7 +25,13 @@ static void (*next_fini)(struct fsal_obj_handle *, bool);
 static int (*next_init)(void *);
 static void *(*next_create)(void *, void *, const char *, int, mode_t, void *, void *);
 static void *(*next_get_acl)(void *, void *, int);
-static int (*stat_handle)(void *, void *, struct stat *);
+static int (*next_get_xattr)(void *, void *, const char *, void *, size_t);
+static int (*next_read_link)(void *, void *, char *, size_t);
+static int (*next_stat)(void *, void *, struct stat *);
+static int (*look_up)(void *, void *, struct stat *);
+static void *(*open_handle)(void *, void *, int);
+static ssize_t (*get_file_xattr)(void *, const char *, void *, size_t);
+static int (*close_file)(void *);
 static int (*next_set_owner)(void *, void *, int);
 static struct status (*next_start_io)(void *, void *, void *, void *, void *, int, bool, void *, bool, void *);
 static int (*set_option)(void *, const char *, const char *, const char *);
@@ -33,7 +41,13 @@ __attribute__((constructor)) static void load(void) {
     next_init = dlsym(RTLD_NEXT, "glfs_init");
     next_create = dlsym(RTLD_NEXT, "glfs_h_creat_open");
     next_get_acl = dlsym(RTLD_NEXT, "glfs_h_acl_get");
-    stat_handle = dlsym(RTLD_NEXT, "glfs_h_stat");
+    next_get_xattr = dlsym(RTLD_NEXT, "glfs_h_getxattrs");
+    next_read_link = dlsym(RTLD_NEXT, "glfs_h_readlink");
+    next_stat = dlsym(RTLD_NEXT, "glfs_h_stat");
+    look_up = dlsym(RTLD_NEXT, "glfs_h_getattrs");
+    open_handle = dlsym(RTLD_NEXT, "glfs_h_open");
+    get_file_xattr = dlsym(RTLD_NEXT, "glfs_fgetxattr");
+    close_file = dlsym(RTLD_NEXT, "glfs_close");
     next_set_owner = dlsym(RTLD_NEXT, "glfs_fd_set_lkowner");
     next_start_io = dlsym(RTLD_NEXT, "fsal_start_io");
     set_option = dlsym(RTLD_NEXT, "glfs_set_xlator_option");
@@ -60,13 +74,45 @@ void *glfs_h_creat_open(void *volume, void *parent, const char *name, int flags,
     return next_create(volume, parent, name, flags ?: O_CREAT | O_RDWR | O_EXCL, mode, status, file);
 }
 
-// DHT follows a migrated file for stat, but not for getxattr, and Ganesha reports the error as a stale handle. Ganesha's
-// own stat may have come from md-cache. The error drops that entry (md-cache.c, mdc_getxattr_cbk).
+// Call this after a failure. Returns true if the file has only migrated, and DHT now knows its new bricks.
+//
+// DHT does not follow a migrated file for getxattr and readlink, or for stat unless it is a regular file
+// (dht-inode-read.c). Ganesha would report the error as a stale handle.
+static bool follow(void *volume, void *handle) {
+    int error = errno;
+    struct stat status;
+    bool exists = (error == ENOENT || error == ESTALE) && look_up(volume, handle, &status) == 0;
+    // If another thread writes to the file, md-cache can answer that lookup. An open always reaches DHT (dht_open_cbk).
+    void *file = exists && S_ISREG(status.st_mode) ? open_handle(volume, handle, O_RDONLY) : NULL;
+    if (file) {
+        // Without an owner, close would release the locks of the last owner that this thread has served.
+        next_set_owner(file, "gd2", 3);
+        // open-behind defers the open until a call needs it.
+        get_file_xattr(file, "trusted.gd2.none", NULL, 0);
+        close_file(file);
+    }
+    errno = error;
+    return exists;
+}
+
+int glfs_h_stat(void *volume, void *handle, struct stat *status) {
+    int result = next_stat(volume, handle, status);
+    return result < 0 && follow(volume, handle) ? next_stat(volume, handle, status) : result;
+}
+
 void *glfs_h_acl_get(void *volume, void *handle, int type) {
     void *acl = next_get_acl(volume, handle, type);
-    if (acl || (errno != ENOENT && errno != ESTALE)) return acl;
-    struct stat status;
-    return stat_handle(volume, handle, &status) ? acl : next_get_acl(volume, handle, type);
+    return !acl && follow(volume, handle) ? next_get_acl(volume, handle, type) : acl;
+}
+
+int glfs_h_getxattrs(void *volume, void *handle, const char *name, void *value, size_t size) {
+    int length = next_get_xattr(volume, handle, name, value, size);
+    return length < 0 && follow(volume, handle) ? next_get_xattr(volume, handle, name, value, size) : length;
+}
+
+int glfs_h_readlink(void *volume, void *handle, char *target, size_t size) {
+    int length = next_read_link(volume, handle, target, size);
+    return length < 0 && follow(volume, handle) ? next_read_link(volume, handle, target, size) : length;
 }
 
 // glusterfs_lock_op2 calls this before it locks or unlocks, and takes the result for an errno.
