@@ -70,6 +70,19 @@ exits 6 "cannot start" geo start gv0 h3::copy
 geo resume gv0 h3::copy || fail resume
 copied "after a pause"
 
+say "the volume stops while its changelogs are open"
+must volume set gv0 changelog.rollover-time 600
+settle 1 2
+# Each brick must have begun the long interval.
+is_open() { on 1 bash -c 'mktemp /run/mnt/last.XXXX; sleep 4; for set in a b; do [ "$(stat -c %s /run/bricks/$set/.glusterfs/changelogs/CHANGELOG)" -gt 51 ] || exit; done'; }
+wait_for 60 changelogs is_open || fail "the changelogs are still being closed"
+on 1 bash -c 'cd /run/mnt; mv old/8 old/8b; rm new/8; for f in {1..9}; do echo $f >last$f; done; cd; umount /run/mnt' || fail write
+must volume stop gv0 --yes
+must volume set gv0 changelog.rollover-time 3
+must volume start gv0
+on 1 mount -t glusterfs h1:/gv0 /run/mnt || fail mount
+copied "after a restart"
+
 say "a killed worker, and another gd2-brickd"
 two() { [ "$(workers 1)" = 2 ]; }
 wait_for 30 two two || fail "no two workers"

@@ -262,10 +262,11 @@ struct BrickDirectory: Sendable {
     func isMarked(_ volume: VolumeID) -> Bool { Self.read(Self.volumeID, text) == volume.bytes }
 
     /// Removes the xattrs that only a rollback needs. Call this before the brick starts, because a
-    /// heal would copy them.
+    /// heal would copy them. Also closes the previous run's changelog.
     func settle() {
         removeAttribute(Self.madeFor)
         removeAttribute(Self.previousID)
+        attempt("close the changelog of", text) { try OpenChangelog(brick: text).close() }
     }
 
     /// Rolls back ``check(_:volume:others:)`` and ``mark(_:)``, whether they ran fully, partly or
