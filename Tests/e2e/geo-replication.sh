@@ -78,6 +78,8 @@ is_open() { on 1 bash -c 'mktemp /run/mnt/last.XXXX; sleep 4; for set in a b; do
 wait_for 60 changelogs is_open || fail "the changelogs are still being closed"
 on 1 bash -c 'cd /run/mnt; mv old/8 old/8b; rm new/8; for f in {1..9}; do echo $f >last$f; done; cd; umount /run/mnt' || fail write
 must volume stop gv0 --yes
+# As after a power failure, each changelog ends in a partial record.
+on 1 bash -c 'for file in /run/bricks/[ab]/.glusterfs/changelogs/CHANGELOG; do printf E1234 >>$file; done' || fail append
 must volume set gv0 changelog.rollover-time 3
 must volume start gv0
 on 1 mount -t glusterfs h1:/gv0 /run/mnt || fail mount

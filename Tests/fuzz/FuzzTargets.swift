@@ -9,6 +9,7 @@ struct FuzzTarget {
     static let all: [String: FuzzTarget] = [
         "addresses": FuzzTarget(seeds: AddressTarget.seeds, run: AddressTarget.run),
         "backups": FuzzTarget(seeds: BackupTarget.seeds, run: BackupTarget.run),
+        "changelog": FuzzTarget(seeds: ChangelogTarget.seeds, run: ChangelogTarget.run),
         "claims": FuzzTarget(seeds: ClaimTarget.seeds, run: ClaimTarget.run),
         "cluster-file": FuzzTarget(seeds: ClusterFileTarget.seeds, run: ClusterFileTarget.run),
         "dict": FuzzTarget(seeds: DictTarget.seeds, run: DictTarget.run),

@@ -7,6 +7,9 @@ enum Limits {
     static let mountWakeTime = Duration.seconds(10)
     /// The time allowed for listing the root of a brick.
     static let directorySeconds: Int64 = 2
+    /// The limits for closing a brick's last changelog. The size is about two million changes.
+    static let changelogSeconds: Int64 = 10
+    static let changelogBytes = 256 << 20
     /// A call to a hung disk keeps its thread. With the default of one thread for each core, a few
     /// such calls would block all calls to the other disks.
     static let diskThreads = 64

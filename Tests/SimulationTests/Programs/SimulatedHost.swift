@@ -111,6 +111,7 @@ struct SimulatedHost: ProcessHost {
         func isMarked(_ volume: VolumeID) -> Bool { node.disk.marks[path]?.volume == volume }
         func isEmptyReplacement(of volume: VolumeID) -> Bool { false }
         func settle() {}
+        var openChangelog: OpenChangelog? { nil }
         func isAhead(of volume: Volume, in epoch: Epoch, revision: Int64?) -> Bool { false }
         func note(_ brick: BrickID) {}
     }

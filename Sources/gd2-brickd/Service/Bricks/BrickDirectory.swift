@@ -262,11 +262,15 @@ struct BrickDirectory: Sendable {
     func isMarked(_ volume: VolumeID) -> Bool { Self.read(Self.volumeID, text) == volume.bytes }
 
     /// Removes the xattrs that only a rollback needs. Call this before the brick starts, because a
-    /// heal would copy them. Also closes the previous run's changelog.
+    /// heal would copy them.
     func settle() {
         removeAttribute(Self.madeFor)
         removeAttribute(Self.previousID)
-        attempt("close the changelog of", text) { try OpenChangelog(brick: text).close() }
+    }
+
+    var openChangelog: OpenChangelog? {
+        let changelog = OpenChangelog(brick: text)
+        return changelog.exists ? changelog : nil
     }
 
     /// Rolls back ``check(_:volume:others:)`` and ``mark(_:)``, whether they ran fully, partly or

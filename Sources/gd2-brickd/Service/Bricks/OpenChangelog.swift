@@ -1,6 +1,10 @@
 import CoreFoundation
+import EventLoops
+import GD2Error
 import Glibc
 import HostSystem
+import NIOCore
+import Synchronization
 
 /// The changelog that was open when a brick stopped. It has the brick's last changes.
 ///
@@ -8,8 +12,8 @@ import HostSystem
 /// index (changelog-helpers.c, `changelog_rollover_changelog`, in 10.3 and 11.1).
 /// Geo-replication reads only the indexed changelogs, so it would never copy those changes.
 struct OpenChangelog {
-    /// `CHANGELOG_HEADER` in changelog-misc.h.
-    private static let headerBytes = 51
+    /// The changelogs that a thread is closing.
+    private static let closing = Mutex<Set<String>>([])
     private static let currentIndex = "trusted.glusterfs.current_htime"
     /// `NEWEST-TIME:COUNT`.
     private static let indexSummary = "trusted.glusterfs.htime"
@@ -19,19 +23,49 @@ struct OpenChangelog {
 
     init(brick: String) { root = "\(brick)/.glusterfs/changelogs" }
 
+    var exists: Bool { FileStatus(path) != nil }
+
+    /// Like ``close()``, but on another thread, because a disk can hang. The brick must not start
+    /// if this throws, because that thread could later delete its new changelog.
+    func closeInBackground() async throws(GD2Error) -> Bool {
+        var isIntact: Bool?
+        if Self.closing.withLock({ $0.insert(path).inserted }) {
+            isIntact = await blocking(within: .seconds(Limits.changelogSeconds)) { () -> Bool in
+                defer { Self.closing.withLock { _ = $0.remove(path) } }
+                return attempt("close", path) { try close() } ?? false
+            }
+        }
+        guard let isIntact else {
+            throw GD2Error(
+                .timedOut,
+                "cannot close \(path) within \(Limits.changelogSeconds) s; check the brick's disk")
+        }
+        return isIntact
+    }
+
     /// Closes the changelog as the brick would have done. The brick must not be running. After a
-    /// failure or a crash, the changelog is still in its place.
-    func close() throws(FileError) {
+    /// failure or a crash, the changelog is still in its place. Returns false if it was damaged.
+    func close() throws(FileError) -> Bool {
         var status = stat()
-        guard logged("stat", path, stat(path, &status)) == 0 else { return }
-        if status.st_size > Self.headerBytes {
-            guard try addToIndex(modified: status.st_mtim.tv_sec) else { return }
+        guard logged("stat", path, stat(path, &status)) == 0,
+            let bytes = try DurableFile.read(path, atMost: Limits.changelogBytes)
+        else { return true }
+        var isIntact = true
+        if bytes.count > ChangelogRecords.header.count {
+            guard let length = ChangelogRecords.intactLength(of: bytes) else { return false }
+            isIntact = length == bytes.count
+            if length > ChangelogRecords.header.count {
+                guard try addToIndex(length: length, modified: status.st_mtim.tv_sec) else {
+                    return isIntact
+                }
+            }
         }
         guard unlink(path) == 0 else { throw FileError(path, "unlink", errno) }
+        return isIntact
     }
 
     /// Returns false if the brick has no index of its own, as in a snapshot.
-    private func addToIndex(modified: Int) throws(FileError) -> Bool {
+    private func addToIndex(length: Int, modified: Int) throws(FileError) -> Bool {
         guard let name = Self.text(Self.currentIndex, of: "\(root)/htime") else { return false }
         let index = "\(root)/htime/\(name)"
         let fields: [Substring] =
@@ -46,6 +80,7 @@ struct OpenChangelog {
         let closed = "\(directories[2])/CHANGELOG.\(time)"
         let record: [UInt8] = Array(closed.utf8) + [0]
         guard accepts(record, index) else { return false }
+        guard truncate(path, length) == 0 else { throw FileError(path, "truncate", errno) }
         for directory in directories { logged("mkdir", directory, mkdir(directory, 0o600)) }
         guard link(path, closed) == 0 || errno == EEXIST else {
             throw FileError(closed, "link", errno)

@@ -98,6 +98,8 @@ protocol BrickPlace: Sendable {
     func isMarked(_ volume: VolumeID) -> Bool
     /// Called just before the brick starts. After this, an undo no longer removes its volume ID.
     func settle()
+    /// The changelog that the brick's previous process has left, if any.
+    var openChangelog: OpenChangelog? { get }
     /// Records the brick ID, so that the brick is recognised after a move.
     func note(_ brick: BrickID)
     /// Whether the brick's label proves that `volume` comes from an outdated store.

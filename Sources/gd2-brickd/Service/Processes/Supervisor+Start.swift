@@ -32,6 +32,7 @@ extension Supervisor {
                 if adopt(role) { return }
             }
             try await announce(role)
+            try await closeChangelog(role)
             let process = try await launch(role)
             let pid = process.pid
             slots[role]?.process = process
@@ -108,6 +109,16 @@ extension Supervisor {
         slots[role]?.attempts += 1
         try await host.announce(brick, of: volume, host: name, number: slot.attempts)
         log.notice("new brick marked for healing", metadata: fields(of: role))
+    }
+
+    private func closeChangelog(_ role: ProcessRole) async throws {
+        guard case .brick(let brick, let volume)? = slots[role]?.desired.program else { return }
+        let place = host.place(of: brick)
+        guard let changelog = place.openChangelog, place.problem(volume.id) == nil else { return }
+        if try await changelog.closeInBackground() { return }
+        log.warning(
+            "cannot index the brick's last changes; if the volume is geo-replicated, resync it",
+            metadata: fields(of: role))
     }
 
     private func prepareStart(_ role: ProcessRole) throws -> ProcessSpec {

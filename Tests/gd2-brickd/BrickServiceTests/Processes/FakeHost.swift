@@ -144,6 +144,7 @@ struct FakePlace: BrickPlace {
     func isEmptyReplacement(of volume: VolumeID) -> Bool { false }
     func isMarked(_ volume: VolumeID) -> Bool { isMarked }
     func settle() {}
+    var openChangelog: OpenChangelog? { nil }
     func isAhead(of volume: Volume, in epoch: Epoch, revision: Int64?) -> Bool { false }
     func note(_ brick: BrickID) {}
 }

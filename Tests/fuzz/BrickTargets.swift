@@ -19,3 +19,21 @@ enum FetchLogTarget {
         check(FetchLog(bytes.text + "\n" + notice) == log, "a later line is still read")
     }
 }
+
+/// A brick's changelog, which contains users' file names and can be damaged.
+enum ChangelogTarget {
+    static func seeds() -> [[UInt8]] {
+        let gfid = String(repeating: "1", count: 36)
+        let records: [[String]] = [
+            ["D\(gfid)"], ["M\(gfid)", "38"], ["E\(gfid)", "23", "33188", "0", "0", "\(gfid)/a"],
+            ["E\(gfid)", "5", "\(gfid)/a", "", ""], ["E\(gfid)", "8", "\(gfid)/a", "\(gfid)/b"],
+        ]
+        return records.map { ChangelogRecords.header + $0.joined(separator: "\0").utf8 + [0] }
+    }
+
+    static func run(_ bytes: [UInt8]) {
+        guard let length = ChangelogRecords.intactLength(of: bytes) else { return }
+        let kept = Array(bytes[..<length])
+        check(ChangelogRecords.intactLength(of: kept) == length, "the rest is intact")
+    }
+}
