@@ -97,8 +97,10 @@ extension FormerVolumes {
                 try await trash.purge(bricks, on: node)
                 return true
             },
-            NodeHandler(FormerVolumeCalls.forget) { bricks, _ throws(GD2Error) in
-                try await self.forget(Set(bricks))
+            NodeHandler(FormerVolumeCalls.forget) { bricks, node throws(GD2Error) in
+                try await self.forget(Set(bricks)) { brick throws(GD2Error) in
+                    try await trash.storage.close(brick, on: node)
+                }
                 return true
             },
         ]

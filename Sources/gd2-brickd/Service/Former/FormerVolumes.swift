@@ -263,10 +263,21 @@ actor FormerVolumes {
         try save(record)
     }
 
-    /// A deleted or lost volume keeps its entries, because restoring it needs the record.
-    func forget(_ ids: Set<BrickID>) throws(GD2Error) {
+    /// A deleted or lost volume keeps its entries, because restoring it needs the record. A brick
+    /// that cannot be unmounted stays too, so that its purge tries again.
+    func forget(_ ids: Set<BrickID>, unmount: @Sendable (Brick) async throws(GD2Error) -> Void)
+        async throws(GD2Error)
+    {
+        let entries = records.values.filter { $0.definition == nil }.flatMap(\.trash)
+        var unmounted: Set<BrickID> = []
+        for brick in entries.map(\.brick) where ids.contains(brick.id) {
+            let result: Void? = await attempt("unmount", "\(brick.path)") {
+                try await unmount(brick)
+            }
+            if result != nil { unmounted.insert(brick.id) }
+        }
         for var record in records.values where record.definition == nil {
-            record.trash.removeAll { ids.contains($0.brick.id) }
+            record.trash.removeAll { unmounted.contains($0.brick.id) }
             if record != records[record.id] { try save(record) }
         }
     }

@@ -187,7 +187,9 @@ import Transaction
             for brick in bricks.prefix(2) {
                 try await former.trash(brick, of: step(.removeBricks, gv0).arguments)
             }
-            try await former.forget([bricks[0].id])
+            try await former.forget(Set(bricks.map(\.id))) { brick throws(GD2Error) in
+                if brick == bricks[1] { throw GD2Error(.unavailable, "target is busy") }
+            }
             let left = await open(directory, after: view(rest)).summaries.flatMap(\.trash)
             #expect(left.map(\.brick) == (isDeleted ? [bricks[0], bricks[1]] : [bricks[1]]))
         }
