@@ -37,7 +37,6 @@ struct HostChecks: Sendable {
         // The error code of a timeout depends on where the call was waiting.
         let hasWaited = bricks.local.clock.now() - start > wait * 0.8
         var found = await blocked(ports.compactMapValues { try? $0.get() })
-            .mapValues { Found(blocked: $0) }
         for peer in failed where hasWaited { found[peer, default: Found()].hasTimedOut = true }
         for case (let peer, .success(let isKept?)) in await clocks {
             found[peer, default: Found()].isClockSynchronized = isKept
@@ -59,15 +58,13 @@ struct HostChecks: Sendable {
         }
     }
 
-    private func blocked(_ ports: [PeerID: [FirewallPort]]) async
-        -> [PeerID: [HealthFacts.BlockedPort]]
-    {
+    private func blocked(_ ports: [PeerID: [FirewallPort]]) async -> [PeerID: Found] {
         let answering = ports.keys.sorted().compactMap { state.peers[$0] }
         guard answering.count > 1 else { return [:] }
         let places: [PeerID: Int] = Dictionary(
             uniqueKeysWithValues: answering.enumerated().map { ($0.element.id, $0.offset) })
-        return await bricks.fanOut(to: Set(places.keys)) { id -> [HealthFacts.BlockedPort] in
-            guard let place = places[id] else { return [] }
+        return await bricks.fanOut(to: Set(places.keys)) { id -> Found in
+            guard let place = places[id] else { return Found() }
             let other = answering[(place + 1) % answering.count]
             let targets = Self.targets(
                 ports[id] ?? [], of: answering[place], from: other, in: state.networks)
@@ -76,9 +73,9 @@ struct HostChecks: Sendable {
                 HostCalls.blocked, targets.map(\.port), on: [other.id],
                 within: wait + Limits.portTrial)
             let blocked = Set((try? answers[other.id]?.get()) ?? [])
-            return targets.filter { blocked.contains($0.port) }.map {
-                .init(address: "\($0.port)", use: $0.use, from: other.name)
-            }
+            let found: [HealthFacts.BlockedPort] = targets.filter { blocked.contains($0.port) }
+                .map { .init(address: "\($0.port)", use: $0.use, from: other.name) }
+            return Found(blocked: found, hasTimedOut: !Self.failed(answers).isEmpty)
         }
     }
 
