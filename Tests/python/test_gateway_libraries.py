@@ -22,10 +22,12 @@ int nfs4_op_putfh(void *request, void *compound, void *response) { return 0; }
 int posix2fsal_error(int error) { return error; }
 long fsal_start_io() { return posix2fsal_error(ENOTCONN); }
 
-// A file that has migrated. `mode` is 0 if it is deleted instead. md-cache answers lookups of a regular file.
+// A file that has migrated. `mode` is 0 if it is deleted, and -1 if its set is down.
+// md-cache answers lookups of a regular file.
 struct file { int mode, is_found, is_open, has_owner, lost_locks; };
 static int reach(struct file *file) { errno = ENOENT; return file->is_found ? 1 : -1; }
 int glfs_h_getattrs(void *volume, struct file *file, struct stat *status) {
+    if (file->mode < 0) return errno = ENOTCONN, -1;
     file->is_found = S_ISLNK(file->mode);
     status->st_mode = file->mode;
     errno = EIO;
@@ -73,6 +75,10 @@ class LibraryTests(unittest.TestCase):
                     self.assertEqual(result > 0, mode != 0)
                     self.assertEqual(ctypes.get_errno(), errno.ENOENT)
                     self.assertEqual((file[2], file[4]), (0, 0))
+
+    def test_a_file_on_a_lost_set_is_not_stale(self):
+        self.assertEqual(self.library.glfs_h_stat(None, (ctypes.c_int * 5)(-1), None), -1)
+        self.assertEqual(ctypes.get_errno(), errno.ENOTCONN)
 
     def test_lost_bricks_hold_one_export_and_are_no_lock_conflict(self):
         for export, status in ((1, IN_GRACE), (2, DELAY)):

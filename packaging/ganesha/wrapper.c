@@ -80,8 +80,12 @@ void *glfs_h_creat_open(void *volume, void *parent, const char *name, int flags,
 // (dht-inode-read.c). Ganesha would report the error as a stale handle.
 static bool follow(void *volume, void *handle) {
     int error = errno;
-    struct stat status;
-    bool exists = (error == ENOENT || error == ESTALE) && look_up(volume, handle, &status) == 0;
+    if (error != ENOENT && error != ESTALE) return false;
+    // The lookup can return 0 without having found the file (glfs-handleops.c, pub_glfs_h_getattrs).
+    struct stat status = {0};
+    bool exists = look_up(volume, handle, &status) == 0 && status.st_mode;
+    // The file may be on a set that is down. The client must then wait.
+    if (!exists && errno == ENOTCONN) return false;
     // If another thread writes to the file, md-cache can answer that lookup. An open always reaches DHT (dht_open_cbk).
     void *file = exists && S_ISREG(status.st_mode) ? open_handle(volume, handle, O_RDONLY) : NULL;
     if (file) {
