@@ -231,6 +231,12 @@ test_snapshot_restore() {
     is_same || fail "the secondary differs after the resync"
     write later
     eventually 90 is_same
+
+    say "a resync of a running session copies what its changelogs have missed"
+    rm "$M-copy/later/1" && echo stale >"$M-copy/stale" || fail "cannot change the secondary"
+    geo resync --yes || fail "cannot resync"
+    eventually 120 has_resync null
+    is_same || fail "the secondary differs after the second resync"
 }
 
 test_reset_sync_time() {
