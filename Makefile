@@ -232,6 +232,7 @@ install:
 	install -m 755 packaging/glusterd-unit $(DESTDIR)$(LIBRARIES)/
 	install -D -m 644 -t $(DESTDIR)$(LIBRARIES)/gateway Sources/Features/Exports/Agent/*.py
 	packaging/ganesha/install $(DESTDIR)$(LIBRARIES)/ganesha
+	packaging/tls-guard/install $(DESTDIR)$(LIBRARIES)
 	# The process that stands in for glusterd takes its name from this link.
 	ln -sfn /bin/sleep $(DESTDIR)$(LIBRARIES)/glusterd
 	install -m 644 units/gd2.sysusers $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf
@@ -257,6 +258,7 @@ install:
 install-docker:
 	install -d $(DESTDIR)$(PREFIX)/sbin $(DESTDIR)/etc/gd2
 	packaging/install-program $(BIN)/gd2-docker $(PREFIX)/sbin $(PREFIX)/lib/gd2-docker "$(DESTDIR)"
+	packaging/tls-guard/install $(DESTDIR)$(PREFIX)/lib/gd2-docker
 	install -m 755 packaging/resume-containers $(DESTDIR)$(PREFIX)/lib/gd2-docker/
 	install -D -m 644 -t $(DESTDIR)$(PREFIX)/lib/systemd/system units/docker/*.service units/docker/*.socket
 	install -D -m 644 units/docker/podman.conf $(DESTDIR)/etc/containers/containers.conf.d/gd2.conf
@@ -265,12 +267,14 @@ install-docker:
 install-csi:
 	install -d $(DESTDIR)$(PREFIX)/sbin
 	packaging/install-program $(BIN)/gd2-csi $(PREFIX)/sbin $(PREFIX)/lib/gd2-csi "$(DESTDIR)"
+	packaging/tls-guard/install $(DESTDIR)$(PREFIX)/lib/gd2-csi
 	# /usr/sbin/gd2-links belongs to other packages.
 	packaging/install-program $(BIN)/gd2-links "" $(PREFIX)/lib/gd2-csi "$(DESTDIR)"
 
 install-links:
 	install -d $(DESTDIR)$(PREFIX)/sbin $(DESTDIR)/etc/gd2
 	packaging/install-program $(BIN)/gd2-links $(PREFIX)/sbin $(PREFIX)/lib/gd2-links "$(DESTDIR)"
+	packaging/tls-guard/install $(DESTDIR)$(PREFIX)/lib/gd2-links
 	install -D -m 644 -t $(DESTDIR)$(PREFIX)/lib/systemd/system units/gd2-links.service
 	install -D -m 644 -t $(DESTDIR)$(DOC)-links docs/operators/gd2-links.md
 	for old in $(DESTDIR)$(PREFIX)/lib/gd2-links/libgd2-*.so; do [ -e $(BIN)/$${old##*/} ] || rm -f $$old; done

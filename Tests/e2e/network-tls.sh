@@ -97,6 +97,27 @@ wait_for 30 "its name is taken" reads || fail "a client of a name that is allowe
 client 20 mount -t glusterfs 10.20.0.1:/gv0 /run/mnt-20 && wait_for 60 "all bricks" connected 20 || fail "no mount with a good certificate"
 [ "$(client 20 cat /run/mnt-20/name-of-a-file)" = content-of-a-file ] || fail "the file is another one"
 
+say "a client with gd2's library survives volfile switches while it reads"
+packaging/tls-guard/install "$E2E_DISK" || fail "cannot compile the library"
+# Pauses before the header of each TLS record, like a preempted thread. An unprotected client then crashes at about
+# every second switch.
+cc -shared -fPIC -x c - -o "$E2E_DISK/slow.so" <<'C' || fail "cannot compile"
+#include <sys/syscall.h>
+#include <unistd.h>
+ssize_t read(int file, void *buffer, size_t size) { if (size == 5) usleep(3000); return syscall(SYS_read, file, buffer, size); }
+C
+client 20 bash -c "mkdir /run/slow && LD_PRELOAD=$E2E_DISK/slow.so:$E2E_DISK/preload/libgd2-tls.so mount.glusterfs 10.20.0.1:/gv0 /run/slow" || fail "cannot mount"
+client 20 bash -c 'cd /run/slow && exec 3>>held && until [ -e /run/switched ]; do echo x >&3 && echo y >other && cat other && sleep 0.05 || exit; done' >/dev/null & writer=$!
+graphs() { client 20 readlink /run/slow/.meta/graphs/active; }
+has_switched() { differ "$before" "$(graphs)"; }
+for value in off on off on off on off on; do
+    before=$(graphs)
+    must volume set gv0 performance.quick-read $value
+    wait_for 30 "a new graph" has_switched || fail "the client has not switched: $(client 20 tail -n 30 /var/log/glusterfs/run-slow.log)"
+done
+touch /run/switched
+wait $writer && client 20 umount /run/slow || fail "the client has failed"
+
 say "a new CA, while the client stays mounted"
 trusts() { [ "$(on "$1" grep -c BEGIN /var/lib/gd2/brickd/tls/glusterfs.ca)" = "$2" ] && on "$1" openssl verify -CAfile /var/lib/gd2/brickd/tls/glusterfs.{ca,pem}; }
 # Restarts gd2-pmap, as gd2-pmap-certificates.path does.

@@ -13,6 +13,7 @@ for file in Tests/hosts/repairs/*; do . "$file"; done
 ! short || : "${CASES:=^snapshot$}"
 cases=$(sed -n 's/^case_\(\w*\)().*/\1/p' Tests/hosts/everything-cases Tests/hosts/repairs/* | grep -E "${CASES:-.}") || fail "no case matches ${CASES:-}"
 setup_cluster
+check_tls_guard
 short || check_cluster
 for case in $cases; do
     say "case_$case"

@@ -54,7 +54,8 @@ class Mount:
             ["/usr/sbin/glusterfs", "--no-daemon", "-s", "/run/glusterd.socket", "--volfile-server-transport=unix",
              "--volfile-id=" + self._volume, "--log-file=" + self.log, "--log-level=WARNING", *self._options,
              "--fuse-mountopts=nosuid,nodev", self.path],
-            stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True, env={})
+            stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True,
+            env={"LD_PRELOAD": host.TLS_GUARD})
         self._fence.protect("mount/" + self._volume, self._process.pid)
         try:
             host.wait_until(lambda: self.path in host.mount_points() or not self.is_running, 20)

@@ -200,7 +200,7 @@ class Ganesha(Server):
         # uncommitted writes. The default is the start time in seconds (nfs_init.c, `nfs_start`).
         environment = f"EPOCH={1 + secrets.randbelow(2**31 - 1)}\nGD2_HOLDS={self.holds.path}\n"
         for plugins in self._plugins(config):
-            environment += f"LD_PRELOAD={plugins}/libgd2-hold.so\n"
+            environment += f"LD_PRELOAD={plugins}/libgd2-hold.so:{host.TLS_GUARD}\n"
         host.write(private + "/ganesha.env", environment)
         shutil.rmtree(self._recovery, ignore_errors=True)
         os.mkdir(self._recovery)
