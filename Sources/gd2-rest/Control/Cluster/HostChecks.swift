@@ -48,7 +48,8 @@ struct HostChecks: Sendable {
         return Dictionary(named) { first, _ in first }
     }
 
-    private var wait: Duration { max(bricks.local.patient.waits.read, Limits.healthWait) }
+    /// A call to a gd2-brickd that is down takes all of this time.
+    private var wait: Duration { bricks.local.isHostBusy() ? Limits.busyWait : Limits.healthWait }
 
     /// Older versions lack some of the queries, and return `conflict`.
     private static func failed<Answer>(_ results: [PeerID: Result<Answer, GD2Error>]) -> [PeerID] {
