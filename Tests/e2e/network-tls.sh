@@ -107,7 +107,7 @@ cc -shared -fPIC -x c - -o "$E2E_DISK/slow.so" <<'C' || fail "cannot compile"
 ssize_t read(int file, void *buffer, size_t size) { if (size == 5) usleep(3000); return syscall(SYS_read, file, buffer, size); }
 C
 client 20 bash -c "mkdir /run/slow && LD_PRELOAD=$E2E_DISK/slow.so:$E2E_DISK/preload/libgd2-tls.so mount.glusterfs 10.20.0.1:/gv0 /run/slow" || fail "cannot mount"
-client 20 bash -c 'cd /run/slow && exec 3>>held && until [ -e /run/switched ]; do echo x >&3 && echo y >other && cat other && sleep 0.05 || exit; done' >/dev/null & writer=$!
+client 20 bash -c 'cd /run/slow && exec 3>>held && until [ -e /run/switched ]; do echo x >&3 && echo y >other && cat other && sleep "$WRITE_PAUSE" || exit; done' >/dev/null & writer=$!
 graphs() { client 20 readlink /run/slow/.meta/graphs/active; }
 has_switched() { differ "$before" "$(graphs)"; }
 for value in off on off on off on off on; do
