@@ -30,6 +30,8 @@ exits 6 "is not being reset" cli_on 1 volume reset-brick gv0 h3:$B/a stop
 exits 2 "start, stop or commit" cli_on 1 volume reset-brick gv0 h3:$B/a
 
 say "a wiped disk"
+# The self-heal daemons remember that they have created this directory.
+wait_for 30 "the first crawl" on 3 sh -c "ls -d $B/a/.glusterfs-anonymous-inode-*" || fail "h3:$B/a is not crawled"
 reset gv0 h3:$B/a start
 runs 3 $B/a && fail "the brick runs on"
 cli_on 1 volume status gv0 | grep -q "the brick is being reset" || { cli_on 1 volume status gv0; fail "status does not say it"; }
@@ -74,8 +76,11 @@ if ! short; then
     [ "$(on 3 stat -c %i $B/a/d1/f1)" = "$inode" ] || fail "the files were made again"
     healed 3
     wait_for 20 start begin || { begin; fail "start"; }
+    say "a directory is replaced while the brick that was wiped is down"
+    on 1 sh -c 'cd /run/mnt && rm -r d5 && mkdir d5 && echo new >d5/new' || fail "cannot replace d5"
     reset gv0 h3:$B/a stop
     wait_for 30 online online gv0 || fail "not all bricks are online"
+    healed 3
 fi
 
 on 1 touch /run/stop-writing

@@ -4,6 +4,7 @@ import Logging
 import Processes
 import StoreAPI
 import StoreMirror
+import VolumeData
 import VolumeOptions
 
 /// Starts a process and monitors it until it exits.
@@ -109,6 +110,10 @@ extension Supervisor {
         slots[role]?.attempts += 1
         try await host.announce(brick, of: volume, host: name, number: slot.attempts)
         log.notice("new brick marked for healing", metadata: fields(of: role))
+        // AFR moves outdated directories into a hidden one, which a process creates only once per
+        // brick (GlusterFS afr-self-heal-common.c, `afr_anon_inode_create`). If the brick was
+        // emptied in place, such heals fail until a new process creates that directory again.
+        restart(.daemon(kind: SelfHealDaemon().kind, volume.id))
     }
 
     private func closeChangelog(_ role: ProcessRole) async throws {
