@@ -110,6 +110,7 @@ extension Supervisor {
         slots[role]?.attempts += 1
         try await host.announce(brick, of: volume, host: name, number: slot.attempts)
         log.notice("new brick marked for healing", metadata: fields(of: role))
+        guard case .replicate = volume.topology.layout else { return }
         // AFR moves outdated directories into a hidden one, which a process creates only once per
         // brick (GlusterFS afr-self-heal-common.c, `afr_anon_inode_create`). If the brick was
         // emptied in place, such heals fail until a new process creates that directory again.
