@@ -114,7 +114,10 @@ struct ReplacementDirectoryTests {
 
     @Test func clearsStaleAttributesFromEarlierUse() throws {
         try withFolder { directory, brick in
-            let stale = ["trusted.afr.gv0-client-1", "trusted.glusterfs.dht", "trusted.gfid"]
+            let stale = [
+                "trusted.afr.gv0-client-1", "trusted.glusterfs.dht", "trusted.gfid",
+                "trusted.glusterfs.quota.size.1",
+            ]
             for name in stale + ["trusted.mine"] { setxattr(directory, name, "x", 1, 0) }
             try brick.makeNew(isReplicated: false)
             for name in stale { #expect(value(name, directory) == nil, "\(name)") }

@@ -56,10 +56,6 @@ extension BrickDirectory {
         try moveEntries(of: internals, into: parents + [target + "/.glusterfs"]) {
             $0.hasPrefix("gd2-")
         }
-        // Quota would add the healed files to the old usage.
-        for name in xattrs.names() ?? [] where name.hasPrefix("trusted.glusterfs.quota.size") {
-            removeAttribute(name)
-        }
         try sync()
         guard fsync(lock) == 0 else { throw writeFailure() }
         guard releases else { return }

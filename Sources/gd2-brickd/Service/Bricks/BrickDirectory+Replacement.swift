@@ -13,10 +13,10 @@ extension BrickDirectory {
     /// The xattr that AFR sets on a brick whose state is uncertain (afr.h, AFR_DIRTY).
     private static let dirty = "trusted.afr.dirty"
     /// Xattrs from earlier use as a brick. They would blame other bricks, or be mistaken for
-    /// current ones.
+    /// current ones. Quota would add the healed files to the old usage.
     private static let stale = [
         "trusted.afr.", "trusted.ec.", "trusted.glusterfs.dht", "trusted.glusterfs.mdata",
-        "trusted.gfid", "trusted.gfs.squota.",
+        "trusted.gfid", "trusted.gfs.squota.", "trusted.glusterfs.quota.size",
     ]
 
     /// Throws if the directory is not empty. Files that are not from this set would be treated as
