@@ -14,6 +14,8 @@ package struct CopyReport: Hashable, Sendable, Codable {
     /// For a dispersed brick, checksums over the versions of the root and of all indexed files.
     package var versions: [UInt32]?
     package var corruptedFiles: Int
+    /// True if a brick that is being reset has lost its files, but not their handles.
+    package var isWiped: Bool?
 
     package init(
         failure: String? = nil, isOnline: Bool = false, fill: Fill = .filled,

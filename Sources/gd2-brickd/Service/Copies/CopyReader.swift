@@ -1,4 +1,5 @@
 import BrickFormat
+import GD2Error
 import Glibc
 import GlusterModel
 import HostSystem
@@ -30,7 +31,14 @@ struct CopyReader {
     }
 
     mutating func report() -> CopyReport {
-        do { return try read() } catch { return CopyReport(failure: error.reason) }
+        var report: CopyReport
+        do { report = try read() } catch { report = CopyReport(failure: error.reason) }
+        if volume.head.resetting?.contains(brick.index) == true {
+            do { _ = try BrickDirectory(path: brick.path).hasFiles(of: volume.id) } catch {
+                report.isWiped = error.code == .conflict
+            }
+        }
+        return report
     }
 
     private mutating func read() throws(Failure) -> CopyReport {

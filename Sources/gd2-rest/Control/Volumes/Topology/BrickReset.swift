@@ -8,6 +8,7 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 import Transaction
+import VolumeData
 
 /// Brings a brick back at the same location after its disk was replaced or wiped. The topology does
 /// not change, so other nodes need no update.
@@ -154,6 +155,17 @@ struct BrickReset: Sendable {
         let reset = try await resetting(name, request, or: "cannot restart brick")
         guard reset.isResetting else {
             throw GD2Error(.conflict, "\(reset.place) is not being reset")
+        }
+        // Nothing would heal it. An unreachable node must not keep a brick stopped.
+        let (volume, brick) = (reset.volume, reset.brick)
+        let wanted = CopyCalls.Bricks(volume: volume.id, indices: [brick.index])
+        let answers = await changes.core.query(CopyCalls.reports, wanted, on: [brick.peer])
+        guard (try? answers[brick.peer]?.get())?[brick.index]?.isWiped != true else {
+            throw GD2Error(
+                .conflict,
+                "cannot restart brick \(reset.place): its files are gone; remove its leftover "
+                    + ".glusterfs directory, then run glustercli volume reset-brick "
+                    + "\(volume.name) \(reset.place) commit")
         }
         return reset
     }
