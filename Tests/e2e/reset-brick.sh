@@ -11,7 +11,7 @@ sums() { on "$1" bash -c "cd '$2' && find . -path ./.glusterfs -prune -o -type f
 same() { local one; one=$(sums "$1" "$2"); [ -n "$one" ] && [ "$one" = "$(sums "$3" "$4")" ]; }
 runs() { on "$1" bash -c "pgrep -f -- '[-]-brick-name $2 '"; }
 healed() { wait_for 90 heal same "$1" $B/a 1 $B/a || fail "h$1:$B/a is not healed"; }
-filled() { wait_for 90 "the first heal" after_task new-bricks on "$1" test ! -e $B/a/.glusterfs/gd2-unfilled || fail "h$1:$B/a still counts as new"; }
+filled() { wait_for 90 "the first heal" after_task new-bricks on "$1" test ! -e "$B/${2:-a}/.glusterfs/gd2-unfilled" || fail "h$1:$B/${2:-a} still counts as new"; }
 
 cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir || fail create
 exits 6 "is not started" cli_on 1 volume reset-brick gv0 h3:$B/a start
@@ -70,6 +70,7 @@ if ! short; then
     on 3 mv $B/a $B/kept
     on 3 bash -c "mkdir $B/a && setfattr -n trusted.glusterfs.volume-id -v \$(getfattr -n trusted.glusterfs.volume-id -e hex --only-values $B/kept | xxd -p | sed s/^/0x/) $B/a && mkdir -p $B/a/.glusterfs/ab/cd && touch $B/a/.glusterfs/ab/cd/abcd"
     exits 6 "is empty except for a leftover .glusterfs directory" cli_on 1 volume reset-brick gv0 h3:$B/a commit force
+    exits 6 "its files are gone" cli_on 1 volume reset-brick gv0 h3:$B/a stop
     on 3 bash -c "rm -r $B/a; mv $B/kept $B/a"
     reset gv0 h3:$B/a commit
     wait_for 30 online online gv0 || fail "not all bricks are online"
@@ -93,13 +94,17 @@ on 1 umount /run/mnt
 say "a volume without copies"
 cli_on 1 volume create gv1 h1:$B/s h2:$B/s force --create-brick-dir || fail create
 cli_on 1 volume start gv1 || fail start
+on 1 bash -c 'mount -t glusterfs h1:/gv1 /run/mnt && mkdir -p /run/mnt/d{1..6}/e{1..3} && touch /run/mnt/d{1..6}/e{1..3}/f{1..3} && umount /run/mnt' || fail write
 exits 6 "it has no replicas, so its files would be unavailable" cli_on 1 volume reset-brick gv1 h2:$B/s start
 reset gv1 h2:$B/s start force
 on 2 bash -c "rm -rf $B/s"
 exits 6 "no other brick has a copy of this brick's files" cli_on 1 volume reset-brick gv1 h2:$B/s commit force --create-brick-dir --allow-root-dir
 reset gv1 h2:$B/s commit --discard-data --yes --create-brick-dir --allow-root-dir
 wait_for 30 online online gv1 || fail "not all bricks are online"
-on 1 bash -c 'mount -t glusterfs h1:/gv1 /run/mnt && for f in $(seq 30); do echo $f >/run/mnt/f$f || exit 1; done' || fail write
-[ -n "$(on 2 ls $B/s)" ] || fail "the brick gets no files"
+filled 2 s
+on 1 mount -t glusterfs h1:/gv1 /run/mnt || fail mount
+equal "the files of the other brick" "$(sums 1 $B/s)" "$(sums 1 /run/mnt)"
+on 1 bash -c 'for f in $(seq 30); do echo $f >/run/mnt/f$f || exit 1; done' || fail write
+[ -n "$(on 2 find $B/s -maxdepth 1 -type f)" ] || fail "the brick gets no files"
 on 1 umount /run/mnt
 say "done"

@@ -62,4 +62,19 @@ package enum MDSCalls {
         "layout.take-unmarked", from: .ownNode)
     /// Starts to copy ACLs to added sets. Returns false if the work continues in the background.
     package static let copyACLs = NodeAction<VolumeID, Bool>("layout.copy-acls")
+
+    package struct Emptied: Sendable, Codable {
+        package var volume: VolumeID
+        /// Every reset of a brick increments it.
+        package var startRequests: Int
+
+        package init(_ volume: Volume) {
+            self.volume = volume.id
+            startRequests = volume.head.startRequests
+        }
+    }
+
+    /// Creates the directories of the node's bricks on a brick that has lost them. Returns false
+    /// until that has finished.
+    package static let refill = NodeAction<Emptied, Bool>("layout.refill")
 }

@@ -25,7 +25,7 @@ struct BrickAnnouncer: Sendable {
         let directory = BrickDirectory(path: brick.path)
         let isReplicated = if case .replicate = volume.topology.layout { true } else { false }
         try directory.makeNew(isReplicated: isReplicated)
-        if volume.topology.layout != .distribute { try directory.markUnfilled() }
+        if volume.topology.bricks.count > 1 { try directory.markUnfilled() }
         // A disperse set detects an outdated brick automatically.
         if isReplicated {
             try await waitForOldBrick(of: volume.id)

@@ -72,6 +72,9 @@ struct BackgroundTasks: Sendable {
             NodeHandler(MDSCalls.copyACLs) { id, _ throws(GD2Error) in
                 try await walks.copyACLs(in: id, wake: driver.noteChange)
             },
+            NodeHandler(MDSCalls.refill) { emptied, _ throws(GD2Error) in
+                try await walks.refill(emptied, wake: driver.noteChange)
+            },
         ]
     }
 

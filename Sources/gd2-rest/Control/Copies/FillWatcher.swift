@@ -84,18 +84,42 @@ struct FillWatcher: Sendable {
         _ bricks: [Brick], in volume: Volume, on node: PeerID, _ core: any VolumeCore
     ) async throws(GD2Error) {
         let indices = Set(bricks.map(\.index))
+        guard volume.topology.layout != .distribute else {
+            if try await Self.hasAllDirectories(volume, core) {
+                try await Self.markFilled(indices, of: volume, on: node, core)
+            }
+            return
+        }
         let sets = volume.topology.subvolumes.filter { $0.contains(where: bricks.contains) }
         var survey = CopySurvey(of: sets.map(Array.init), in: volume)
         await survey.run(core) { $0.newlyFilled.isSuperset(of: indices) }
         let filled = survey.newlyFilled.intersection(indices)
-        if !filled.isEmpty {
-            // After a failure the mark stays, and the next run tries again.
-            _ = try await core.perform(
-                CopyCalls.markFilled, .init(volume: volume.id, indices: filled), on: [node])[node]?
-                .get()
-        }
+        if !filled.isEmpty { try await Self.markFilled(filled, of: volume, on: node, core) }
         for brick in bricks where !filled.contains(brick.index) {
             try await stalled.check(brick, of: volume, survey.reports, core)
         }
+    }
+
+    /// Without replicas, nothing heals an emptied brick. DHT then hides every directory whose name
+    /// hashes to it (``TopDirectories``), including the files that the other bricks have there.
+    /// The nodes take turns, because DHT can change the mode of a directory that two clients create
+    /// at once (docs/internals/growth.md).
+    private static func hasAllDirectories(_ volume: Volume, _ core: any VolumeCore)
+        async throws(GD2Error) -> Bool
+    {
+        for peer in Set(volume.topology.bricks.map(\.peer)).sorted() {
+            let answer = await core.perform(MDSCalls.refill, .init(volume), on: [peer])[peer]
+            guard try answer?.get() == true else { return false }
+        }
+        return true
+    }
+
+    /// After a failure the mark stays, and the next run tries again.
+    private static func markFilled(
+        _ indices: Set<Int>, of volume: Volume, on node: PeerID, _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        _ = try await core.perform(
+            CopyCalls.markFilled, .init(volume: volume.id, indices: indices), on: [node])[node]?
+            .get()
     }
 }

@@ -11,8 +11,9 @@ import VolumeData
 /// Runs a ``DirectoryWalk`` after sets are added and before the rebalance process starts, and
 /// restores ``PlainFiles`` after that process has ended. Pending work survives a restart.
 final class DirectoryWalks: Sendable {
-    /// The raw values end the names of the files that record pending work.
-    private enum Work: String { case walk, acls, files }
+    /// The raw values end the names of the files that record pending work. A refill has no such
+    /// file, because the emptied brick keeps its fill mark until the work is done.
+    private enum Work: String { case walk, acls, files, refill }
 
     private struct Progress: Sendable {
         var work: Work
@@ -32,6 +33,8 @@ final class DirectoryWalks: Sendable {
     private let recorded: Mutex<Set<VolumeID>>
     /// The bricks that each volume had when its last walk finished.
     private let walked = Mutex<[VolumeID: Set<BrickID>]>([:])
+    /// The volumes that await a refill, and each volume's `startRequests` at its last one.
+    private let refills = Mutex((wanted: Set<VolumeID>(), done: [VolumeID: Int]()))
     private let log: Logger
 
     init(_ node: LocalNode, log: Logger) {
@@ -74,8 +77,22 @@ final class DirectoryWalks: Sendable {
         _ = try await node.knownVolume(id)
         try requestWalk(of: id)
         wake()
+        return await waitBriefly { !Self.has(.acls, id, node) }
+    }
+
+    /// Implements ``MDSCalls/refill``.
+    func refill(_ emptied: MDSCalls.Emptied, wake: () -> Void) async throws(GD2Error) -> Bool {
+        let id = try await node.knownVolume(emptied.volume).id
+        func isDone() -> Bool { refills.withLock { $0.done[id] == emptied.startRequests } }
+        if isDone() { return true }
+        refills.withLock { _ = $0.wanted.insert(id) }
+        wake()
+        return await waitBriefly(until: isDone)
+    }
+
+    private func waitBriefly(until isDone: () -> Bool) async -> Bool {
         let end = ContinuousClock.now + RebalanceLimits.aclWait
-        while Self.has(.acls, id, node) {
+        while !isDone() {
             guard .now < end, await pause(RebalanceLimits.walkPause) else { return false }
         }
         return true
@@ -101,12 +118,14 @@ final class DirectoryWalks: Sendable {
     private func due() async -> [(Volume, Work)] {
         let held = await node.supervisor.heldMigrations
         var due: [(Volume, Work)] = []
-        recorded.withLock { $0.formUnion(held) }
+        let emptied = refills.withLock { $0.wanted }
+        recorded.withLock { $0.formUnion(held.union(emptied)) }
         for id in recorded.withLock({ $0 }) {
             let cluster = await node.supervisor.cluster
             guard let volume = cluster.volumes[id] else {
                 if cluster.freshness == .current, !cluster.unreadableVolumes.contains(id) {
                     for work in [Work.acls, .files] { unlink(Self.file(work, id, node)) }
+                    refills.withLock { _ = $0.wanted.remove(id) }
                     forgetIfDone(id)
                 }
                 continue
@@ -114,6 +133,8 @@ final class DirectoryWalks: Sendable {
             guard volume.head.state == .started else { continue }
             if held.contains(id) {
                 due.append((volume, .walk))
+            } else if emptied.contains(id) {
+                due.append((volume, .refill))
             } else if Self.has(.acls, id, node) {
                 due.append((volume, .acls))
             } else if !Self.has(.files, id, node) {
@@ -141,7 +162,7 @@ final class DirectoryWalks: Sendable {
     }
 
     private func run(_ work: Work, on volume: Volume) async throws {
-        let key = Self.key(volume)
+        let key = Self.key(volume) + (work == .refill ? " \(volume.head.startRequests)" : "")
         let start = Self.progress.withLock { all in
             let known = all[volume.id].flatMap { $0.key == key && $0.work == work ? $0 : nil }
             all[volume.id] = known ?? Progress(work: work, key: key)
@@ -187,12 +208,12 @@ final class DirectoryWalks: Sendable {
             work == .walk
             && RebalanceDaemon().task(of: volume)?.command != RebalanceCommand.fixLayout.rawValue
         let isCopied =
-            !Self.has(.acls, volume.id, node)
+            work != .refill && !Self.has(.acls, volume.id, node)
             && walked.withLock { $0[volume.id] }?.isSuperset(of: volume.topology.bricks.map(\.id))
                 == true
         let walk = DirectoryWalk(
             volume: mounted, bricks: try await readableBricks(of: volume), start: start,
-            visitsAll: work == .walk, modes: isCopied ? nil : SavedModes { volume.options[$0] },
+            visitsAll: work != .acls, modes: isCopied ? nil : SavedModes { volume.options[$0] },
             plainFiles: movesFiles ? files : nil)
         return try await node.run(DirectoryWalk.call, walk, on: mount)
     }
@@ -216,6 +237,17 @@ final class DirectoryWalks: Sendable {
         unlink(Self.file(work == .files ? .files : .acls, volume.id, node))
         if work != .files {
             walked.withLock { $0[volume.id] = Set(volume.topology.bricks.map(\.id)) }
+        }
+        if work == .refill {
+            if let path = position.unreadable {
+                Self.progress.withLock { $0[volume.id]?.position = DirectoryWalk.Position() }
+                throw GD2Error(
+                    .unavailable, "cannot create directory \(path) on the new brick: I/O error")
+            }
+            refills.withLock {
+                $0.wanted.remove(volume.id)
+                $0.done[volume.id] = volume.head.startRequests
+            }
         }
         for directory in position.doubtful {
             log.warning(
