@@ -109,9 +109,23 @@ alone() { on 3 timeout 5 grep -q alone /run/mnt/alone && on 3 timeout 5 test -e 
 wait_for 120 "the other node" alone || { on 2 tail -n 20 /var/log/glusterfs/geo-replication/gv0_h3_copy/gsyncd.log; fail "the other node does not go on"; }
 on 1 bash -c '. Tests/e2e/node.sh; node_release gd2-brickd'
 
-say "a set stays until its changes are copied"
+say "the active brick is emptied during a pause"
+healed() { must wait volume gv0 --for healed --timeout $((120 * PATIENCE)); }
 settle 1 2
-must wait volume gv0 --for healed --timeout $((120 * PATIENCE))
+healed
+copied "a returned node"
+active() { geo status gv0 -o json | jq -e '[.[0].workers[:2][].worker_status] | index("Active") | values + 1'; }
+wait_for 60 "an active worker" active && node=$(active) || fail "$(geo status)"
+geo pause gv0 h3::copy || fail pause
+on 1 bash -c 'cd /run/mnt; rm old/1?; for f in new/2?; do mv $f $f.moved; done' || fail write
+must volume reset-brick gv0 "h$node:$B/a" start force
+on "$node" rm -r $B/a || fail wipe
+must volume reset-brick gv0 "h$node:$B/a" commit --create-brick-dir
+healed
+geo resume gv0 h3::copy || fail resume
+copied "an emptied brick"
+
+say "a set stays until its changes are copied"
 geo pause gv0 h3::copy || fail pause
 on 1 bash -c 'for f in $(seq 20); do echo $f >/run/mnt/paused/$f; done' || fail write
 must volume remove-brick gv0 h{1,2}:$B/b start

@@ -4,8 +4,10 @@ import FoundationEssentials
 import GD2Error
 import GlusterModel
 import NodeTesting
+import Placement
 import Synchronization
 
+@testable import FeatureControl
 @testable import FeatureModel
 
 /// A volume on two nodes, and the volume `copy` on a remote site.
@@ -25,6 +27,8 @@ final class GeoVolumes: QuietCore {
         var isRemoteStarted = true
         var mountError: String?
         var filled: Set<Int> = [0, 1, 2, 3]
+        /// The online bricks, and those with all changelogs. If nil, no workers are assigned.
+        var candidates: (online: Set<Int>, complete: Set<Int>)?
     }
 
     let state: Mutex<State>
@@ -95,12 +99,24 @@ final class GeoVolumes: QuietCore {
         state.withLock { state in for (key, value) in changes { state.records[key] = value } }
     }
 
+    func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID:
+        [RoleChoice]]
+    {
+        guard let next, current.candidates != nil else { return [:] }
+        return [next.id: RolePlanner().plan(ActiveWorkers.roles(of: next)) { _, _ in true }]
+    }
+
     func send<Kind, Argument, Answer>(
         _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         state.withLock { $0.queries.append(call.name) }
         if call.name == GeoCalls.filled.name, let indices = current.filled as? Answer {
             return peers.reduce(into: [:]) { $0[$1] = .success(indices) }
+        }
+        if let (online, complete) = current.candidates,
+            let answer = online as? Answer ?? [Self.remoteID: complete] as? Answer
+        {
+            return peers.reduce(into: [:]) { $0[$1] = .success(answer) }
         }
         if call.name == GeoCalls.contents.name, let why = current.mountError {
             return peers.reduce(into: [:]) { $0[$1] = .failure(GD2Error(.unavailable, why)) }

@@ -175,6 +175,20 @@ import Testing
         #expect(losses == (assigned == 0 ? nil : []))
     }
 
+    @Test(arguments: [
+        ([0, 1, 2, 3], [0, 1, 2, 3], [0, 3]), ([0, 1, 2, 3], [1, 2, 3], [1, 3]),
+        ([0, 1, 2, 3], [], [0, 3]), ([0, 2, 3], [2, 3], [0, 3]),
+    ])
+    func anEmptiedBrickIsTheLastChoice(online: [Int], complete: [Int], active: [Int]) async throws {
+        var session = GeoVolumes.session()
+        session.active = [0, 3]
+        let core = try GeoVolumes([session])
+        core.state.withLock { $0.candidates = (Set(online), Set(complete)) }
+        let volume = core.current.volume
+        let next = try await ActiveWorkers.assigned(GeoSessions(of: volume), of: volume, core)
+        #expect(next.all.map(\.active) == [active])
+    }
+
     @Test func aWorkerIsPassiveOnlyIfItsSetIsAssignedElsewhere() throws {
         var session = GeoVolumes.session()
         session.active = [1]

@@ -73,7 +73,9 @@ final class ActiveWorkers: Sendable {
     }
 
     /// The plan is based on node reports, which go stale while a gd2-brickd is down, so this also
-    /// queries the nodes. A set with no online brick keeps its worker.
+    /// queries the nodes. A set with no online brick keeps its worker. A brick that was emptied has
+    /// no older changelogs, so its worker would miss deletions and renames (GlusterFS
+    /// geo-replication/syncdaemon/resource.py, `service_loop`). It is the last choice.
     private static func assigned(
         _ sessions: GeoSessions, of volume: Volume, _ plan: [VolumeID: [RoleChoice]],
         _ core: any VolumeCore
@@ -81,19 +83,33 @@ final class ActiveWorkers: Sendable {
         guard volume.topology.layout.bricksCount > 1, var choices = plan[volume.id]?[...] else {
             return sessions
         }
-        let answers = await core.query(
-            GeoCalls.online, volume.id, on: Set(volume.topology.bricks.map(\.peer)))
+        let peers = Set(volume.topology.bricks.map(\.peer))
+        let answers = await core.query(GeoCalls.online, volume.id, on: peers)
         let healthy = Set(answers.values.flatMap { (try? $0.get()) ?? [] })
-        func worker(_ choice: RoleChoice) -> Int? {
+        let reachable = Set(answers.filter { (try? $0.value.get()) != nil }.keys)
+        let histories = await core.query(GeoCalls.history, volume.id, on: reachable)
+        func worker(_ choice: RoleChoice, to remote: String) -> Int? {
             let holder = choice.demand.holder
             let others = choice.demand.bricks.map(\.index)
-            let order = choice.order.map(\.index) + others.filter { $0 == holder } + others
-            return order.first(where: healthy.contains) ?? holder
+            let order = (choice.order.map(\.index) + others.filter { $0 == holder } + others)
+                .filter(healthy.contains)
+            let isComplete = { (brick: Brick) -> Bool in
+                switch histories[brick.peer] {
+                case .success(let indices): indices[remote]?.contains(brick.index) == true
+                // `conflict` comes from an older node, which keeps its turn.
+                case .failure(let error): error.code == .conflict
+                case nil: false
+                }
+            }
+            let complete = Set(choice.demand.bricks.filter(isComplete).map(\.index))
+            return order.first(where: complete.contains) ?? order.first ?? holder
         }
         var next = sessions
         let sets = volume.topology.subvolumes.count
         for place in next.all.indices where next.all[place].state == .started {
-            next.all[place].active = choices.prefix(sets).compactMap(worker).sorted()
+            let remote = next.all[place].volumeID
+            next.all[place].active =
+                choices.prefix(sets).compactMap { worker($0, to: remote) }.sorted()
             choices = choices.dropFirst(sets)
         }
         return next

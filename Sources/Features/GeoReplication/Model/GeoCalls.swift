@@ -18,6 +18,9 @@ package enum GeoCalls {
     package static let online = NodeQuery<VolumeID, Set<Int>>("geo-replication.online")
     /// The indices of the online bricks, without those that still await their first heal.
     package static let filled = NodeQuery<VolumeID, Set<Int>>("geo-replication.filled")
+    /// By the ID of a session's secondary volume, the bricks whose changelogs reach back to the
+    /// session's position.
+    package static let history = NodeQuery<VolumeID, [String: Set<Int>]>("geo-replication.history")
     package static let workers = NodeQuery<VolumeID, [WorkerLine]>("geo-replication.workers")
     /// Up to three names in the volume's root.
     package static let contents = NodeQuery<Target, [String]>("geo-replication.contents")

@@ -6,7 +6,7 @@ extension NodePart {
     static let geoReplication = NodePart(
         handlers: SiteHandlers.all + SecondaryMount.handlers + AuthorizedKeyFiles.handlers + [
             WorkerReport.handler, AcceptedKeys.handler, SyncTimeHandlers.seed,
-            SyncTimeHandlers.reset, SyncTimeHandlers.filled,
+            SyncTimeHandlers.reset, SyncTimeHandlers.filled, SyncTimeHandlers.history,
             NodeHandler(GeoCalls.online) { id, node throws(GD2Error) in
                 try await node.onlineBricks(of: node.knownVolume(id))
             },

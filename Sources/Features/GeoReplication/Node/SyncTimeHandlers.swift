@@ -1,10 +1,12 @@
 import Disks
+import EventLoops
 import Feature
 import FeatureModel
 import GD2Error
 import Glibc
 import GlusterModel
 import HostSystem
+import NIOCore
 
 /// Sets the position that gsyncd keeps in extended attributes of each brick.
 enum SyncTimeHandlers {
@@ -44,6 +46,29 @@ enum SyncTimeHandlers {
             indices.remove(brick.index)
         }
         return indices
+    }
+
+    static let history = NodeHandler(GeoCalls.history) { id, node throws(GD2Error) in
+        let volume = try await node.knownVolume(id)
+        let online = await node.onlineBricks(of: volume)
+        var indices: [String: Set<Int>] = [:]
+        for brick in volume.bricks(of: node.peer) where online.contains(brick.index) {
+            for remote in GeoSessions(of: volume).all.map(\.volumeID) {
+                let name = "trusted.glusterfs.\(id).\(remote).stime"
+                guard await blocking(within: diskWait, { hasHistory(brick, since: name) }) == true
+                else { continue }
+                indices[remote, default: []].insert(brick.index)
+            }
+        }
+        return indices
+    }
+
+    private static let diskWait = TimeAmount.seconds(2)
+
+    private static func hasHistory(_ brick: Brick, since attribute: String) -> Bool {
+        let position = Xattrs("\(brick.path)").read(attribute, atMost: 8) ?? []
+        let seconds: Int = position.prefix(4).reduce(0) { $0 << 8 | Int($1) }
+        return ChangelogIndex.began(on: brick).map { $0 <= seconds } == true
     }
 
     /// A zero time makes gsyncd compare all files (GlusterFS
