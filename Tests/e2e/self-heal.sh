@@ -58,5 +58,36 @@ mv /run/bricks/gone /run/bricks/b4
 cli volume start gv0 force || fail "start force"
 wait_for 20 "all bricks" online gv0 || fail "start force did not bring the brick back"
 umount /run/mnt
+
+say "a brick restarts with interrupted writes, and a client has not reconnected to it"
+B=/run/bricks/c
+cli volume create gv1 replica 3 localhost:"$B"{1,2,3} force --create-brick-dir || fail create
+cli volume start gv1 || fail start
+mount -t glusterfs 127.0.0.1:/gv1 /run/mnt && head -c 128M /dev/urandom >/run/mnt/busy && echo old >/run/mnt/idle && umount /run/mnt || fail write
+wait_for 60 "the end of the writes" bash -c "! compgen -G '$B?/.glusterfs/indices/dirty/????????-*'" || fail "files stay dirty"
+brick=$(cli volume status gv1 -o json | jq ".[] | select(.info.path == \"${B}3\") | .pid")
+node_hold gd2-brickd
+kill -9 "$brick"
+# The state of a brick that died before the client's delayed post-op.
+for file in busy idle; do
+    id=$(getfattr --absolute-names --only-values -n trusted.gfid "${B}3/$file" | xxd -p | sed -E 's/(.{8})(.{4})(.{4})(.{4})/\1-\2-\3-\4-/')
+    setfattr -n trusted.afr.dirty -v 0x000000010000000000000000 "${B}3/$file" && : >"${B}3/.glusterfs/indices/dirty/$id" || fail "cannot mark $file"
+done
+glusterfs -s 127.0.0.1 --volfile-id=gv1 --xlator-option=gv1-client-2.remote-port=1 /run/mnt && test -e /run/mnt/busy || fail mount
+connections() { grep -c 'Connected.*gv1-client-2' /var/log/glusterfs/glustershd-gv1.log; }
+before=$(connections)
+reconnected() { [ "$(connections)" -gt "$before" ]; }
+node_release gd2-brickd
+wait_for 30 "the self-heal daemon" reconnected || fail "the self-heal daemon does not reconnect"
+node_hold gd2-brickd
+echo acknowledged | dd of=/run/mnt/busy bs=1M seek=127 conv=notrunc,fsync status=none && umount /run/mnt || fail write
+node_release gd2-brickd
+wait_for 60 "all bricks" online gv1 || fail "the brick is not adopted"
+cli wait volume gv1 --for healed --timeout $((60 * PATIENCE)) || fail "not healed"
+is_clean() { ! getfattr --absolute-names --only-values -n trusted.afr.dirty "${B}3/idle" | xxd -p | grep -q '[1-9a-f]'; }
+wait_for 20 "the idle file" is_clean || fail "an interrupted write is not healed"
+for copy in "$B"{1,2,3}; do
+    equal "the write on $copy" "$(echo acknowledged | xxd -p)" "$(xxd -p -s $((127 << 20)) -l 13 "$copy/busy")"
+done
 node_stop
 say "done"

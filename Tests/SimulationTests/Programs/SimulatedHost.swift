@@ -112,6 +112,7 @@ struct SimulatedHost: ProcessHost {
         func isEmptyReplacement(of volume: VolumeID) -> Bool { false }
         func settle() {}
         var openChangelog: OpenChangelog? { nil }
+        var interruptedWrites: InterruptedWrites? { nil }
         func isAhead(of volume: Volume, in epoch: Epoch, revision: Int64?) -> Bool { false }
         func note(_ brick: BrickID) {}
     }

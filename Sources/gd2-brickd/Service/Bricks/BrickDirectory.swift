@@ -273,6 +273,11 @@ struct BrickDirectory: Sendable {
         return changelog.exists ? changelog : nil
     }
 
+    var interruptedWrites: InterruptedWrites? {
+        let writes = InterruptedWrites(brick: path)
+        return writes.exist ? writes : nil
+    }
+
     /// Rolls back ``check(_:volume:others:)`` and ``mark(_:)``, whether they ran fully, partly or
     /// not at all. If the directory remains, the result is durable after ``sync()``.
     func undoMark(_ volume: VolumeID) {

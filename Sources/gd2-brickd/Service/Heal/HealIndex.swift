@@ -63,17 +63,33 @@ struct HealIndex {
             wantsMore = body(id)
             return wantsMore
         }
-        let dirty = HealIndex(brick, directory: "indices/dirty")
         guard isRead, wantsMore else { return isRead }
+        guard let held = heldWrites() else { return false }
+        guard held.allSatisfy(body) else { return true }
+        let dirty = HealIndex(brick, directory: InterruptedWrites.listed)
         guard access(dirty.index, F_OK) == 0 else { return errno == ENOENT }
         let settled = now - HealLimits.settlingSeconds
         return dirty.scan { id in
             var status = stat()
-            guard access("\(index)/\(id)", F_OK) != 0,
+            guard access("\(index)/\(id)", F_OK) != 0, !held.contains(id),
                 stat(handle(id), &status) == 0 ? status.st_ctim.tv_sec < settled : errno != ENOENT
             else { return true }
             return body(id)
         }
+    }
+
+    /// The ``InterruptedWrites`` that no other brick's daemon has healed meanwhile.
+    private func heldWrites() -> Set<String>? {
+        var ids: Set<String> = []
+        let writes = InterruptedWrites(brick: brick)
+        guard writes.isHeld else { return ids }
+        let isRead = HealIndex(brick, directory: InterruptedWrites.held).scan { id in
+            let counters = Xattrs(handle(id)).read("trusted.afr.dirty", atMost: 12)
+            let isDirty = counters?.contains { $0 != 0 } ?? (errno != ENODATA && errno != ENOENT)
+            if isDirty, access("\(index)/\(id)", F_OK) != 0 { ids.insert(id) }
+            return true
+        }
+        return isRead || !writes.isHeld ? ids : nil
     }
 
     /// An entry that cannot be examined counts as listed.

@@ -23,4 +23,7 @@ enum HealLimits {
     static let settlingSeconds = 60
     /// A dispersed write is committed when its eager lock is released, by default after 1 s.
     static let changingSeconds = 5
+    /// How long clients take to find a brick that has returned. They retry every 3 s, and the
+    /// kernel repeats an unanswered connection request after up to 8 s within gd2's TCP timeout.
+    static let reconnection = Duration.seconds(15)
 }

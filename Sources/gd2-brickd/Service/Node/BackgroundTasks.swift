@@ -10,7 +10,7 @@ import VolumeData
 struct BackgroundTasks: Sendable {
     private let driver: ReconcilerDriver<any NodeTools>
     private let sampler: Sampler
-    private let supervisor: Supervisor
+    private let node: LocalNode
     private let newDirectories = NewDirectories()
     private let walks: DirectoryWalks
     private let walkRequests = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
@@ -29,7 +29,7 @@ struct BackgroundTasks: Sendable {
             ) { _ in [ReconcilerRun("", body)] }
         }
         sampler = Sampler(node.supervisor)
-        supervisor = node.supervisor
+        self.node = node
         walks = DirectoryWalks(node, log: log)
         let own = [
             task("brick-certificate", "Renews the bricks' TLS certificate.") {
@@ -54,7 +54,15 @@ struct BackgroundTasks: Sendable {
         await withDiscardingTaskGroup { group in
             group.addTask { await driver.run() }
             group.addTask { for await _ in walkRequests.stream { driver.noteChange() } }
-            for await _ in await supervisor.changes() where await walks.hasWork() {
+            group.addTask {
+                for await id in node.supervisor.releasedWrites.stream {
+                    guard let volume = await node.volume(id), SelfHealDaemon.isOn(volume)
+                    else { continue }
+                    // After a failure, `HealReconciler` tries again.
+                    try? await HealHandlers.heal(volume, node)
+                }
+            }
+            for await _ in await node.supervisor.changes() where await walks.hasWork() {
                 driver.noteChange()
             }
         }

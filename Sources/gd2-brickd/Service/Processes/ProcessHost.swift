@@ -100,6 +100,8 @@ protocol BrickPlace: Sendable {
     func settle()
     /// The changelog that the brick's previous process has left, if any.
     var openChangelog: OpenChangelog? { get }
+    /// Nil if the brick's index lists none.
+    var interruptedWrites: InterruptedWrites? { get }
     /// Records the brick ID, so that the brick is recognised after a move.
     func note(_ brick: BrickID)
     /// Whether the brick's label proves that `volume` comes from an outdated store.

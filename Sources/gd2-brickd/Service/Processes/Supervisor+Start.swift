@@ -34,6 +34,7 @@ extension Supervisor {
             }
             try await announce(role)
             try await closeChangelog(role)
+            try await holdInterruptedWrites(role)
             let process = try await launch(role)
             let pid = process.pid
             slots[role]?.process = process
@@ -175,6 +176,7 @@ extension Supervisor {
     }
 
     func follow(_ role: ProcessRole, _ process: any AttachedProcess) async {
+        scheduleRelease(role, process.pid)
         guard let how = await process.waitForExit() else { return }
         guard let slot = slots[role], slot.process?.pid == process.pid else { return }
         slots[role]?.process = nil

@@ -30,6 +30,30 @@ import Testing
         }
     }
 
+    @Test func heldWritesReturnToTheIndex() throws {
+        try TemporaryFolder.with { directory in
+            let indices = "\(directory)/.glusterfs/indices"
+            let writes = InterruptedWrites(brick: try BrickPath(validating: directory))
+            func entries(_ name: String) throws -> [String] {
+                try FileManager.default.contentsOfDirectory(atPath: "\(indices)/\(name)").sorted()
+            }
+            _ = try note(1, in: ["xattrop"], of: directory)
+            try Data().write(to: URL(filePath: "\(indices)/dirty/dirty-base"))
+            #expect(!writes.exist && writes.hold() && !writes.isHeld)
+
+            let id = String(try note(2, in: [], of: directory).suffix(36))
+            // The second round is a brick that stops again before the release.
+            for _ in 1...2 {
+                #expect(link("\(indices)/dirty/dirty-base", "\(indices)/dirty/\(id)") == 0)
+                #expect(writes.exist && writes.hold())
+                #expect(try entries("dirty") == ["dirty-base"])
+            }
+            #expect(link("\(indices)/dirty/dirty-base", "\(indices)/dirty/\(id)") == 0)
+            #expect(writes.release() && !writes.isHeld)
+            #expect(try entries("dirty") == [id, "dirty-base"])
+        }
+    }
+
     @Test func futureTimesAndDanglingLinksCount() throws {
         try TemporaryFolder.with { directory in
             let future = timeval(tv_sec: time(nil) + 86_400, tv_usec: 0)

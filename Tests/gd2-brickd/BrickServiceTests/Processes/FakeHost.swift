@@ -145,6 +145,7 @@ struct FakePlace: BrickPlace {
     func isMarked(_ volume: VolumeID) -> Bool { isMarked }
     func settle() {}
     var openChangelog: OpenChangelog? { nil }
+    var interruptedWrites: InterruptedWrites? { nil }
     func isAhead(of volume: Volume, in epoch: Epoch, revision: Int64?) -> Bool { false }
     func note(_ brick: BrickID) {}
 }
