@@ -27,6 +27,8 @@ case_holds() {
         on 1 mount -t glusterfs h1:/$kind /run/mnt || fail mount
         write 300 || fail "$kind holds less than its size"
         must volume grow $kind 200M
+        # A full brick checks its free space only every 5 s (GlusterFS posix-helpers.c).
+        wait_for 10 "the new space" on 1 touch /run/mnt/200 || fail "$kind stays full after growing"
         write 200 || fail "$kind holds less than its size after growing"
         on 1 fallocate -l 50M /run/mnt/more 2>&1 | grep -E "No space|quota exceeded" || fail "$kind holds much more than its size"
         on 1 umount /run/mnt
