@@ -95,6 +95,10 @@ say "a volume without copies"
 cli_on 1 volume create gv1 h1:$B/s h2:$B/s force --create-brick-dir || fail create
 cli_on 1 volume start gv1 || fail start
 on 1 bash -c 'mount -t glusterfs h1:/gv1 /run/mnt && mkdir -p /run/mnt/d{1..6}/e{1..3} && touch /run/mnt/d{1..6}/e{1..3}/f{1..3} && umount /run/mnt' || fail write
+on 1 bash -ec 'mount -t glusterfs -o acl h1:/gv1 /run/mnt; cd /run/mnt; setfacl -m d:u:1234:rwx . d?; setfacl -m u:99:r . d?/e1
+    setfattr -n user.k -v v . d?/e?; setfattr -n security.NTACL -v v d?/e?; cd /; umount /run/mnt' || fail "cannot set attributes"
+attributes() { on "$1" bash -c "cd $B/s; getfattr -e hex -dm '^(user|security.NT|system.posix)' . d? d?/e? | sed -n '/^# /h; /=/{G;s/\n/ /p}' | sort"; }
+before=$(attributes 1)
 exits 6 "it has no replicas, so its files would be unavailable" cli_on 1 volume reset-brick gv1 h2:$B/s start
 reset gv1 h2:$B/s start force
 on 2 bash -c "rm -rf $B/s"
@@ -102,6 +106,7 @@ exits 6 "no other brick has a copy of this brick's files" cli_on 1 volume reset-
 reset gv1 h2:$B/s commit --discard-data --yes --create-brick-dir --allow-root-dir
 wait_for 30 online online gv1 || fail "not all bricks are online"
 filled 2 s
+for node in 1 2; do equal "the attributes of directories on h$node" "$before" "$(attributes $node)"; done
 on 1 mount -t glusterfs h1:/gv1 /run/mnt || fail mount
 equal "the files of the other brick" "$(sums 1 $B/s)" "$(sums 1 /run/mnt)"
 on 1 bash -c 'for f in $(seq 30); do echo $f >/run/mnt/f$f || exit 1; done' || fail write

@@ -107,6 +107,9 @@ struct FillWatcher: Sendable {
     private static func hasAllDirectories(_ volume: Volume, _ core: any VolumeCore)
         async throws(GD2Error) -> Bool
     {
+        // With NUFA or switch, the mount cannot tell whether a brick is connected.
+        guard core.reportedOnline(of: volume).isSuperset(of: volume.topology.bricks.map(\.id))
+        else { return false }
         for peer in Set(volume.topology.bricks.map(\.peer)).sorted() {
             let answer = await core.perform(MDSCalls.refill, .init(volume), on: [peer])[peer]
             guard try answer?.get() == true else { return false }

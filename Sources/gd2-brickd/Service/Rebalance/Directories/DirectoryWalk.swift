@@ -40,6 +40,9 @@ struct DirectoryWalk: Sendable, Codable {
     var modes: SavedModes?
     /// Set if files are about to migrate.
     var plainFiles: PlainFiles?
+    /// During a refill, the bricks that have kept their directories. These replace the MDS, which
+    /// may have been the emptied brick.
+    var survivors: Set<BrickPath> = []
 
     /// Whether a copy of the directory on another set can get other ACLs than the original. The
     /// brick replaces the ACLs in DHT's mkdir with inherited ones (posix-acl.c,
@@ -47,16 +50,22 @@ struct DirectoryWalk: Sendable, Codable {
     static func losesACLs(_ directory: BrickDirectories.Directory, below root: PinnedFile) throws
         -> Bool
     {
-        var inheritable = Set<[UInt8]>()
-        try root.forEachAncestor(of: directory.names) { ancestor in
-            if let acl = try ancestor.attribute(PosixACL.defaults) { inheritable.insert(acl) }
-        }
         let file = directory.file
-        return try inheritable.contains { acl in
+        return try inheritableACLs(directory, below: root).contains { acl in
             try file.attribute(PosixACL.defaults) != acl
                 || file.attribute(PosixACL.access)
                     != PosixACL.inherited(from: acl, mode: file.status().st_mode)
         }
+    }
+
+    private static func inheritableACLs(
+        _ directory: BrickDirectories.Directory, below root: PinnedFile
+    ) throws -> Set<[UInt8]> {
+        var inheritable = Set<[UInt8]>()
+        try root.forEachAncestor(of: directory.names) { ancestor in
+            if let acl = try ancestor.attribute(PosixACL.defaults) { inheritable.insert(acl) }
+        }
+        return inheritable
     }
 
     private func advance(on mount: PinnedFile) throws -> Position {
@@ -64,6 +73,13 @@ struct DirectoryWalk: Sendable, Codable {
         var position = start
         if start == Position() {
             position.beganSeconds = time(nil)
+            if let path = bricks.sorted(by: { $0.key < $1.key }).map(\.value)
+                .first(where: survivors.contains)
+            {
+                let root = try BrickDirectories(path).root
+                let acls = [PosixACL.access, PosixACL.defaults]
+                try restore(acls + Self.ownAttributes(of: root), of: mount, from: root)
+            }
             try copyAttributes(ofRoot: mount)
         }
         for (index, path) in bricks.sorted(by: { $0.key < $1.key }) where index >= start.brick {
@@ -112,6 +128,9 @@ struct DirectoryWalk: Sendable, Codable {
         after earlier: [BrickDirectories], on mount: PinnedFile
     ) throws {
         try modes?.restore(directory, of: brick, on: mount)
+        if survivors.contains(path), !(try directory.file.isMDS()) {
+            try refill(directory, of: brick, on: mount)
+        }
         // A node with several bricks has several copies of each directory.
         let isNew = try !earlier.contains { try $0.directory(directory.id) != nil }
         let isMDS =
@@ -142,6 +161,38 @@ struct DirectoryWalk: Sendable, Codable {
         }
         try spread(others, of: mounted)
         try plainFiles?.record(in: directory.file, of: path, mounted: mounted)
+    }
+
+    /// If the MDS was emptied, its new copy has inherited its ACLs and has no other attributes.
+    private func refill(
+        _ directory: BrickDirectories.Directory, of brick: BrickDirectories, on mount: PinnedFile
+    ) throws {
+        let names = try Self.ownAttributes(of: directory.file)
+        let losesACLs = try Self.losesACLs(directory, below: brick.root)
+        // The lookup can overwrite them.
+        let acls = try [PosixACL.defaults, PosixACL.access].map {
+            ($0, try directory.file.attribute($0))
+        }
+        guard losesACLs || !names.isEmpty, let mounted = try mount.directory(at: directory.names)
+        else { return }
+        if losesACLs, let found = try mounted.attribute(PosixACL.defaults),
+            try Self.inheritableACLs(directory, below: brick.root).contains(found)
+        {
+            for (name, value) in acls { try mounted.set(name, to: value) }
+        }
+        try restore(names, of: mounted, from: directory.file)
+    }
+
+    /// Writes attributes to all sets. The local copy supplies those that the mount does not show.
+    private func restore(_ names: [String], of mounted: PinnedFile, from copy: PinnedFile) throws {
+        for name in names {
+            guard let value = try mounted.attribute(name) ?? copy.attribute(name) else { continue }
+            try mounted.set(name, to: value)
+        }
+    }
+
+    private static func ownAttributes(of file: PinnedFile) throws -> [String] {
+        try file.attributeNames().filter { $0.hasPrefix("user.") || isForeign($0) }
     }
 
     private func check(

@@ -211,10 +211,16 @@ final class DirectoryWalks: Sendable {
             work != .refill && !Self.has(.acls, volume.id, node)
             && walked.withLock { $0[volume.id] }?.isSuperset(of: volume.topology.bricks.map(\.id))
                 == true
-        let walk = DirectoryWalk(
+        var walk = DirectoryWalk(
             volume: mounted, bricks: try await readableBricks(of: volume), start: start,
             visitsAll: work != .acls, modes: isCopied ? nil : SavedModes { volume.options[$0] },
             plainFiles: movesFiles ? files : nil)
+        for path in walk.bricks.values where work == .refill {
+            let isFilled = try await BrickDirectories.with(path) { _ in
+                FillMark(path).isSet == false
+            }
+            if isFilled { walk.survivors.insert(path) }
+        }
         return try await node.run(DirectoryWalk.call, walk, on: mount)
     }
 
