@@ -64,30 +64,53 @@ B=/run/bricks/c
 cli volume create gv1 replica 3 localhost:"$B"{1,2,3} force --create-brick-dir || fail create
 cli volume start gv1 || fail start
 mount -t glusterfs 127.0.0.1:/gv1 /run/mnt && head -c 128M /dev/urandom >/run/mnt/busy && echo old >/run/mnt/idle && umount /run/mnt || fail write
-wait_for 60 "the end of the writes" bash -c "! compgen -G '$B?/.glusterfs/indices/dirty/????????-*'" || fail "files stay dirty"
-brick=$(cli volume status gv1 -o json | jq ".[] | select(.info.path == \"${B}3\") | .pid")
-node_hold gd2-brickd
-kill -9 "$brick"
-# The state of a brick that died before the client's delayed post-op.
-for file in busy idle; do
-    id=$(getfattr --absolute-names --only-values -n trusted.gfid "${B}3/$file" | xxd -p | sed -E 's/(.{8})(.{4})(.{4})(.{4})/\1-\2-\3-\4-/')
-    setfattr -n trusted.afr.dirty -v 0x000000010000000000000000 "${B}3/$file" && : >"${B}3/.glusterfs/indices/dirty/$id" || fail "cannot mark $file"
-done
-glusterfs -s 127.0.0.1 --volfile-id=gv1 --xlator-option=gv1-client-2.remote-port=1 /run/mnt && test -e /run/mnt/busy || fail mount
+is_clean() { ! compgen -G "$B?/.glusterfs/indices/*dirty/????????-*"; }
+wait_for 60 "the end of the writes" is_clean || fail "files stay dirty"
+# Leaves the state of bricks that died before the client's delayed post-op.
+crash() { # BRICK...
+    local brick file id pids
+    pids=$(cli volume status gv1 -o json | jq '.[] | select(.info.path | IN($ARGS.positional[])) | .pid' --args "$@") || fail status
+    node_hold gd2-brickd
+    kill -9 $pids
+    for brick in "$@"; do
+        for file in busy idle; do
+            id=$(getfattr --absolute-names --only-values -n trusted.gfid "$brick/$file" | xxd -p | sed -E 's/(.{8})(.{4})(.{4})(.{4})/\1-\2-\3-\4-/')
+            setfattr -n trusted.afr.dirty -v 0x000000010000000000000000 "$brick/$file" && : >"$brick/.glusterfs/indices/dirty/$id" || fail "cannot mark $file"
+        done
+    done
+}
 connections() { grep -c 'Connected.*gv1-client-2' /var/log/glusterfs/glustershd-gv1.log; }
-before=$(connections)
-reconnected() { [ "$(connections)" -gt "$before" ]; }
-node_release gd2-brickd
-wait_for 30 "the self-heal daemon" reconnected || fail "the self-heal daemon does not reconnect"
-node_hold gd2-brickd
-echo acknowledged | dd of=/run/mnt/busy bs=1M seek=127 conv=notrunc,fsync status=none && umount /run/mnt || fail write
-node_release gd2-brickd
-wait_for 60 "all bricks" online gv1 || fail "the brick is not adopted"
-cli wait volume gv1 --for healed --timeout $((60 * PATIENCE)) || fail "not healed"
-is_clean() { ! getfattr --absolute-names --only-values -n trusted.afr.dirty "${B}3/idle" | xxd -p | grep -q '[1-9a-f]'; }
-wait_for 20 "the idle file" is_clean || fail "an interrupted write is not healed"
-for copy in "$B"{1,2,3}; do
-    equal "the write on $copy" "$(echo acknowledged | xxd -p)" "$(xxd -p -s $((127 << 20)) -l 13 "$copy/busy")"
-done
+reconnected() { [ "$(connections)" -gt "$1" ]; }
+write_as_third_returns() { # TEXT COMMAND...
+    local before copy
+    glusterfs -s 127.0.0.1 --volfile-id=gv1 --xlator-option=gv1-client-2.remote-port=1 /run/mnt && test -e /run/mnt/busy || fail mount
+    before=$(connections)
+    "${@:2}"
+    wait_for 30 "the self-heal daemon" reconnected "$before" || fail "the self-heal daemon does not reconnect"
+    node_hold gd2-brickd
+    echo "$1" | dd of=/run/mnt/busy bs=1M seek=127 conv=notrunc,fsync status=none && umount /run/mnt || fail write
+    node_release gd2-brickd
+    wait_for 60 "all bricks" online gv1 || fail "the brick is not adopted"
+    cli wait volume gv1 --for healed --timeout $((60 * PATIENCE)) || fail "not healed"
+    for copy in "$B"{1,2,3}; do
+        equal "the write on $copy" "$(echo "$1" | xxd -p)" "$(xxd -p -s $((127 << 20)) -l $((${#1} + 1)) "$copy/busy")"
+        equal "the idle file's mark" 000000000000000000000000 "$(getfattr --absolute-names --only-values -n trusted.afr.dirty "$copy/idle" | xxd -p)"
+    done
+    wait_for 20 "an empty index" is_clean || fail "a healed file stays in the index"
+}
+crash "${B}3"
+write_as_third_returns first node_release gd2-brickd
+if ! short; then
+    say "the third brick returns long after a power failure"
+    crash "$B"{1,2,3}
+    mv "${B}3" "$B.away"
+    node_release gd2-brickd
+    two_online() { cli volume status gv1 -o json | jq -e '[.[] | select(.online)] | length == 2'; }
+    wait_for 30 "two bricks" two_online || fail "the bricks do not start"
+    # Longer than the delay after a brick's own start.
+    sleep 20
+    third_returns() { mv "$B.away" "${B}3" && cli volume start gv1 force || fail "start force"; }
+    write_as_third_returns second third_returns
+fi
 node_stop
 say "done"

@@ -136,6 +136,7 @@ enum HealHandlers {
         case index = 1
         case full = 2
         case statistics = 7
+        case count = 8
     }
 
     static func call(

@@ -72,24 +72,42 @@ struct HealIndex {
         return dirty.scan { id in
             var status = stat()
             guard access("\(index)/\(id)", F_OK) != 0, !held.contains(id),
-                stat(handle(id), &status) == 0 ? status.st_ctim.tv_sec < settled : errno != ENOENT
+                stat(handle(id), &status) == 0 ? status.st_ctim.tv_sec < settled : errno != ENOENT,
+                isDirty(id)
             else { return true }
             return body(id)
         }
     }
 
-    /// The ``InterruptedWrites`` that no other brick's daemon has healed meanwhile.
+    /// The ``InterruptedWrites`` that have not healed yet.
     private func heldWrites() -> Set<String>? {
         var ids: Set<String> = []
-        let writes = InterruptedWrites(brick: brick)
-        guard writes.isHeld else { return ids }
-        let isRead = HealIndex(brick, directory: InterruptedWrites.held).scan { id in
-            let counters = Xattrs(handle(id)).read("trusted.afr.dirty", atMost: 12)
-            let isDirty = counters?.contains { $0 != 0 } ?? (errno != ENODATA && errno != ENOENT)
-            if isDirty, access("\(index)/\(id)", F_OK) != 0 { ids.insert(id) }
+        let held = HealIndex(brick, directory: InterruptedWrites.held)
+        guard access(held.index, F_OK) == 0 else { return errno == ENOENT ? ids : nil }
+        let isRead = held.scan { id in
+            if isDirty(id), access("\(index)/\(id)", F_OK) != 0 { ids.insert(id) }
             return true
         }
-        return isRead || !writes.isHeld ? ids : nil
+        return isRead || access(held.index, F_OK) != 0 && errno == ENOENT ? ids : nil
+    }
+
+    /// A brick never removes an entry that was added behind its back after the file had healed
+    /// (index.c, `_index_action`), so the entry alone proves nothing. A file that cannot be
+    /// examined counts as dirty.
+    func isDirty(_ id: String) -> Bool {
+        var status = stat()
+        guard lstat(handle(id), &status) == 0 else { return errno != ENOENT }
+        // A symbolic link in the volume has its own xattrs, and a second name.
+        let isDirectory = status.st_mode & S_IFMT == S_IFLNK && status.st_nlink == 1
+        let counters = Xattrs(handle(id), followsLinks: isDirectory)
+            .read("trusted.afr.dirty", atMost: 12)
+        return counters?.contains { $0 != 0 } ?? (errno != ENODATA && errno != ENOENT)
+    }
+
+    /// Unix time, or nil if the file cannot be examined.
+    func changeTime(of id: String) -> Int? {
+        var status = stat()
+        return stat(handle(id), &status) == 0 ? status.st_ctim.tv_sec : nil
     }
 
     /// An entry that cannot be examined counts as listed.

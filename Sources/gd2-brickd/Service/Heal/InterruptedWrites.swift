@@ -1,3 +1,4 @@
+import CoreFoundation
 import Glibc
 import GlusterModel
 import HostSystem
@@ -15,40 +16,55 @@ struct InterruptedWrites: Sendable {
 
     let brick: BrickPath
 
-    var exist: Bool { isHeld || hasEntries(Self.listed) }
-    var isHeld: Bool { access(path(Self.held), F_OK) == 0 }
-
-    /// Call this before the brick starts. Like ``release()``, it blocks, can be repeated after a
-    /// crash, and returns false if an entry was not moved.
-    func hold() -> Bool { !hasEntries(Self.listed) || move(from: Self.listed, to: Self.held) }
-
-    func release() -> Bool {
-        let held = path(Self.held)
-        guard access(held, F_OK) == 0 else { return errno == ENOENT }
-        return move(from: Self.held, to: Self.listed) && logged("rmdir", held, rmdir(held)) == 0
-    }
-
-    private func path(_ directory: String) -> String { "\(brick)/.glusterfs/\(directory)" }
-
-    private func hasEntries(_ directory: String) -> Bool {
+    var exist: Bool {
         var isFound = false
-        _ = HealIndex(brick, directory: directory).scan { _ in
+        _ = HealIndex(brick, directory: Self.listed).scan { _ in
             isFound = true
             return false
         }
         return isFound
     }
 
-    private func move(from source: String, to target: String) -> Bool {
-        logged("mkdir", path(target), mkdir(path(target), 0o700))
+    /// Call this before the brick starts. Like ``review(releasing:now:)``, it blocks and can be
+    /// repeated after a crash. Returns false if an entry was not moved.
+    func hold() -> Bool {
+        logged("mkdir", path(Self.held), mkdir(path(Self.held), 0o700))
         var isMoved = true
-        let isRead = HealIndex(brick, directory: source).scan { id in
-            let (old, new) = (path("\(source)/\(id)"), path("\(target)/\(id)"))
+        let isRead = HealIndex(brick, directory: Self.listed).scan { id in
+            let old = path(Self.listed, id)
             // `rename` keeps both names if they are links to one file, as entries usually are.
-            isMoved = logged("rename", old, rename(old, new)) == 0
+            isMoved = logged("rename", old, rename(old, path(Self.held, id))) == 0
             if isMoved { logged("unlink", old, unlink(old)) }
             return isMoved
         }
         return isRead && isMoved
+    }
+
+    /// Drops the files that have healed, and with `releasing` lists the others again. A released
+    /// file stays held, and thus a pending heal, until ``HealIndex`` would count it or a client
+    /// writes to it. Returns whether any entry remains.
+    func review(releasing: Bool, now: Int = time(nil)) -> Bool {
+        let index = HealIndex(brick, directory: Self.held)
+        guard access(path(Self.held), F_OK) == 0 else { return errno != ENOENT }
+        _ = index.scan { id in
+            let entry = path(Self.held, id)
+            if index.isDirty(id) {
+                guard releasing,
+                    logged("link", entry, link(entry, path(Self.listed, id))) == 0
+                        || errno == EEXIST
+                else { return true }
+                let unnoticed = HealLimits.changingSeconds...HealLimits.settlingSeconds
+                if let changed = index.changeTime(of: id), unnoticed.contains(now - changed) {
+                    return true
+                }
+            }
+            logged("unlink", entry, unlink(entry))
+            return true
+        }
+        return logged("rmdir", path(Self.held), rmdir(path(Self.held))) != 0
+    }
+
+    private func path(_ names: String...) -> String {
+        "\(brick)/.glusterfs/" + names.joined(separator: "/")
     }
 }

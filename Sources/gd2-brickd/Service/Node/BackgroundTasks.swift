@@ -54,14 +54,7 @@ struct BackgroundTasks: Sendable {
         await withDiscardingTaskGroup { group in
             group.addTask { await driver.run() }
             group.addTask { for await _ in walkRequests.stream { driver.noteChange() } }
-            group.addTask {
-                for await id in node.supervisor.releasedWrites.stream {
-                    guard let volume = await node.volume(id), SelfHealDaemon.isOn(volume)
-                    else { continue }
-                    // After a failure, `HealReconciler` tries again.
-                    try? await HealHandlers.heal(volume, node)
-                }
-            }
+            group.addTask { await HeldWrites(node: node).run() }
             for await _ in await node.supervisor.changes() where await walks.hasWork() {
                 driver.noteChange()
             }

@@ -1,3 +1,4 @@
+import EventLoops
 import GD2Error
 import GlusterModel
 import Logging
@@ -128,6 +129,19 @@ extension Supervisor {
             metadata: fields(of: role))
     }
 
+    private func holdInterruptedWrites(_ role: ProcessRole) async throws {
+        guard case .brick(let brick, let volume)? = slots[role]?.desired.program else { return }
+        let place = host.place(of: brick)
+        guard let writes = place.interruptedWrites, place.problem(volume.id) == nil else { return }
+        // A move that finished after the start might never be released.
+        guard let isHeld = await blocking(within: HealLimits.examinationWait, { writes.hold() })
+        else { throw GD2Error(.timedOut, "cannot update the heal index; check the brick's disk") }
+        // A full disk must not keep the brick down.
+        if !isHeld {
+            log.warning("cannot delay the heal of interrupted writes", metadata: fields(of: role))
+        }
+    }
+
     private func prepareStart(_ role: ProcessRole) throws -> ProcessSpec {
         guard let slot = slots[role] else { throw ProcessError.noProcess }
         slots[role]?.attempts += 1
@@ -176,7 +190,7 @@ extension Supervisor {
     }
 
     func follow(_ role: ProcessRole, _ process: any AttachedProcess) async {
-        scheduleRelease(role, process.pid)
+        if case .brick = role { runningBricks.continuation.yield((role, process.pid)) }
         guard let how = await process.waitForExit() else { return }
         guard let slot = slots[role], slot.process?.pid == process.pid else { return }
         slots[role]?.process = nil

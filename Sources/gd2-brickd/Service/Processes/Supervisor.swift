@@ -54,8 +54,8 @@ actor Supervisor {
     /// Yields when a process needs ticks, and also periodically.
     private let ticks: AsyncStream<Void>
     private let tickContinuation: AsyncStream<Void>.Continuation
-    /// Yields a volume when its ``InterruptedWrites`` are ready to heal.
-    nonisolated let releasedWrites = AsyncStream<VolumeID>.makeStream()
+    /// Yields each brick that was started or adopted, with its PID.
+    nonisolated let runningBricks = AsyncStream<(ProcessRole, Int32)>.makeStream()
     var watchers: [Int: AsyncStream<Void>.Continuation] = [:]
     var watcherNext = 0
     /// Volumes whose reports may have changed since they were last read. Nil means all volumes.
@@ -67,7 +67,6 @@ actor Supervisor {
         case followShared(SharedProcess)
         case restartMoved(ProcessRole, Volume, [String])
         case probe(ProcessRole, any AttachedProcess)
-        case release(ProcessRole, Int32, InterruptedWrites)
     }
 
     init(
@@ -108,8 +107,6 @@ actor Supervisor {
                     case .restartMoved(let role, let volume, let addresses):
                         await self.restart(role, of: volume, without: addresses)
                     case .probe(let role, let process): await self.probe(role, process)
-                    case .release(let role, let pid, let writes):
-                        await self.release(writes, of: role, pid)
                     }
                 }
             }

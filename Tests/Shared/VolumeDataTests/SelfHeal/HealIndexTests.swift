@@ -1,6 +1,7 @@
 import FoundationEssentials
 import Glibc
 import GlusterModel
+import HostSystem
 import TemporaryFolder
 import Testing
 
@@ -17,10 +18,17 @@ import Testing
         for directory in ["00/00"] + indices.map({ "indices/\($0)" }) {
             try Data().write(to: URL(filePath: "\(brick)/.glusterfs/\(directory)/\(id)"))
         }
-        return "\(brick)/.glusterfs/00/00/\(id)"
+        let handle = "\(brick)/.glusterfs/00/00/\(id)"
+        if indices.contains("dirty") { setDirty(1, on: handle) }
+        return handle
     }
 
-    @Test func anInterruptedWriteCountsOnceItHasSettled() throws {
+    private func setDirty(_ count: UInt8, on file: String) {
+        let counters = [0, 0, 0, count] + [UInt8](repeating: 0, count: 8)
+        #expect(Xattrs(file).set("trusted.afr.dirty", to: counters))
+    }
+
+    @Test(.enabled(if: getuid() == 0)) func anInterruptedWriteCountsOnceItHasSettled() throws {
         try TemporaryFolder.with { directory in
             _ = try note(1, in: ["dirty"], of: directory)
             _ = try note(2, in: ["dirty", "xattrop"], of: directory)
@@ -30,27 +38,29 @@ import Testing
         }
     }
 
-    @Test func heldWritesReturnToTheIndex() throws {
+    @Test(.enabled(if: getuid() == 0)) func heldWritesCountUntilTheyHeal() throws {
         try TemporaryFolder.with { directory in
-            let indices = "\(directory)/.glusterfs/indices"
-            let writes = InterruptedWrites(brick: try BrickPath(validating: directory))
-            func entries(_ name: String) throws -> [String] {
-                try FileManager.default.contentsOfDirectory(atPath: "\(indices)/\(name)").sorted()
-            }
-            _ = try note(1, in: ["xattrop"], of: directory)
-            try Data().write(to: URL(filePath: "\(indices)/dirty/dirty-base"))
-            #expect(!writes.exist && writes.hold() && !writes.isHeld)
+            let brick = try BrickPath(validating: directory)
+            let (writes, now) = (InterruptedWrites(brick: brick), time(nil))
+            func listed() -> [String]? { directoryEntries("\(directory)/.glusterfs/indices/dirty") }
+            let healed = try note(1, in: ["dirty"], of: directory)
+            let idle = try note(2, in: ["dirty"], of: directory)
+            #expect(writes.exist && writes.hold() && !writes.exist)
+            #expect(HealIndex(brick, now: now).count() == 2)
 
-            let id = String(try note(2, in: [], of: directory).suffix(36))
-            // The second round is a brick that stops again before the release.
-            for _ in 1...2 {
-                #expect(link("\(indices)/dirty/dirty-base", "\(indices)/dirty/\(id)") == 0)
-                #expect(writes.exist && writes.hold())
-                #expect(try entries("dirty") == ["dirty-base"])
-            }
-            #expect(link("\(indices)/dirty/dirty-base", "\(indices)/dirty/\(id)") == 0)
-            #expect(writes.release() && !writes.isHeld)
-            #expect(try entries("dirty") == [id, "dirty-base"])
+            setDirty(0, on: healed)
+            #expect(writes.review(releasing: false) && !writes.exist)
+            let changed = try #require(HealIndex(brick).changeTime(of: String(idle.suffix(36))))
+            #expect(writes.review(releasing: true, now: changed + 20))
+            #expect(listed() == [String(idle.suffix(36))])
+            #expect(HealIndex(brick, now: changed + 20).count() == 1)
+            // The brick stops again, and both directories have a link to the same file.
+            #expect(writes.hold() && !writes.exist)
+            #expect(!writes.review(releasing: true, now: changed + 61))
+            #expect(HealIndex(brick, now: changed + 61).count() == 1)
+
+            setDirty(0, on: idle)
+            #expect(HealIndex(brick, now: changed + 3_600).count() == 0)
         }
     }
 

@@ -1,0 +1,59 @@
+import Feature
+import GD2Error
+import GlusterModel
+import VolumeData
+
+/// Releases a brick's ``InterruptedWrites`` once its clients have had time to reconnect.
+///
+/// The node's self-heal daemon stands in for the clients. It must reach the whole set, because a
+/// brick that returns later could also become the source of the heal.
+struct HeldWrites {
+    let node: LocalNode
+
+    /// Adopted bricks are included, because the previous gd2-brickd may have left entries.
+    func run() async {
+        await withDiscardingTaskGroup { group in
+            for await (role, pid) in node.supervisor.runningBricks.stream {
+                group.addTask { await watch(role, pid) }
+            }
+        }
+    }
+
+    private func watch(_ role: ProcessRole, _ pid: Int32) async {
+        let host = node.supervisor.host
+        var connectedSince: Duration?
+        var isReleased = false
+        var pause = Duration.seconds(1)
+        while let slot = await node.supervisor.slots[role], slot.machine.pid == pid,
+            let brick = slot.desired.brick, let id = role.volume
+        {
+            let (writes, releases) = (InterruptedWrites(brick: brick.path), isReleased)
+            let remains = await HealHandlers.read(brick.path) { writes.review(releasing: releases) }
+            if isReleased, remains != nil, connectedSince != nil, let volume = await node.volume(id)
+            {
+                // After a failure, `HealReconciler` tries again.
+                try? await HealHandlers.heal(volume, node)
+                connectedSince = nil
+            }
+            if remains == false { return }
+            if !isReleased {
+                connectedSince =
+                    await reachesSet(of: brick, in: id) ? connectedSince ?? host.now : nil
+                isReleased = connectedSince.map { host.now - $0 >= HealLimits.reconnection } == true
+                if isReleased { continue }
+            }
+            let isWaiting = !isReleased && connectedSince == nil
+            pause = isWaiting ? min(pause + .seconds(1), .seconds(10)) : .seconds(3)
+            do { try await host.sleep(for: pause) } catch { return }
+        }
+    }
+
+    /// The response has a `status` for each brick that is not connected (GlusterFS
+    /// afr-self-heald.c, `afr_xl_op`).
+    private func reachesSet(of brick: Brick, in id: VolumeID) async -> Bool {
+        guard let volume = await node.volume(id), SelfHealDaemon.isOn(volume) else { return false }
+        let others = Set(volume.bricks(of: node.peer).map(\.index)).subtracting([brick.index])
+        let response = try? await HealHandlers.call(.count, volume, sparing: others, node)
+        return response?.keys.contains { $0.hasSuffix("-status") } == false
+    }
+}
