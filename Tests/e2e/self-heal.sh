@@ -12,13 +12,15 @@ first=$(pid_of /run/bricks/b1)
 node_hold gd2-brickd
 kill -9 "$first"
 echo healed >/run/mnt/f || fail "write with a brick down"
+ln -s f /run/mnt/link && chown -h 1234 /run/mnt/link || fail "link with a brick down"
 [ ! -e /run/bricks/b1/f ] || fail "the brick is not down"
 node_release gd2-brickd
 healed() { [ "$(cat /run/bricks/b1/f)" = healed ]; }
 wait_for 60 "heal" healed || { tail -n 20 /var/log/glusterfs/glustershd-gv0.log; fail "not healed"; }
 pending() { cli volume heal gv0 info summary -o json | jq '[.[]["total-entries"]] | if min < 0 then -1 else add end'; }
 all_healed() { [ "$(pending)" = 0 ]; }
-wait_for 60 "nothing pending" all_healed || { cli volume heal gv0 info summary; fail "entries stay"; }
+wait_for 60 "nothing pending" after_task heal all_healed || { cli volume heal gv0 info summary; fail "entries stay"; }
+equal "the link's owner" 1234 "$(stat -c %u /run/bricks/b1/link)"
 say "healed"
 
 say "what waits has a name"

@@ -121,7 +121,7 @@ struct HealIndex {
         return Int64(exactly: (Double(time.tv_sec) * 1e9 + Double(time.tv_nsec)).rounded())
     }
 
-    private func handle(_ id: String) -> String {
+    func handle(_ id: String) -> String {
         "\(root)/\(id.prefix(2))/\(id.dropFirst(2).prefix(2))/\(id)"
     }
 
