@@ -68,18 +68,19 @@ cli volume start gv1 || fail start
 mount -t glusterfs 127.0.0.1:/gv1 /run/mnt && head -c 128M /dev/urandom >/run/mnt/busy && echo old >/run/mnt/idle && umount /run/mnt || fail write
 is_clean() { ! compgen -G "$B?/.glusterfs/indices/*dirty/????????-*"; }
 wait_for 60 "the end of the writes" is_clean || fail "files stay dirty"
-# Leaves the state of bricks that died before the client's delayed post-op.
+# Leaves the state of a brick that died before the client's delayed post-op.
+mark_dirty() { # BRICK FILE
+    local id
+    id=$(getfattr --absolute-names --only-values -n trusted.gfid "$1/$2" | xxd -p | sed -E 's/(.{8})(.{4})(.{4})(.{4})/\1-\2-\3-\4-/')
+    setfattr -n trusted.afr.dirty -v 0x000000010000000000000000 "$1/$2" && : >"$1/.glusterfs/indices/dirty/$id" || fail "cannot mark $2"
+}
+dirty_mark() { getfattr --absolute-names --only-values -n trusted.afr.dirty "$1" | xxd -p; }
 crash() { # BRICK...
-    local brick file id pids
+    local brick pids
     pids=$(cli volume status gv1 -o json | jq '.[] | select(.info.path | IN($ARGS.positional[])) | .pid' --args "$@") || fail status
     node_hold gd2-brickd
     kill -9 $pids
-    for brick in "$@"; do
-        for file in busy idle; do
-            id=$(getfattr --absolute-names --only-values -n trusted.gfid "$brick/$file" | xxd -p | sed -E 's/(.{8})(.{4})(.{4})(.{4})/\1-\2-\3-\4-/')
-            setfattr -n trusted.afr.dirty -v 0x000000010000000000000000 "$brick/$file" && : >"$brick/.glusterfs/indices/dirty/$id" || fail "cannot mark $file"
-        done
-    done
+    for brick in "$@"; do mark_dirty "$brick" busy; mark_dirty "$brick" idle; done
 }
 connections() { grep -c 'Connected.*gv1-client-2' /var/log/glusterfs/glustershd-gv1.log; }
 reconnected() { [ "$(connections)" -gt "$1" ]; }
@@ -96,7 +97,7 @@ write_as_third_returns() { # TEXT COMMAND...
     cli wait volume gv1 --for healed --timeout $((60 * PATIENCE)) || fail "not healed"
     for copy in "$B"{1,2,3}; do
         equal "the write on $copy" "$(echo "$1" | xxd -p)" "$(xxd -p -s $((127 << 20)) -l $((${#1} + 1)) "$copy/busy")"
-        equal "the idle file's mark" 000000000000000000000000 "$(getfattr --absolute-names --only-values -n trusted.afr.dirty "$copy/idle" | xxd -p)"
+        equal "the idle file's mark" 000000000000000000000000 "$(dirty_mark "$copy/idle")"
     done
     wait_for 20 "an empty index" is_clean || fail "a healed file stays in the index"
 }
@@ -104,13 +105,17 @@ crash "${B}3"
 write_as_third_returns first node_release gd2-brickd
 if ! short; then
     say "the third brick returns long after a power failure"
+    control=$(pid_of /run/bricks/b1)
     crash "$B"{1,2,3}
+    # This brick restarts together with the others, but its set is complete. Its heal shows that the delay has passed.
+    kill -9 "$control"
+    mark_dirty /run/bricks/b1 f
     mv "${B}3" "$B.away"
     node_release gd2-brickd
     two_online() { cli volume status gv1 -o json | jq -e '[.[] | select(.online)] | length == 2'; }
     wait_for 30 "two bricks" two_online || fail "the bricks do not start"
-    # Longer than the delay after a brick's own start.
-    sleep 20
+    control_healed() { [ "$(dirty_mark /run/bricks/b1/f)" = 000000000000000000000000 ]; }
+    wait_for 60 "the complete set" control_healed || fail "an interrupted write is not healed"
     third_returns() { mv "$B.away" "${B}3" && cli volume start gv1 force || fail "start force"; }
     write_as_third_returns second third_returns
 fi
