@@ -30,9 +30,9 @@ public struct LocalServer: Service {
                 config.http2.maxConcurrentStreams = Limits.streamsPerConnection
                 config.channelDebuggingCallbacks.onBindTCPListener = listener.install
                 config.channelDebuggingCallbacks.onAcceptTCPConnection = { channel in
-                    PingShield.install(on: channel, asServerOf: listener.calls).flatMap {
-                        CredentialsHolder.install(on: channel)
-                    }
+                    PingShield.install(on: channel, asServerOf: listener.calls)
+                        .flatMap { CredentialsHolder.install(on: channel) }
+                        .flatMap { listener.track(channel) }
                 }
                 config.channelDebuggingCallbacks.onAcceptHTTP2Stream = CredentialsHeader.install
             })
@@ -50,6 +50,7 @@ public struct LocalServer: Service {
             group.addTask {
                 guard (try? await gracefulShutdown()) != nil else { return }
                 await listener.stopAccepting()
+                await listener.closeConnections()
             }
             await group.next()
             group.cancelAll()

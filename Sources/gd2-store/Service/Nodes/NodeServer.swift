@@ -38,6 +38,7 @@ struct NodeServer: Service {
                 config.channelDebuggingCallbacks.onAcceptTCPConnection = { channel in
                     answerPings(on: channel, asServerOf: listener.calls)
                         .flatMap { bounds.install(on: channel) }
+                        .flatMap { listener.track(channel) }
                 }
             })
         server = GRPCServer(
@@ -54,6 +55,7 @@ struct NodeServer: Service {
             group.addTask {
                 guard (try? await gracefulShutdown()) != nil else { return }
                 await listener.stopAccepting()
+                await listener.closeConnections()
             }
             await group.next()
             group.cancelAll()

@@ -2,19 +2,23 @@ import Logging
 import NIOCore
 
 /// Controls when a listening channel accepts connections. It pauses while the process is out of
-/// descriptors, and stops permanently once the gate is closed.
-final class AcceptGate: ChannelInboundHandler {
+/// descriptors, and stops permanently once `calls` is closed.
+final class AcceptGate: ChannelDuplexHandler {
     typealias InboundIn = any Channel
+    typealias OutboundIn = Never
+    private let calls: CallGate
     private let log: Logger
     private var pausedUntil = NIODeadline.distantPast
-    private var isClosed = false
 
-    init(log: Logger) { self.log = log }
+    init(calls: CallGate, log: Logger) {
+        self.calls = calls
+        self.log = log
+    }
 
-    /// Must be called on the channel's event loop.
-    func close(_ channel: any Channel) -> EventLoopFuture<Void> {
-        isClosed = true
-        return channel.setOption(.autoRead, value: false)
+    /// Turning off `autoRead` is not enough: a server that had fallen behind asks for a read when
+    /// it catches up (`NIOAsyncChannelHandler._produceMore`).
+    func read(context: ChannelHandlerContext) {
+        if !calls.isClosed { context.read() }
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
@@ -25,7 +29,7 @@ final class AcceptGate: ChannelInboundHandler {
         let channel = context.channel
         channel.setOption(.autoRead, value: false).assumeIsolated().whenSuccess {
             channel.eventLoop.assumeIsolated().scheduleTask(in: Limits.pause) {
-                guard !self.isClosed else { return }
+                guard !self.calls.isClosed else { return }
                 _ = channel.setOption(.autoRead, value: true)
             }
         }

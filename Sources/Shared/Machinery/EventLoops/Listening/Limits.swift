@@ -5,6 +5,6 @@ enum Limits {
     static let backlog: Int32 = 4_096
     /// Without a free descriptor nothing is accepted for this long.
     static let pause: TimeAmount = .milliseconds(500)
-    /// The time for connections accepted before the gate closed to reach their server.
-    static let settleTime: Duration = .milliseconds(100)
+    /// The time that a stopping server gives its running calls to finish.
+    static let graceTime: Duration = .milliseconds(100)
 }

@@ -6,15 +6,18 @@ import Synchronization
 
 /// A server's listening channel, with support for graceful shutdown.
 ///
-/// swift-nio traps if an accepted channel that was wrapped for Swift concurrency is dropped without
-/// being served (`NIOAsyncWriter.deinit`). Every connection and every call is such a channel. A
-/// stopping server therefore stops accepting both first, and exits once the accepted ones are
-/// served. New clients wait in the socket's backlog, which systemd keeps for the next run.
+/// swift-nio traps if a channel that was wrapped for Swift concurrency is dropped while it is open
+/// (`NIOAsyncWriter.deinit`). Every connection and every call is such a channel, and a cancelled
+/// server drops those that it has not reached yet. A stopping server therefore stops accepting
+/// both, and closes its connections before it is cancelled. New clients wait in the socket's
+/// backlog, which systemd keeps for the next run.
 public final class Listener: Sendable {
     private let log: Logger
     /// Closed when the server is stopping. Connections must check it before each call.
     public let calls = CallGate()
-    private let gate = Mutex<NIOLoopBound<(channel: any Channel, gate: AcceptGate)>?>(nil)
+    private let listening = Mutex<(any Channel)?>(nil)
+    /// Nil once the connections have been closed.
+    private let connections = Mutex<[ObjectIdentifier: any Channel]?>([:])
 
     public init(log: Logger) { self.log = log }
 
@@ -28,30 +31,41 @@ public final class Listener: Sendable {
                     of: NIOBSDSocket.Handle.self
                 ) { listen($0, Limits.backlog) }
             }
-            let made = AcceptGate(log: log)
-            try channel.pipeline.syncOperations.addHandler(made)
-            let bound = NIOLoopBound((channel: channel, gate: made), eventLoop: channel.eventLoop)
-            gate.withLock { $0 = bound }
+            try channel.pipeline.syncOperations.addHandler(AcceptGate(calls: calls, log: log))
+            listening.withLock { $0 = channel }
         }
     }
 
-    /// Returns once every accepted connection has reached its server.
+    /// For the end of a connection's initializer. Fails after ``closeConnections()``.
+    public func track(_ channel: any Channel) -> EventLoopFuture<Void> {
+        let id = ObjectIdentifier(channel)
+        let isTracked = connections.withLock { connections in
+            connections?[id] = channel
+            return connections != nil
+        }
+        guard isTracked else {
+            // A channel must not close in its initializer, and is dropped when that fails.
+            channel.eventLoop.execute { channel.close(promise: nil) }
+            return channel.closeFuture.flatMapThrowing { throw ChannelError.ioOnClosedChannel }
+        }
+        channel.closeFuture.whenComplete { _ in self.connections.withLock { $0?[id] = nil } }
+        return channel.eventLoop.makeSucceededVoidFuture()
+    }
+
+    /// Stops accepting connections and calls, and gives running calls a moment to finish.
     public func stopAccepting() async {
-        guard let bound = gate.withLock({ $0 }) else { return }
-        let closed = bound.eventLoop.flatSubmit { bound.value.gate.close(bound.value.channel) }
-        try? await closed.get()
         calls.close()
-        await Self.passAllLoops()
-        try? await Task.sleep(for: Limits.settleTime)
-        // On a busy host, the delay may have passed before their threads were scheduled.
-        for _ in 0..<3 { await Self.passAllLoops() }
+        guard let channel = listening.withLock({ $0 }) else { return }
+        try? await channel.setOption(.autoRead, value: false).get()
+        try? await Task.sleep(for: Limits.graceTime)
     }
 
-    /// Returns once each loop has run the work that was already queued on it.
-    private static func passAllLoops() async {
-        for loop in MultiThreadedEventLoopGroup.singleton.makeIterator() {
-            try? await loop.submit {}.get()
-        }
+    /// Returns once the tracked connections and their calls are closed. The server may then be
+    /// cancelled.
+    public func closeConnections() async {
+        let open = connections.withLock { $0.take() } ?? [:]
+        for channel in open.values { channel.close(promise: nil) }
+        for channel in open.values { try? await channel.closeFuture.get() }
     }
 }
 

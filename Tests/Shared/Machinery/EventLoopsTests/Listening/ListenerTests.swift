@@ -30,11 +30,24 @@ import Testing
             await listener.stopAccepting()
             // Connections wait in the socket's queue.
             let client = try await Self.connect(to: server)
+            // A server that had fallen behind asks for more connections when it catches up.
+            server.read()
             // The event loop runs timers in order, so the pause is over after this one.
             try await server.eventLoop.scheduleTask(in: Limits.pause) {}.futureResult.get()
             #expect(try await !server.getOption(.autoRead).get())
             #expect(accepted.count.withLock { $0 } == 0)
             try await client.close()
+        }
+    }
+
+    @Test func closesTrackedConnectionsAndThoseThatArriveLater() async throws {
+        try await Self.with { listener, server, accepted in
+            let early = try await Self.connect(to: server)
+            try await until { accepted.count.withLock { $0 } == 1 }
+            await listener.closeConnections()
+            let late = try await Self.connect(to: server)
+            try await until { !early.isActive && !late.isActive }
+            #expect(accepted.count.withLock { $0 } == 1)
         }
     }
 
@@ -69,8 +82,7 @@ import Testing
         let server = try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
             .serverChannelInitializer { listener.install(on: $0) }
             .childChannelInitializer { channel in
-                accepted.count.withLock { $0 += 1 }
-                return channel.eventLoop.makeSucceededVoidFuture()
+                listener.track(channel).map { accepted.count.withLock { $0 += 1 } }
             }
             .bind(host: "127.0.0.1", port: 0).get()
         try await body(listener, server, accepted)
