@@ -116,6 +116,8 @@ if ! short; then
     wait_for 30 "two bricks" two_online || fail "the bricks do not start"
     control_healed() { [ "$(dirty_mark /run/bricks/b1/f)" = 000000000000000000000000 ]; }
     wait_for 60 "the complete set" control_healed || fail "an interrupted write is not healed"
+    mkdir /run/called && ln -s "$BIN/glustercli" /run/called/gluster
+    /run/called/gluster volume heal gv1 info | grep -x "Number of entries: 2" || fail "heal info hides the held writes"
     third_returns() { mv "$B.away" "${B}3" && cli volume start gv1 force || fail "start force"; }
     write_as_third_returns second third_returns
 fi

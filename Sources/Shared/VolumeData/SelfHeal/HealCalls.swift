@@ -35,12 +35,18 @@ package struct HealCount: Hashable, Sendable, Codable {
     package var isUnfilled: Bool?
     /// For a dispersed volume, the count including recently written files.
     package var withRecent: Int?
+    /// True while gd2-brickd hides interrupted writes from GlusterFS's own tools.
+    package var holdsWrites: Bool?
 
-    package init(entries: Int, isOnline: Bool, isUnfilled: Bool? = nil, withRecent: Int? = nil) {
+    package init(
+        entries: Int, isOnline: Bool, isUnfilled: Bool? = nil, withRecent: Int? = nil,
+        holdsWrites: Bool? = nil
+    ) {
         self.entries = entries
         self.isOnline = isOnline
         self.isUnfilled = isUnfilled
         self.withRecent = withRecent
+        self.holdsWrites = holdsWrites
     }
 }
 

@@ -71,7 +71,8 @@ enum HealHandlers {
             HealCount(
                 entries: entries, isOnline: isOnline,
                 isUnfilled: FillMark(brick.path).isSet == false ? nil : true,
-                withRecent: latest == nil ? nil : HealIndex(brick.path).count())
+                withRecent: latest == nil ? nil : HealIndex(brick.path).count(),
+                holdsWrites: HealIndex(brick.path).heldWrites()?.isEmpty == false ? true : nil)
         }
     }
 
@@ -129,6 +130,15 @@ enum HealHandlers {
     /// schedules one more.
     static func heal(_ volume: Volume, _ node: any NodeTools) async throws(GD2Error) {
         _ = try await call(.index, volume, node)
+    }
+
+    /// Whether this node's self-heal daemon is connected to all bricks of a replica set. Its
+    /// response has a `status` for each one that is not (GlusterFS afr-self-heald.c, `afr_xl_op`).
+    static func reachesSet(of brick: Brick, in volume: Volume, _ node: any NodeTools) async -> Bool
+    {
+        let others = Set(volume.bricks(of: node.peer).map(\.index)).subtracting([brick.index])
+        let response = try? await call(.count, volume, sparing: others, node)
+        return response?.keys.contains { $0.hasSuffix("-status") } == false
     }
 
     /// `gf_xl_afr_op_t` (GlusterFS rpc/rpc-lib/src/protocol-common.h).

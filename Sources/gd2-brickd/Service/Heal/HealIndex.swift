@@ -80,7 +80,7 @@ struct HealIndex {
     }
 
     /// The ``InterruptedWrites`` that have not healed yet.
-    private func heldWrites() -> Set<String>? {
+    func heldWrites() -> Set<String>? {
         var ids: Set<String> = []
         let held = HealIndex(brick, directory: InterruptedWrites.held)
         guard access(held.index, F_OK) == 0 else { return errno == ENOENT ? ids : nil }

@@ -48,7 +48,7 @@ final class HealReconciler: Sendable {
         }
         guard isTurn else { return }
         await SkippedDirectories.mark(in: volume, on: node.peer)
-        await MissingLinks.withdrawAccusations(in: volume, on: node.peer)
+        await MissingLinks.withdrawAccusations(in: volume, on: node)
         // The request fails while a brick is offline, but the other bricks are still healed.
         _ = try? await HealHandlers.heal(volume, node)
     }

@@ -1,6 +1,7 @@
 import Feature
 import GD2Error
 import GlusterModel
+import StoreMirror
 import VolumeData
 
 /// Releases a brick's ``InterruptedWrites`` once its clients have had time to reconnect.
@@ -24,10 +25,14 @@ struct HeldWrites {
         var connectedSince: Duration?
         var isReleased = false
         var pause = Duration.seconds(1)
+        // A multiplexed brick keeps its PID when it restarts.
+        let start = await node.supervisor.slots[role]?.startedAt
+        var held: InterruptedWrites?
         while let slot = await node.supervisor.slots[role], slot.machine.pid == pid,
-            let brick = slot.desired.brick, let id = role.volume
+            slot.startedAt == start, let brick = slot.desired.brick, let id = role.volume
         {
             let (writes, releases) = (InterruptedWrites(brick: brick.path), isReleased)
+            held = writes
             let remains = await HealHandlers.read(brick.path) { writes.review(releasing: releases) }
             if isReleased, remains != nil, connectedSince != nil, let volume = await node.volume(id)
             {
@@ -46,14 +51,14 @@ struct HeldWrites {
             pause = isWaiting ? min(pause + .seconds(1), .seconds(10)) : .seconds(3)
             do { try await host.sleep(for: pause) } catch { return }
         }
+        // After the rollback of an import, glusterd starts the brick, and would never list them.
+        guard let held, await node.supervisor.cluster.peers[node.peer]?.isUnderGlusterd == true
+        else { return }
+        _ = await HealHandlers.read(held.brick) { held.review(releasing: true) }
     }
 
-    /// The response has a `status` for each brick that is not connected (GlusterFS
-    /// afr-self-heald.c, `afr_xl_op`).
     private func reachesSet(of brick: Brick, in id: VolumeID) async -> Bool {
         guard let volume = await node.volume(id), SelfHealDaemon.isOn(volume) else { return false }
-        let others = Set(volume.bricks(of: node.peer).map(\.index)).subtracting([brick.index])
-        let response = try? await HealHandlers.call(.count, volume, sparing: others, node)
-        return response?.keys.contains { $0.hasSuffix("-status") } == false
+        return await HealHandlers.reachesSet(of: brick, in: volume, node)
     }
 }

@@ -76,7 +76,22 @@ enum HealRoutes {
         }
         let volume = try await healed(call, core)
         let request = HealReportRequest(volume: volume.id, view: view, isXML: format == "xml")
-        return HealReport(output: try await core.sendToAny(HealCalls.report, request, of: volume))
+        let output = try await core.sendToAny(HealCalls.report, request, of: volume)
+        if view != .splitBrain, await holdsWrites(volume, core) {
+            throw GD2Error(
+                .conflict,
+                "a brick of volume \(volume.name) has restarted with interrupted writes, which "
+                    + "glfsheal does not list yet; use glustercli volume heal \(volume.name) info")
+        }
+        return HealReport(output: output)
+    }
+
+    private static func holdsWrites(_ volume: Volume, _ core: any VolumeCore) async -> Bool {
+        guard case .replicate = volume.topology.layout else { return false }
+        let peers = Set(volume.topology.bricks.map(\.peer))
+        let answers = await core.query(HealCalls.pending, volume.id, on: peers)
+        let counts: [HealCount] = answers.values.compactMap { try? $0.get() }.flatMap(\.values)
+        return counts.contains { $0.isOnline && $0.holdsWrites == true }
     }
 
     /// Returns the heal status of all started volumes with redundancy. Queries are batched per

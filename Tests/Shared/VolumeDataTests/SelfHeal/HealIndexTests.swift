@@ -2,6 +2,7 @@ import FoundationEssentials
 import Glibc
 import GlusterModel
 import HostSystem
+import Synchronization
 import TemporaryFolder
 import Testing
 
@@ -61,6 +62,31 @@ import Testing
 
             setDirty(0, on: idle)
             #expect(HealIndex(brick, now: changed + 3_600).count() == 0)
+        }
+    }
+
+    @Test(.enabled(if: getuid() == 0)) func aLinkKeepsItsLastAccusation() async throws {
+        try await TemporaryFolder.with { directory in
+            let node = try HealVolumes(directory: directory)
+            let link = try note(1, in: ["xattrop"], of: directory + "/b0")
+            let other = Xattrs(try note(2, in: ["xattrop"], of: directory + "/b0"))
+            #expect(unlink(link) == 0 && symlink("nowhere", link) == 0)
+            #expect(Glibc.link(link, directory + "/b0/link") == 0)
+            let zeros = [UInt8](repeating: 0, count: 12)
+            let pending: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0]
+            let (second, third) = ("trusted.afr.gv0-client-1", "trusted.afr.gv0-client-2")
+            #expect(Xattrs(link, followsLinks: false).set(second, to: pending))
+            func accusation() async -> [UInt8]? {
+                await MissingLinks.withdrawAccusations(in: node.volume, on: node)
+                return Xattrs(link, followsLinks: false).read(second, atMost: 12)
+            }
+            node.daemonResponse.withLock { $0 = ["0-1-status": "Brick is not connected"] }
+            #expect(await accusation() == pending)
+            node.daemonResponse.withLock { $0 = [:] }
+            #expect(other.set(third, to: pending))
+            #expect(await accusation() == pending)
+            #expect(other.set(third, to: zeros))
+            #expect(await accusation() == zeros)
         }
     }
 

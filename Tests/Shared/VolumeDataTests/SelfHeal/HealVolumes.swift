@@ -28,18 +28,19 @@ final class HealVolumes: QuietCore, QuietNode {
     let roots = Mutex<[Int: BrickRoot]?>(nil)
     let filled = Mutex<Set<Int>>([])
     let fullHeals = Mutex<[PeerID]>([])
+    let daemonResponse = Mutex<[String: String]>([:])
     let taskEvents = Mutex<[String]>([])
 
     init(
         _ layout: SubvolumeLayout = .replicate(copies: 3, arbiter: false), bricks: Int = 3,
         options: [String: String] = [:], state: VolumeState = .started, counts: [Int: Int] = [:],
-        generation: Int = 1, run: ClientRun? = nil
+        generation: Int = 1, run: ClientRun? = nil, directory: String = ""
     ) throws {
         let bricks = try (0..<bricks).map { index in
             Brick(
                 id: BrickID(high: 0, low: UInt64(index)),
                 peer: PeerID(high: 0, low: UInt64(index % 3 + 1)),
-                path: try BrickPath(validating: "/b\(index)"), index: index)
+                path: try BrickPath(validating: "\(directory)/b\(index)"), index: index)
         }
         let head = VolumeHead(
             id: VolumeID(high: 0, low: 1), name: try VolumeName(validating: "gv0"), state: state,
@@ -144,7 +145,7 @@ final class HealVolumes: QuietCore, QuietNode {
         _ kind: String, of volume: Volume, operation: UInt32, name: String, input: [String: String]
     ) async throws(GD2Error) -> [String: String] {
         requested.withLock { $0.append(input) }
-        return [:]
+        return daemonResponse.withLock { $0 }
     }
     func runClient(
         _ program: String, _ arguments: [String], of volume: Volume
