@@ -1,5 +1,6 @@
 """Workarounds for gsyncd in GlusterFS 10.3 and 11.1."""
 import configparser
+import contextlib
 import errno
 import logging
 import os
@@ -7,6 +8,7 @@ import re
 import stat
 import subprocess
 import sys
+import threading
 import time
 from importlib.machinery import PathFinder, SourceFileLoader
 from pathlib import Path
@@ -246,6 +248,44 @@ def patch_crawl(module: Any) -> None:
     xsync.crawl = crawl_or_resync
 
 
+def is_reading_history() -> bool:
+    for thread in Path("/proc/self/task").iterdir():
+        with contextlib.suppress(OSError):
+            if (thread / "comm").read_text() == "glfs_cloghcon\n":
+                return True
+    return False
+
+
+def scan_or_exit(scan: Callable[[], int], interval: float = 5) -> int:
+    """Exits, so that gd2-brickd restarts the worker, if the scan waits for a reader thread that has ended.
+
+    gf_history_changelog starts that thread before it marks the history as incomplete. If the thread finishes first, the
+    mark stays, and gf_history_changelog_scan never returns (gf-history-changelog.c).
+    """
+    has_returned = threading.Event()
+
+    def watch() -> None:
+        had_ended = False
+        while not has_returned.wait(interval):
+            if had_ended:
+                logging.warning("restarting, because the history crawl is stuck")
+                # Python cannot raise an exception in a thread that is running C code.
+                os._exit(1)
+            had_ended = not is_reading_history()
+
+    threading.Thread(target=watch, daemon=True).start()
+    try:
+        return scan()
+    finally:
+        has_returned.set()
+
+
+def patch_history() -> None:
+    library: Any = sys.modules["libgfchangelog"]
+    scan = library.history_scan
+    library.history_scan = lambda: scan_or_exit(scan)
+
+
 class ResourceLoader(SourceFileLoader):
     """Patches gsyncd's resource.py when it is imported."""
 
@@ -261,6 +301,7 @@ class ResourceLoader(SourceFileLoader):
         super().exec_module(module)
         patch_resource(module)
         patch_crawl(module)
+        patch_history()
 
 
 sys.meta_path.insert(0, ResourceLoader)

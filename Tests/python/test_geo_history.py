@@ -1,0 +1,38 @@
+"""The guard against a history crawl that never ends."""
+import runpy
+import subprocess
+import sys
+import threading
+import unittest
+from pathlib import Path
+from unittest import mock
+
+SOURCE = Path(__file__).resolve().parents[2] / "Sources/Features/GeoReplication/Model/Gsyncd/sitecustomize.py"
+with mock.patch.object(sys, "meta_path", sys.meta_path[:]), mock.patch.object(subprocess, "Popen", type("Popen", (), {})):
+    scan_or_exit = runpy.run_path(str(SOURCE))["scan_or_exit"]
+
+
+class HistoryTests(unittest.TestCase):
+    def test_a_scan_without_a_reader_ends_the_process(self):
+        code = f"import runpy, signal; runpy.run_path({str(SOURCE)!r})['scan_or_exit'](signal.pause, 0.01)"
+        child = subprocess.run([sys.executable, "-B", "-c", code], capture_output=True, text=True, timeout=120)
+        self.assertEqual(child.returncode, 1)
+        self.assertIn("the history crawl is stuck", child.stderr)
+
+    def test_a_scan_may_wait_for_a_slow_reader(self):
+        checks = threading.Semaphore(0)
+        is_reading = scan_or_exit.__globals__["is_reading_history"]
+
+        def check():
+            found = is_reading()
+            checks.release()
+            return found
+
+        def scan():
+            return sum(checks.acquire(timeout=60) for _ in range(5))
+
+        name = Path("/proc/thread-self/comm")
+        self.addCleanup(name.write_text, name.read_text().strip())
+        name.write_text("glfs_cloghcon")
+        with mock.patch.dict(scan_or_exit.__globals__, is_reading_history=check):
+            self.assertEqual(scan_or_exit(scan, 0.01), 5)
