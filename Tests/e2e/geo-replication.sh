@@ -61,6 +61,20 @@ equal "the volume's key" "$key" "$(geo key gv0 -o name)"
 # A worker forks while it mounts the volume (resource.py, `inhibit`).
 workers() { on "$1" ps -eww -o pid,ppid,args | awk '/gsyncd.py worker gv0/ { parent[$1] = $2 } END { for (pid in parent) n += !(parent[pid] in parent); print n + 0 }'; }
 end_if_short
+say "files migrate to another set, and the active brick misses it"
+# A renamed file stays in its set, so about half of these are in the wrong one.
+on 1 bash -c 'mkdir /run/mnt/moved && cd /run/mnt/moved && for f in {1..40}; do echo $f >$f && mv $f $f.new || exit; done' || fail write
+copied "renamed files"
+stored() { on 1 find $B/a/moved -type f -size +0 | sort; }
+before=$(stored)
+on 2 bash -c 'glusterfs -s h2 --volfile-id=gv0 --client-pid=-3 --xlator-option=gv0-client-0.remote-port=1 /run/mnt || exit
+    for f in /run/mnt/moved/*; do setfattr -n trusted.distribute.migrate-data -v force "$f" 2>/dev/null; done; umount /run/mnt' || fail migrate
+must volume heal gv0
+must wait volume gv0 --for healed --timeout $((120 * PATIENCE))
+[ -n "$(comm -23 <(echo "$before") <(stored))" ] || fail "no file has left the first set"
+on 1 bash -c 'for f in {1..20}; do echo $f >/run/mnt/moved/$f.later; done' || fail write
+copied "migrated files"
+
 say "after a pause"
 geo pause gv0 h3::copy || fail pause
 none() { [ "$(workers 1)" = 0 ]; }

@@ -79,11 +79,28 @@ def send_attributes(server: Any, paths: list[str], prefixes: tuple[str, ...]) ->
     return is_complete
 
 
+def without_migrations(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Drops the deletions of names that the primary, which is the working directory, still has for the same file.
+
+    A changelog omits what a rebalance does, but not what a heal does (changelog-helpers.h, CHANGELOG_NOT_ACTIVE_THEN_GOTO).
+    If a replica was down while a file migrated to another set, its changelog therefore says that the file was deleted.
+    """
+    def still_exists(entry: dict[str, Any]) -> bool:
+        try:
+            gfid = os.getxattr(entry["entry"], "glusterfs.gfid.string", follow_symlinks=False)
+        except OSError:
+            return False
+        return bool(gfid.rstrip(b"\0").decode() == entry["gfid"])
+
+    return [entry for entry in entries if entry["op"] != "UNLINK" or not still_exists(entry)]
+
+
 def patch_resource(module: Any) -> None:
     connect, rsync = module.SSH.connect_remote, module.SSH.rsync
 
     def connect_with_attributes(ssh: Any) -> None:
         connect(ssh)
+        ssh.server.entry_ops = lambda entries: ssh.server("entry_ops", without_migrations(entries))
         ssh.prefixes = ()
         try:
             ssh.server.accepts_attributes()
