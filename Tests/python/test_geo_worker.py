@@ -1,4 +1,4 @@
-"""The guard against a history crawl that never ends."""
+"""The guards of a geo-replication worker against a stuck crawl and false deletions."""
 import runpy
 import subprocess
 import sys
@@ -9,7 +9,8 @@ from unittest import mock
 
 SOURCE = Path(__file__).resolve().parents[2] / "Sources/Features/GeoReplication/Model/Gsyncd/sitecustomize.py"
 with mock.patch.object(sys, "meta_path", sys.meta_path[:]), mock.patch.object(subprocess, "Popen", type("Popen", (), {})):
-    scan_or_exit = runpy.run_path(str(SOURCE))["scan_or_exit"]
+    WORKAROUNDS = runpy.run_path(str(SOURCE))
+scan_or_exit, without_migrations = WORKAROUNDS["scan_or_exit"], WORKAROUNDS["without_migrations"]
 
 
 class HistoryTests(unittest.TestCase):
@@ -36,3 +37,16 @@ class HistoryTests(unittest.TestCase):
         name.write_text("glfs_cloghcon")
         with mock.patch.dict(scan_or_exit.__globals__, is_reading_history=check):
             self.assertEqual(scan_or_exit(scan, 0.01), 5)
+
+
+class MigrationTests(unittest.TestCase):
+    def test_only_the_deletion_of_a_file_that_still_has_its_name_is_dropped(self):
+        def getxattr(path, name, follow_symlinks):
+            if path == "deleted":
+                raise FileNotFoundError
+            return {"migrated": b"1\0", "replaced": b"2\0"}[path]
+
+        entries = [{"op": "UNLINK", "gfid": "1", "entry": name} for name in ("migrated", "deleted", "replaced")]
+        entries.append({"op": "MKNOD", "gfid": "1", "entry": "migrated"})
+        with mock.patch("os.getxattr", getxattr):
+            self.assertEqual(without_migrations(entries), entries[1:])
