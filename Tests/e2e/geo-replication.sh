@@ -46,6 +46,8 @@ wait_for 30 spread spread || fail "the work is not spread: $(geo status)"
 geo status
 on 1 bash -c 'cd /run/mnt; mkdir -p new/x; for f in $(seq 50); do head -c 20K /dev/urandom >new/$f; done; mv new/1 "old/one é"; ln old/2 new/hard; ln -s ../old/3 new/soft; rm -r old/4; chmod 600 new/5; mv new/x new/y'
 copied "new files"
+on 1 rm /run/mnt/new/hard || fail write
+copied "a deleted hard link"
 
 say "the SSH key is replaced; the workers that restart below log in with the new one"
 old_key=$(cli_on 3 credential list -o name | grep ^geo-access/) || fail "the secondary does not list the key"

@@ -1,4 +1,5 @@
 """The guards of a geo-replication worker against a stuck crawl and false deletions."""
+import errno
 import runpy
 import subprocess
 import sys
@@ -50,3 +51,9 @@ class MigrationTests(unittest.TestCase):
         entries.append({"op": "MKNOD", "gfid": "1", "entry": "migrated"})
         with mock.patch("os.getxattr", getxattr):
             self.assertEqual(without_migrations(entries), entries[1:])
+            reused = [entries[0], {"op": "RENAME", "gfid": "3", "entry": "other", "entry1": "migrated"}]
+            self.assertEqual(without_migrations(reused), reused)
+
+    def test_a_deletion_waits_for_an_offline_set(self):
+        with mock.patch("os.getxattr", side_effect=OSError(errno.ENOTCONN, "offline")), self.assertRaises(OSError):
+            without_migrations([{"op": "UNLINK", "gfid": "1", "entry": "migrated"}])

@@ -88,11 +88,23 @@ def without_migrations(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
     def still_exists(entry: dict[str, Any]) -> bool:
         try:
             gfid = os.getxattr(entry["entry"], "glusterfs.gfid.string", follow_symlinks=False)
-        except OSError:
+        except OSError as error:
+            # The file may be on the set that is offline.
+            if error.errno == errno.ENOTCONN:
+                raise
             return False
         return bool(gfid.rstrip(b"\0").decode() == entry["gfid"])
 
-    return [entry for entry in entries if entry["op"] != "UNLINK" or not still_exists(entry)]
+    kept = []
+    # A name must be free for another file that takes it later.
+    next_owners: dict[str, str] = {}
+    for entry in reversed(entries):
+        if entry["op"] != "UNLINK":
+            next_owners[entry.get("entry1", entry["entry"])] = entry["gfid"]
+        elif next_owners.get(entry["entry"], entry["gfid"]) == entry["gfid"] and still_exists(entry):
+            continue
+        kept.append(entry)
+    return kept[::-1]
 
 
 def patch_resource(module: Any) -> None:
