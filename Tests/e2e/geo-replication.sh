@@ -129,6 +129,8 @@ say "the active brick is emptied during a pause"
 healed() { must wait volume gv0 --for healed --timeout $((120 * PATIENCE)); }
 settle 1 2
 healed
+# The heal of a rename can leave a hidden link until the next crawl (afr-self-heald.c, afr_cleanup_anon_inode_dir).
+must volume heal gv0
 copied "a returned node"
 active() { geo status gv0 -o json | jq -e '[.[0].workers[:2][].worker_status] | index("Active") | values + 1'; }
 wait_for 60 "an active worker" active && node=$(active) || fail "$(geo status)"
