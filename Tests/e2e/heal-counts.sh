@@ -103,8 +103,48 @@ test_new_brick_with_equal_version() {
     must volume replace-brick "$V" "$H/c" "$H/n" commit force --yes
     setfattr -n trusted.glusterfs.mdata -v "0x01$(printf '%016x' 0 1 0 1 0 1 0)" "$B"/{a,b,n} || fail setfattr
     must volume heal "$V" enable
-    is_filled() { equal fragments $FILES "$(find "$B/n/d" -type f -size +0 | wc -l)"; }
-    eventually 40 after_task new-bricks is_filled
+    has_fragments() { equal fragments $FILES "$(find "$B/n/d" -type f -size +0 | wc -l)"; }
+    eventually 40 after_task new-bricks has_fragments
+}
+
+root_version() { getfattr --absolute-names --only-values -n trusted.ec.version "$B/$1" | od -An -tx1 | tr -d ' '; }
+replace_with_many_names() {
+    unhealed disperse 3 redundancy 1 "$H"/{a,b,c}
+    (cd "$M" && chmod 777 . && touch name{1..300} $'\xff') || fail "cannot write"
+    is_settled() { [[ $(root_version c) = *012d* ]]; } # 301 changes to the entries
+    eventually 30 is_settled
+    must volume replace-brick "$V" "$H/a" "$H/n" commit force --yes
+}
+is_filled() { [ ! -e "$B/n/.glusterfs/gd2-unfilled" ]; }
+count_names() { find "$B/n" -maxdepth 1 -type f -printf . | wc -c; }
+has_all_names() { equal "names on the new brick" 301 "$(count_names)"; }
+
+# GlusterFS records a directory as healed if the brick that it is reading the names from fails.
+test_source_dies_while_a_directory_heals() {
+    replace_with_many_names
+    # Opening the root heals its metadata, which leaves no other difference.
+    has_metadata() { : <"$M"; prints 777 stat -c %a "$B/n"; }
+    eventually 30 has_metadata; umount "$M"
+    timeout $((60 * PATIENCE)) python3 -c 'import os, signal, sys
+while not any(name.startswith("name") for name in os.listdir(sys.argv[1])): pass
+os.kill(int(sys.argv[2]), signal.SIGSTOP)' "$B/n" "$(pgrep -f -- "--brick-name $B/b ")" &
+    must volume heal "$V" enable
+    wait $! || fail "the heal does not start"
+    kill_brick b
+    has_version() { equal "version of the root" "$(root_version c)" "$(root_version n)"; }
+    eventually 30 has_version
+    [ "$(count_names)" = 301 ] || refused "has not finished healing" cli volume replace-brick "$V" "$H/b" "$H/m" commit force --yes
+    revive b
+    eventually 60 after_task new-bricks is_filled; has_all_names
+}
+
+# This is what remains if the process that heals a directory is shut down.
+test_missing_names_without_pending_heal() {
+    replace_with_many_names; umount "$M"
+    chmod 777 "$B/n"
+    getfattr --absolute-names -d -e hex -m 'ec.version|mdata' "$B/c" | sed "1s|/c$|/n|" | setfattr --restore - || fail setfattr
+    must volume heal "$V" enable
+    eventually 60 after_task new-bricks is_filled; has_all_names
 }
 
 test_after_removal_of_first_set() {

@@ -31,6 +31,12 @@ public final class DirectoryReader: Sequence, IteratorProtocol {
     /// The descriptor is closed when the reader is released.
     public var descriptor: Int32 { dirfd(stream) }
 
+    /// The position after the last entry. Linux file systems keep it valid for later readers,
+    /// because NFS depends on that.
+    public var position: Int { telldir(stream) }
+
+    public func seek(to position: Int) { seekdir(stream, position) }
+
     public func next() -> Entry? {
         while failure == 0 {
             errno = 0

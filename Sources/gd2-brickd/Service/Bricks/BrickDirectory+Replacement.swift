@@ -117,7 +117,7 @@ extension BrickDirectory {
         return parts.count == 2 && parts[0] == fixed + "1" && isInternal(parts[1])
     }
 
-    private static func isInternal(_ name: String) -> Bool {
+    static func isInternal(_ name: String) -> Bool {
         BrickPath.isGlusterMetadata(name) || name == ".trashcan" || name == "lost+found"
             || name.hasPrefix(removed)
     }

@@ -1,5 +1,6 @@
 import EventLoops
 import Feature
+import FoundationEssentials
 import GD2Error
 import GlusterModel
 import NIOCore
@@ -10,12 +11,7 @@ import VolumeData
 enum CopyHandlers {
     static let all = [
         NodeHandler(CopyCalls.reports) { wanted, node throws(GD2Error) in
-            let volume = try await node.knownVolume(wanted.volume)
-            guard volume.head.generation >= wanted.generation ?? 0 else {
-                throw GD2Error(
-                    .unavailable,
-                    "the brick's node has not received the latest change to the volume yet")
-            }
+            let volume = try await volume(of: wanted, node)
             let online = await node.onlineBricks(of: volume)
             let deadline = ContinuousClock.now + HealLimits.examination
             var reports: [Int: CopyReport] = [:]
@@ -45,7 +41,44 @@ enum CopyHandlers {
             }
             return true
         },
+        NodeHandler(NameCalls.page) { query, node throws(GD2Error) in
+            let deadline = ContinuousClock.now + HealLimits.notesTime
+            return try await read(query.brick, node) {
+                $0.page(from: query.input, bytes: HealLimits.namePageBytes, until: deadline)
+            }
+        },
+        NodeHandler(NameCalls.absent) { query, node throws(GD2Error) in
+            try await read(query.brick, node) { $0.absent(query.input) }
+        },
     ]
+
+    private static func volume(of wanted: CopyCalls.Bricks, _ node: any NodeTools)
+        async throws(GD2Error) -> Volume
+    {
+        let volume = try await node.knownVolume(wanted.volume)
+        guard volume.head.generation >= wanted.generation ?? 0 else {
+            throw GD2Error(
+                .unavailable,
+                "the brick's node has not received the latest change to the volume yet")
+        }
+        return volume
+    }
+
+    private static func read<Value: Sendable>(
+        _ wanted: CopyCalls.Bricks, _ node: any NodeTools,
+        _ body: @escaping @Sendable (BrickNames) -> Value?
+    ) async throws(GD2Error) -> Value {
+        let volume = try await volume(of: wanted, node)
+        guard
+            let path = volume.bricks(of: node.peer).first(where: { wanted.indices == [$0.index] })?
+                .path,
+            // The empty mount point of a missing disk would pass for a brick without files.
+            case let value?? = await onDisk(
+                of: path,
+                { BrickDirectory(path: path).isMarked(volume.id) ? body(.init(path)) : nil })
+        else { throw GD2Error(.unavailable, "the brick's disk is unreadable") }
+        return value
+    }
 
     private static func startedPaths(on node: any NodeTools) async -> [BrickPath] {
         await node.startedVolumes().flatMap { $0.bricks(of: node.peer).map(\.path) }

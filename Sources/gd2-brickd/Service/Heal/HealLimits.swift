@@ -10,6 +10,10 @@ enum HealLimits {
     static let examinationWait = TimeAmount.seconds(8)
     /// The number of groups of files whose versions are compared in a dispersed set.
     static let versionBuckets = 64
+    /// The size of a page of paths. As a call's argument, it must fit into 64 KiB after encoding.
+    static let namePageBytes = 16 << 10
+    /// A path counts as at least this long, because each one can cost a disk access.
+    static let nameBytesMin = 80
     /// The maximum number of directories per set whose timestamps are compared in one run.
     static let directoriesAtOnce = 16
     /// glfsheal is killed if its report takes longer. gd2-rest's timeout is longer.

@@ -12,22 +12,43 @@ struct CopySurvey {
     private let sets: [[Brick]]
     /// The reports from the latest round, by brick index.
     private(set) var reports: [Int: CopyReport] = [:]
-    /// The bricks whose fill mark is outdated.
-    private(set) var newlyFilled: Set<Int> = []
     private var comparisons: [Pair: VersionComparison] = [:]
     /// The bricks whose disks show an old image, so that their reports cannot be trusted.
     var reverted: Set<Int> = []
+    /// The new bricks whose heal seems to have finished, before their names are considered.
+    private(set) var seeminglyFilled: Set<Int> = []
+    /// The progress for each new dispersed brick, which a later survey can continue.
+    private(set) var nameChecks: [Int: NameCheck] = [:]
+    /// The bricks whose check this survey has advanced. Other results may be outdated.
+    private var checked: Set<Int> = []
+    private var isWatched = false
 
     init(of sets: [[Brick]], in volume: Volume) {
         self.volume = volume
         self.sets = sets
     }
 
+    /// The bricks whose fill mark is outdated.
+    var newlyFilled: Set<Int> {
+        guard isDispersed else { return seeminglyFilled }
+        return seeminglyFilled.intersection(checked).filter { nameChecks[$0]?.state == .complete }
+    }
+
+    /// Limits the comparison of names to these bricks, and gives it more time.
+    mutating func resume(_ checks: [Int: NameCheck]) { (nameChecks, isWatched) = (checks, true) }
+
     mutating func run(_ core: any VolumeCore, until isDone: (CopySurvey) -> Bool) async {
-        let deadline = ContinuousClock.now + SurveyLimits.surveyRetryTime
+        var deadline = ContinuousClock.now + SurveyLimits.surveyRetryTime
         var bricks = Array(sets.joined())
         for round in 1...SurveyLimits.surveyRounds {
-            add(reports.merging(await ask(core, about: bricks)) { $1 })
+            var answers = await ask(core, about: bricks)
+            // Versions are read after the names, because a heal creates a name before its data.
+            if round == 1, await checkNames(answers, core) {
+                deadline = ContinuousClock.now + SurveyLimits.surveyRetryTime
+                let readable = bricks.filter { answers[$0.index]?.failure == nil }
+                answers.merge(await ask(core, about: readable)) { $1 }
+            }
+            add(reports.merging(answers) { $1 })
             // Only a dispersed set reports writes in progress.
             if isDone(self) || round == 2 && comparisons.isEmpty { return }
             guard ContinuousClock.now > deadline else { continue }
@@ -49,8 +70,38 @@ struct CopySurvey {
             for one in set {
                 for other in set where one != other { compare(one.index, other.index) }
             }
-            newlyFilled.formUnion(announced.intersection(copies(of: set).newlyFilled))
+            seeminglyFilled.formUnion(announced.intersection(copies(of: set).newlyFilled))
         }
+    }
+
+    private var isDispersed: Bool {
+        if case .disperse = volume.topology.layout { true } else { false }
+    }
+
+    /// Returns false if there was nothing to check.
+    private mutating func checkNames(_ reports: [Int: CopyReport], _ core: any VolumeCore) async
+        -> Bool
+    {
+        guard isDispersed else { return false }
+        let time = isWatched ? SurveyLimits.watchedNameTime : SurveyLimits.nameTime
+        let deadline = ContinuousClock.now + time
+        for set in sets {
+            let readable = set.filter { reports[$0.index]?.failure == nil }
+            let filled = readable.filter {
+                reports[$0.index]?.fill == .filled && !reverted.contains($0.index)
+            }
+            let isOnline = { (brick: Brick) in reports[brick.index]?.isOnline == true }
+            let sources = filled.filter(isOnline) + filled.filter { !isOnline($0) }
+            for brick in readable where reports[brick.index]?.fill == .healing {
+                guard var check = nameChecks[brick.index] ?? (isWatched ? nil : NameCheck()) else {
+                    continue
+                }
+                await check.advance(brick, from: sources, in: volume, until: deadline, core)
+                nameChecks[brick.index] = check
+                checked.insert(brick.index)
+            }
+        }
+        return !checked.isEmpty
     }
 
     /// `outdated` bricks are known to have no changes of their own, even if unreadable.

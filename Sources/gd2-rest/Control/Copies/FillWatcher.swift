@@ -92,11 +92,17 @@ struct FillWatcher: Sendable {
         }
         let sets = volume.topology.subvolumes.filter { $0.contains(where: bricks.contains) }
         var survey = CopySurvey(of: sets.map(Array.init), in: volume)
+        survey.resume(stalled.nameChecks(of: bricks))
         await survey.run(core) { $0.newlyFilled.isSuperset(of: indices) }
+        stalled.keep(survey.nameChecks, of: bricks)
         let filled = survey.newlyFilled.intersection(indices)
         if !filled.isEmpty { try await Self.markFilled(filled, of: volume, on: node, core) }
         for brick in bricks where !filled.contains(brick.index) {
-            try await stalled.check(brick, of: volume, survey.reports, core)
+            if survey.seeminglyFilled.contains(brick.index) {
+                try await stalled.healMissingNames(brick, of: volume, core)
+            } else {
+                try await stalled.check(brick, of: volume, survey.reports, core)
+            }
         }
     }
 

@@ -7,6 +7,10 @@ enum SurveyLimits {
     /// How often, and for how long, the bricks of a set are examined again while they differ.
     static let surveyRounds = 8
     static let surveyRetryTime = Duration.seconds(4)
+    /// How long the names of a new dispersed brick are compared for a request, and in each run of
+    /// the task that follows the heal.
+    static let nameTime = Duration.seconds(2)
+    static let watchedNameTime = Duration.seconds(8)
     /// The number of volumes with new bricks that are examined in one run.
     static let fillsAtOnce = 16
     /// How many runs must find the same number of pending entries before a full heal starts.

@@ -1,4 +1,5 @@
 import Feature
+import FoundationEssentials
 import GD2Error
 import GlusterModel
 import NodeTesting
@@ -26,6 +27,8 @@ final class HealVolumes: QuietCore, QuietNode {
     let rounds = Mutex<[[Int: CopyReport]]>([])
     /// The readable roots, by brick index. Nil simulates older nodes.
     let roots = Mutex<[Int: BrickRoot]?>(nil)
+    /// The names on each brick, in pages of one. Nil simulates older nodes.
+    let names = Mutex<[Int: [String]]?>(nil)
     let filled = Mutex<Set<Int>>([])
     let fullHeals = Mutex<[PeerID]>([])
     let daemonResponse = Mutex<[String: String]>([:])
@@ -92,6 +95,12 @@ final class HealVolumes: QuietCore, QuietNode {
             fullHeals.withLock { $0 += peers }
             return [:]
         }
+        if [NameCalls.page.name, NameCalls.absent.name].contains(call.name) {
+            let answer = names.withLock { $0 }.flatMap { nameAnswer(argument, $0) as? Answer }
+            return peers.reduce(into: [:]) {
+                $0[$1] = answer.map { .success($0) } ?? .failure(GD2Error(.conflict, "upgrade it"))
+            }
+        }
         if call.name.hasPrefix("copies.") {
             return copyAnswers(call.name, argument, of: peers)
         }
@@ -114,6 +123,21 @@ final class HealVolumes: QuietCore, QuietNode {
             }
         }
         return answers
+    }
+
+    private func nameAnswer(_ argument: Any, _ names: [Int: [String]]) -> Any? {
+        let paths = { (brick: CopyCalls.Bricks) in
+            brick.indices.flatMap { names[$0] ?? [] }.map { Data($0.utf8) }
+        }
+        if let query = argument as? NameCalls.Query<NameCalls.Paths> {
+            let absent = query.input.split(separator: 0).filter { !paths(query.brick).contains($0) }
+            return Data(absent.flatMap { $0 + [0] })
+        }
+        guard let query = argument as? NameCalls.Query<NameCalls.Cursor> else { return nil }
+        var next = query.input
+        next.offsets[0] += 1
+        let path = paths(query.brick).dropFirst(query.input.offsets[0]).first
+        return NameCalls.Page(paths: path.map { $0 + [0] } ?? Data(), next: path.map { _ in next })
     }
 
     private func copyAnswers<Answer>(_ query: String, _ argument: Any, of peers: Set<PeerID>)
