@@ -113,17 +113,19 @@ show_copies() {
     done
 }
 verify() {
-    local i name lost=()
+    local i name lost=() details=''
     lift; settle "${!NODES[@]}"
     for i in "${!NODES[@]}"; do quietly peer maintenance exit h$i; done
     for name in "${VOLUMES[@]}"; do
         wait_for 30 "$name" recovered "$name" && continue
         lost+=("$name")
         say "$name has $(wc -l <"$E2E_DISK/differences") differences"
-        head "$E2E_DISK/differences"; cli_on 1 volume status "$name"; cli_on 1 volume heal "$name" info | head -n 40; show_copies "$name"
-        run volume attach "$name" --dry-run
+        head "$E2E_DISK/differences"; cli_on 1 volume status "$name"; cli_on 1 volume heal "$name" info | head -n 40
+        # CI may keep only the line of the failure.
+        details+=$(head -n 3 "$E2E_DISK/differences"; show_copies "$name"; grep -F " $name " "$E2E_DISK/accepted" | tail -n 8)
+        run volume attach "$name" --dry-run 2>&1 | sed 's/^/attach: /'
     done
-    [ ${#lost[@]} = 0 ] || fail "files are lost in ${lost[*]} (SEED=$SEED)"
+    [ ${#lost[@]} = 0 ] || fail "files are lost in ${lost[*]} (SEED=$SEED): ${details//$'\n'/; }"
     say "all $(find "$MODEL" -type f | wc -l) files are intact; $accepted of $count commands succeeded"
 }
 
