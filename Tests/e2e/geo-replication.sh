@@ -77,6 +77,14 @@ must wait volume gv0 --for healed --timeout $((120 * PATIENCE))
 on 1 bash -c 'for f in {1..20}; do echo $f >/run/mnt/moved/$f.later; done' || fail write
 copied "migrated files"
 
+say "files are overwritten while a set of the secondary is offline"
+cli_on 3 volume reset-brick copy h3:$B/b start force || fail "cannot stop the brick"
+on 1 bash -c 'for f in /run/mnt/moved/*.later; do echo more >>$f; done' || fail write
+has_failed() { on 1 bash -c 'grep "a set of the secondary volume is offline" /var/log/glusterfs/geo-replication/*/gsyncd.log'; }
+wait_for 60 "the worker" has_failed || { show; fail "the worker overlooks the outage"; }
+cli_on 3 volume reset-brick copy h3:$B/b stop || fail "cannot start the brick"
+copied "an offline set"
+
 say "after a pause"
 geo pause gv0 h3::copy || fail pause
 none() { [ "$(workers 1)" = 0 ]; }

@@ -1,8 +1,10 @@
-"""The guards of a geo-replication worker against a stuck crawl and false deletions."""
+"""The guards of a geo-replication worker against a stuck crawl, false deletions and skipped files."""
 import errno
+import os
 import runpy
 import subprocess
 import sys
+import tempfile
 import threading
 import unittest
 from pathlib import Path
@@ -57,3 +59,47 @@ class MigrationTests(unittest.TestCase):
     def test_a_deletion_waits_for_an_offline_set(self):
         with mock.patch("os.getxattr", side_effect=OSError(errno.ENOTCONN, "offline")), self.assertRaises(OSError):
             without_migrations([{"op": "UNLINK", "gfid": "1", "entry": "migrated"}])
+
+
+class BatchTests(unittest.TestCase):
+    def setUp(self):
+        root = tempfile.TemporaryDirectory()
+        self.addCleanup(root.cleanup)
+        self.addCleanup(os.chdir, os.getcwd())
+        os.chdir(root.name)
+        self.crawler = mock.Mock()
+        self.remote = self.crawler.secondary.count_reconnections
+        self.remote.return_value = ["1"]
+        self.primary()
+
+    def primary(self, status=1, up=1, generation=1):
+        """The first of two sets is offline. The arguments describe the second."""
+        dht = ("[dht]\nsubvolumes[0] = cluster/replicate.v-replicate-0\nsubvolume_status[0] = 0\n"
+               f"subvolumes[1] = cluster/replicate.v-replicate-1\nsubvolume_status[1] = {status}\ngen = {generation}\n")
+        for name, dump in ("v-dht", dht), ("v-replicate-1", f"[afr]\nup = {up}\n"):
+            Path(".meta/graphs/active", name).mkdir(parents=True, exist_ok=True)
+            Path(".meta/graphs/active", name, "private").write_text(dump)
+
+    def transfer(self, *attempts):
+        """Returns the number of transfers. Each attempt is a function that returns whether rsync succeeded."""
+        remaining = iter(attempts)
+        wait = self.crawler.syncdata_wait = mock.Mock(side_effect=lambda: next(remaining)())
+        WORKAROUNDS["process_batch"](self.crawler, lambda: any(self.crawler.syncdata_wait() for _ in attempts), 2)
+        return wait.call_count
+
+    def test_only_a_skipped_batch_is_a_failure(self):
+        self.transfer(lambda: None, lambda: True)
+        self.crawler.status.inc_value.assert_not_called()
+        self.transfer(lambda: None, lambda: None)
+        self.crawler.status.inc_value.assert_called_once_with("failures", 1)
+
+    def test_a_transfer_during_an_outage_ends_the_worker(self):
+        for fault in {"status": 0}, {"up": 0}:
+            self.primary()
+            with self.assertRaises(OSError):
+                self.transfer(lambda fault=fault: self.primary(**fault) or True)
+
+    def test_a_transfer_is_repeated_after_a_reconnection(self):
+        self.assertEqual(self.transfer(lambda: self.primary(generation=2) or True, lambda: True, lambda: True), 2)
+        self.remote.side_effect = [["1"], ["2"], ["2"]]
+        self.assertEqual(self.transfer(lambda: True, lambda: True, lambda: True), 2)

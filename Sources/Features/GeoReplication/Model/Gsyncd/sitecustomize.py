@@ -107,13 +107,78 @@ def without_migrations(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return kept[::-1]
 
 
+def has_all_sets() -> bool:
+    """Whether every set of the volume that is the working directory is online.
+
+    DHT counts a replica set without quorum as online, so this also reads AFR's state (afr-common.c, afr_priv_dump).
+    """
+    xlators = Path(".meta/graphs/active").iterdir()
+    states = [(path / "private").read_text() for path in xlators if re.search(r"-replicate-\d+$", path.name)]
+    return os.getxattr(".", "dht.subvol.status").startswith(b"1") and not any("\nup = 0" in state for state in states)
+
+
+def count_reconnections(position: int = 0) -> list[str]:
+    """Returns a value that changes when a set of the working directory's volume returns (dht-shared.c, dht_priv_dump).
+
+    Fails if the set at that position, counted from 1, is offline. Without a position, fails if any set is.
+    """
+    xlators = Path(".meta/graphs/active")
+    dump = "".join((path / "private").read_text() for path in xlators.iterdir() if path.name.endswith("-dht"))
+    if position:
+        name = re.search(rf"subvolumes\[{position - 1}\] = [^.]+\.(.+)", dump)
+        state = (xlators / name[1] / "private").read_text() if name else ""
+        if f"subvolume_status[{position - 1}] = 0" in dump or "\nup = 0" in state:
+            raise OSError(errno.EIO, "cannot copy files: this brick's set is offline or has no quorum")
+    elif not has_all_sets():
+        raise OSError(errno.EIO, "cannot copy files: a set of the secondary volume is offline or has no quorum")
+    return re.findall(r"\ngen = (\d+)", dump)
+
+
+def process_batch(crawler: Any, process: Callable[[], None], position: int) -> None:
+    """The files of an offline set seem to be deleted, so rsync skips them and succeeds (resource.py, --existing).
+
+    During an outage, the worker therefore exits, and repeats the batch later. gsyncd also skips a batch after
+    max-rsync-retries failed transfers (primary.py, process). That only counts as a failure, because one bad file must
+    not stop the session.
+    """
+    def reconnections() -> tuple[list[str], list[str]]:
+        return count_reconnections(position), crawler.secondary.count_reconnections()
+
+    wait, is_copied, latest = crawler.syncdata_wait, True, reconnections()
+
+    def wait_and_check() -> bool:
+        nonlocal is_copied, latest
+        is_copied, earlier = bool(wait()), latest
+        latest = reconnections()
+        is_copied = is_copied and latest == earlier
+        return is_copied
+
+    crawler.syncdata_wait = wait_and_check
+    try:
+        process()
+    finally:
+        crawler.syncdata_wait = wait
+    if not is_copied:
+        crawler.status.inc_value("failures", 1)
+
+
+def patch_batches(module: Any) -> None:
+    crawlers = sys.modules["primary"].GPrimaryChangelogMixin
+    process = crawlers.process
+
+    def process_with_checks(crawler: Any, *arguments: Any) -> None:
+        process_batch(crawler, lambda: process(crawler, *arguments), module.rconf.args.subvol_num)
+
+    crawlers.process = process_with_checks
+
+
 def patch_resource(module: Any) -> None:
     connect, rsync = module.SSH.connect_remote, module.SSH.rsync
 
     def connect_with_attributes(ssh: Any) -> None:
         connect(ssh)
         ssh.server.entry_ops = lambda entries: ssh.server("entry_ops", without_migrations(entries))
-        ssh.prefixes = ()
+        ssh.prefixes, ssh.count_reconnections = (), list
         try:
             ssh.server.accepts_attributes()
         except AttributeError:
@@ -122,6 +187,11 @@ def patch_resource(module: Any) -> None:
                 "run glustercli geo-replication accept there again")
             return
         ssh.prefixes = tuple(prefix for option, prefix in PREFIXES.items() if module.gconf.get(option))
+
+        # A secondary that accepted the key with an older gd2 cannot report its outages.
+        with contextlib.suppress(AttributeError):
+            ssh.server.counts_reconnections()
+            ssh.count_reconnections = ssh.server.count_reconnections
 
         # The first crawl passes no directories to rsync (primary.py, Xcrawl).
         def meta_ops(entries: list[Any]) -> Any:
@@ -138,7 +208,9 @@ def patch_resource(module: Any) -> None:
 
     module.SSH.connect_remote, module.SSH.rsync = connect_with_attributes, rsync_with_attributes
     module.Server.accepts_attributes = staticmethod(lambda: True)
+    module.Server.counts_reconnections = staticmethod(lambda: True)
     module.Server.write_attributes = staticmethod(write_attributes)
+    module.Server.count_reconnections = staticmethod(count_reconnections)
 
 
 # The name in the attribute of the secondary's root that records the last resync whose deletions are complete.
@@ -157,13 +229,8 @@ def inode(path: str) -> int:
 
 
 def require_primary_sets() -> None:
-    """Files can seem to be deleted while their set is offline.
-
-    DHT counts a replica set without quorum as online, so this also reads AFR's state (afr-common.c, afr_priv_dump).
-    """
-    xlators = Path(".meta/graphs/active").iterdir()
-    states = [(path / "private").read_text() for path in xlators if re.search(r"-replicate-\d+$", path.name)]
-    if not os.getxattr(".", "dht.subvol.status").startswith(b"1") or any("\nup = 0" in state for state in states):
+    """Files can seem to be deleted while their set is offline."""
+    if not has_all_sets():
         raise OSError(errno.ENOTCONN, "cannot resync: a set of the primary volume is offline or has no quorum")
 
 
@@ -329,6 +396,7 @@ class ResourceLoader(SourceFileLoader):
     def exec_module(self, module: Any) -> None:
         super().exec_module(module)
         patch_resource(module)
+        patch_batches(module)
         patch_crawl(module)
         patch_history()
 
