@@ -123,6 +123,26 @@ if wanted pause-one; then
     on h4 systemctl stop client-bystander
 fi
 
+if long late-graph; then
+    gd2 volume create gv3 replica 3 h{1,2,3}:/data/disk/gv3 force
+    gd2 volume start gv3
+    gd2 export create gv3 --gateway office --nfs --clients "$NET.4"
+    nfs_put gv3/first || fail put
+    # The graph of the first change waits for a frozen brick, which the second change removes.
+    frozen=$(other "$(active)")
+    on "$frozen" pkill -STOP -f -- '--brick-name /data/disk/gv3 ' || fail "cannot freeze the brick"
+    graphs() { on "$(active)" grep -oP "\d+(?=-gv3-client-\d: $1)" /var/log/glusterfs/gateway-office.gfapi.log | sort -nu; }
+    has_graphs() { [ "$(graphs "$2" | wc -l)" -ge "$1" ]; }
+    gd2 volume set gv3 performance.read-ahead on
+    wait_for 30 has_graphs 2 Connected || fail "the option causes no new graph"
+    gd2 volume remove-brick gv3 replica 2 "$frozen:/data/disk/gv3" force
+    has_switched() { nfs_put "gv3/$SRANDOM" && has_graphs 2 "current graph is no longer active"; }
+    wait_for 60 has_switched || fail "two graphs are still connected"
+    graphs "current graph is no longer active" | not grep -x "$(graphs Connected | tail -n 1)" || fail "Ganesha has returned to an older graph"
+    gd2 export delete gv3
+    gd2 volume stop gv3
+fi
+
 if long pause-all; then
     # Like a hard mount, this client waits for a missing server, and fails at any NFS error.
     client_start lock hold-lock "$VIP" gv0 locked 2
