@@ -87,12 +87,13 @@ struct CopySurvey {
         let deadline = ContinuousClock.now + time
         for set in sets {
             let readable = set.filter { reports[$0.index]?.failure == nil }
-            let filled = readable.filter {
-                reports[$0.index]?.fill == .filled && !reverted.contains($0.index)
-            }
+            let filled = readable.filter { reports[$0.index]?.fill == .filled }
+            let new = readable.filter { reports[$0.index]?.fill == .healing }
             let isOnline = { (brick: Brick) in reports[brick.index]?.isOnline == true }
-            let sources = filled.filter(isOnline) + filled.filter { !isOnline($0) }
-            for brick in readable where reports[brick.index]?.fill == .healing {
+            for brick in new {
+                // After quick replacements, every brick of the set may still have its fill mark.
+                let sources = (filled.filter(isOnline) + filled.filter { !isOnline($0) } + new)
+                    .filter { $0 != brick && !reverted.contains($0.index) }
                 guard var check = nameChecks[brick.index] ?? (isWatched ? nil : NameCheck()) else {
                     continue
                 }

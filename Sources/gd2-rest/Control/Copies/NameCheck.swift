@@ -4,7 +4,7 @@ import GD2Error
 import GlusterModel
 import VolumeData
 
-/// Checks that a new dispersed brick has every name that the filled bricks of its set have.
+/// Checks that a new dispersed brick has every name that the other bricks of its set have.
 ///
 /// Equal versions do not prove that. If a brick or the healing process stops while a directory is
 /// being read, GlusterFS still records the directory as healed (ec-heal.c, `__ec_heal_entry`

@@ -42,6 +42,15 @@ import Testing
         #expect(losses == (isAllowed ? [] : nil))
     }
 
+    @Test(arguments: [(["a"], []), (["a", "b"], [0])])
+    func aSetWhoseBricksAreAllMarkedIsStillChecked(names: [String], filled: [Int]) async throws {
+        let core = try set(withNew: names)
+        let new = CopyReport(isOnline: true, fill: .healing, versions: [1, 0])
+        core.rounds.withLock { $0 = [[0: new, 1: new, 2: new]] }
+        try await FillWatcher().run(on: core.peer, core)
+        #expect(core.filled.withLock { $0 } == Set(filled))
+    }
+
     @Test func aNameThatNeverHealsIsReported() async throws {
         let (core, watcher) = (try set(withNew: ["a"]), FillWatcher())
         for _ in 0..<SurveyLimits.fillIdleRuns { try await watcher.run(on: core.peer, core) }
