@@ -3,6 +3,7 @@ import Glibc
 import GlusterModel
 import HostSystem
 import RESTAPI
+import VolumeData
 
 /// A brick's index of the files and directories that other bricks of its set need to heal. Each
 /// entry is a link in `.glusterfs/indices/xattrop`, named by GFID (GlusterFS
@@ -104,10 +105,15 @@ struct HealIndex {
         return counters?.contains { $0 != 0 } ?? (errno != ENODATA && errno != ENOENT)
     }
 
-    /// Unix time, or nil if the file cannot be examined.
-    func changeTime(of id: String) -> Int? {
-        var status = stat()
-        return stat(handle(id), &status) == 0 ? status.st_ctim.tv_sec : nil
+    /// Only clients send the time for this attribute, so a heal's writes leave it alone (GlusterFS
+    /// posix-metadata.c, `posix_set_ctime`). False without `features.ctime`, or if the client's
+    /// clock is wrong.
+    func isWrittenByClient(_ id: String, at now: Int) -> Bool {
+        let times = Xattrs(handle(id)).read(DirectoryMetadata.timesAttribute, atMost: 128) ?? []
+        // The change time follows a version byte and 8 bytes of flags.
+        let changed = times.dropFirst(9).prefix(8).reduce(0) { $0 << 8 | Int($1) }
+        let margin = HealLimits.changingSeconds
+        return (now - margin...now + margin).contains(changed)
     }
 
     /// An entry that cannot be examined counts as listed.

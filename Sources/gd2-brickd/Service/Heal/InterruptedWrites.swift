@@ -14,6 +14,16 @@ struct InterruptedWrites: Sendable {
     static let listed = "indices/dirty"
     static let held = "indices/gd2-dirty"
 
+    enum Stage {
+        /// No self-heal daemon may see the files yet.
+        case held
+        /// The files are listed again, but ``HealIndex`` may overlook them: it takes a recent
+        /// change, also by the heal itself, for a write in progress.
+        case released
+        /// ``HealIndex`` now counts the files on the source of the heal, which does not change.
+        case settled
+    }
+
     let brick: BrickPath
 
     var exist: Bool {
@@ -25,7 +35,7 @@ struct InterruptedWrites: Sendable {
         return isFound
     }
 
-    /// Call this before the brick starts. Like ``review(releasing:now:)``, it blocks and can be
+    /// Call this before the brick starts. Like ``review(_:now:)``, it blocks and can be
     /// repeated after a crash. Returns false if an entry was not moved.
     func hold() -> Bool {
         logged("mkdir", path(Self.held), mkdir(path(Self.held), 0o700))
@@ -40,23 +50,19 @@ struct InterruptedWrites: Sendable {
         return isRead && isMoved
     }
 
-    /// Drops the files that have healed, and with `releasing` lists the others again. A released
-    /// file stays held, and thus a pending heal, until ``HealIndex`` would count it or a client
-    /// writes to it. Returns whether any entry remains.
-    func review(releasing: Bool, now: Int = time(nil)) -> Bool {
+    /// Drops the files that have healed. A released file remains a pending heal, unless a client
+    /// writes to it, which keeps it dirty. Returns whether any entry remains.
+    func review(_ stage: Stage, now: Int = time(nil)) -> Bool {
         let index = HealIndex(brick, directory: Self.held)
         guard access(path(Self.held), F_OK) == 0 else { return errno != ENOENT }
         _ = index.scan { id in
             let entry = path(Self.held, id)
             if index.isDirty(id) {
-                guard releasing,
+                guard stage != .held,
                     logged("link", entry, link(entry, path(Self.listed, id))) == 0
                         || errno == EEXIST
                 else { return true }
-                let unnoticed = HealLimits.changingSeconds...HealLimits.settlingSeconds
-                if let changed = index.changeTime(of: id), unnoticed.contains(now - changed) {
-                    return true
-                }
+                if stage == .released, !index.isWrittenByClient(id, at: now) { return true }
             }
             logged("unlink", entry, unlink(entry))
             return true

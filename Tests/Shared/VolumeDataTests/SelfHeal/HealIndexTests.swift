@@ -50,18 +50,34 @@ import Testing
             #expect(HealIndex(brick, now: now).count() == 2)
 
             setDirty(0, on: healed)
-            #expect(writes.review(releasing: false) && !writes.exist)
-            let changed = try #require(HealIndex(brick).changeTime(of: String(idle.suffix(36))))
-            #expect(writes.review(releasing: true, now: changed + 20))
+            #expect(writes.review(.held) && !writes.exist)
+            let changed = time(nil)
+            #expect(writes.review(.released, now: changed + 20))
             #expect(listed() == [String(idle.suffix(36))])
             #expect(HealIndex(brick, now: changed + 20).count() == 1)
             // The brick stops again, and both directories have a link to the same file.
             #expect(writes.hold() && !writes.exist)
-            #expect(!writes.review(releasing: true, now: changed + 61))
+            #expect(!writes.review(.settled, now: changed + 61))
             #expect(HealIndex(brick, now: changed + 61).count() == 1)
 
             setDirty(0, on: idle)
             #expect(HealIndex(brick, now: changed + 3_600).count() == 0)
+        }
+    }
+
+    /// A heal changes the file on disk, as a client does.
+    @Test(.enabled(if: getuid() == 0), arguments: [(-20, 1), (-3_600, 1), (3_600, 1), (-1, 0)])
+    func aReleasedFileCountsUnlessAClientWritesIt(offset: Int, pending: Int) throws {
+        try TemporaryFolder.with { directory in
+            let brick = try BrickPath(validating: directory)
+            let (writes, now) = (InterruptedWrites(brick: brick), time(nil))
+            let file = Xattrs(try note(1, in: ["dirty"], of: directory))
+            let zeros = [UInt8](repeating: 0, count: 8)
+            let seconds = withUnsafeBytes(of: (now + offset).bigEndian) { Array($0) }
+            #expect(file.set("trusted.glusterfs.mdata", to: [1] + zeros + seconds + zeros))
+            #expect(writes.hold())
+            #expect(writes.review(.released, now: now) == (pending == 1))
+            #expect(writes.exist && HealIndex(brick, now: now).count() == pending)
         }
     }
 
