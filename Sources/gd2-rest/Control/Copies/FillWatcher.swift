@@ -97,13 +97,18 @@ struct FillWatcher: Sendable {
         stalled.keep(survey.nameChecks, of: bricks)
         let filled = survey.newlyFilled.intersection(indices)
         if !filled.isEmpty { try await Self.markFilled(filled, of: volume, on: node, core) }
+        // A brick that never heals must not keep the next one from its full heal.
+        var failure: GD2Error?
         for brick in bricks where !filled.contains(brick.index) {
-            if survey.seeminglyFilled.contains(brick.index) {
-                try await stalled.healMissingNames(brick, of: volume, core)
-            } else {
-                try await stalled.check(brick, of: volume, survey.reports, core)
-            }
+            do throws(GD2Error) {
+                if survey.seeminglyFilled.contains(brick.index) {
+                    try await stalled.healMissingNames(brick, of: volume, core)
+                } else {
+                    try await stalled.check(brick, of: volume, survey.reports, core)
+                }
+            } catch { failure = failure ?? error }
         }
+        if let failure { throw failure }
     }
 
     /// Without replicas, nothing heals an emptied brick. DHT then hides every directory whose name

@@ -31,6 +31,7 @@ final class HealVolumes: QuietCore, QuietNode {
     let names = Mutex<[Int: [String]]?>(nil)
     let filled = Mutex<Set<Int>>([])
     let fullHeals = Mutex<[PeerID]>([])
+    let fullHealSources = Mutex<Set<Int>>([])
     let daemonResponse = Mutex<[String: String]>([:])
     let taskEvents = Mutex<[String]>([])
 
@@ -91,8 +92,10 @@ final class HealVolumes: QuietCore, QuietNode {
     func send<Kind, Argument, Answer>(
         _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
-        if (argument as? HealRequest)?.isFull == true, !rounds.withLock({ $0.isEmpty }) {
+        if let heal = argument as? HealRequest, heal.isFull, !rounds.withLock({ $0.isEmpty }) {
             fullHeals.withLock { $0 += peers }
+            let local = Set(peers.flatMap { volume.bricks(of: $0) }.map(\.index))
+            fullHealSources.withLock { $0.formUnion(local.subtracting(heal.spared ?? [])) }
             return [:]
         }
         if [NameCalls.page.name, NameCalls.absent.name].contains(call.name) {

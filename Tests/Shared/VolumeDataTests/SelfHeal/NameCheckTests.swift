@@ -60,6 +60,19 @@ import Testing
         #expect(error?.message.contains(#"h1:/b0 is still missing "/b""#) == true)
     }
 
+    @Test func aBrickThatNeverHealsDoesNotBlockTheNextOne() async throws {
+        let core = try HealVolumes(.disperse(bricks: 3, redundancy: 1), bricks: 6)
+        let watcher = FillWatcher()
+        let old = CopyReport(isOnline: true, versions: [1, 0])
+        let new = CopyReport(isOnline: true, fill: .healing, versions: [1, 0])
+        core.rounds.withLock { $0 = [[0: new, 1: old, 2: old, 3: old, 4: old, 5: old]] }
+        core.names.withLock { $0 = [0: [], 1: ["a"], 2: ["a"], 3: [], 4: ["b"], 5: ["b"]] }
+        for _ in 0...SurveyLimits.fillIdleRuns { try? await watcher.run(on: core.peer, core) }
+        core.rounds.withLock { $0[0][3] = new }
+        for _ in 0..<2 { try? await watcher.run(on: core.peer, core) }
+        #expect(core.fullHealSources.withLock { $0 }.contains(4))
+    }
+
     /// The first call checks "a", which then disappears from the new brick.
     @Test(arguments: [(0, false, true), (1, false, false), (0, true, false)])
     func aCheckRepeatsOnlyAfterAResetOrAMissingName(resets: Int, misses: Bool, isComplete: Bool)
