@@ -239,6 +239,45 @@ test_snapshot_restore() {
     is_same || fail "the secondary differs after the second resync"
 }
 
+has_failures() { equal failures "$1" "$(cli geo-replication status "$V" -o json | jq '[.[0].workers[].failures | tonumber] | add')"; }
+
+test_skipped_batch() {
+    volumes "$H/a"; write old; session
+    geo config max-rsync-retries 2 || fail "cannot limit the retries"
+    eventually 90 is_copied old; checkpoint
+    chattr +i "$B/copy/brick/old/1" && echo more >>"$M/old/1" || fail "cannot change the file"
+    eventually 90 has_failures 1
+    chattr -i "$B/copy/brick/old/1"
+    is_reported() { cli doctor -o json | jq -e --arg text "$V-copy skipped changes" 'any(.. | strings; contains($text))'; }
+    eventually 30 is_reported
+    geo resync --yes || fail "cannot resync"
+    eventually 120 cmp "$M/old/1" "$B/copy/brick/old/1"
+    has_failures 0 || fail "the resync did not clear the count"
+}
+
+# A changelog has the writes to a file, but not its migration.
+test_migration_to_offline_set() {
+    stored() { find "$B/a/moved" -type f -size +0 | sort; }
+    is_same() { diff -r "$M/moved" "$M-copy/moved"; }
+    volumes "$H"/{a,b}
+    mkdir "$M/moved" && for name in "$M"/moved/{1..40}; do echo old >"$name" && mv "$name" "$name.new" || fail "cannot write"; done
+    paused_with_changes
+    is_same || fail "the files were not copied"
+    for name in "$M"/moved/*; do echo more >>"$name"; done
+    local before; before=$(stored)
+    must volume rebalance "$V" start force
+    is_balanced() { cli volume rebalance "$V" status -o json | jq -e '.state == "completed"'; }
+    eventually 90 is_balanced
+    [ -n "$(comm -23 <(echo "$before") <(stored))" ] || fail "no file left the first set"
+    must volume reset-brick "$V" "$H/b" start force
+    geo resume || fail "cannot resume"
+    # The worker either waits for the set, or has skipped the files.
+    has_tried() { grep -E 'may be on a set|ENOTCONN|Batch Completed.*history' /var/log/glusterfs/geo-replication/"$V"_*/gsyncd.log; }
+    eventually 120 has_tried
+    must volume reset-brick "$V" "$H/b" stop
+    eventually 120 is_same
+}
+
 test_reset_sync_time() {
     volumes "$H/a"
     geo create || fail "cannot create the session"

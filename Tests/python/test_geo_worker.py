@@ -67,7 +67,10 @@ class BatchTests(unittest.TestCase):
         self.addCleanup(root.cleanup)
         self.addCleanup(os.chdir, os.getcwd())
         os.chdir(root.name)
-        self.crawler = mock.Mock()
+        self.crawler = mock.Mock(datas_in_batch=set())
+        self.lstat = mock.Mock(return_value=errno.ENOENT)
+        self.status = mock.patch("os.getxattr", return_value=b"0").start()
+        self.addCleanup(mock.patch.stopall)
         self.remote = self.crawler.secondary.count_reconnections
         self.remote.return_value = ["1"]
         self.primary()
@@ -84,7 +87,7 @@ class BatchTests(unittest.TestCase):
         """Returns the number of transfers. Each attempt is a function that returns whether rsync succeeded."""
         remaining = iter(attempts)
         wait = self.crawler.syncdata_wait = mock.Mock(side_effect=lambda: next(remaining)())
-        WORKAROUNDS["process_batch"](self.crawler, lambda: any(self.crawler.syncdata_wait() for _ in attempts), 2)
+        WORKAROUNDS["process_batch"](self.crawler, lambda: any(self.crawler.syncdata_wait() for _ in attempts), 2, self.lstat)
         return wait.call_count
 
     def test_only_a_skipped_batch_is_a_failure(self):
@@ -103,3 +106,32 @@ class BatchTests(unittest.TestCase):
         self.assertEqual(self.transfer(lambda: self.primary(generation=2) or True, lambda: True, lambda: True), 2)
         self.remote.side_effect = [["1"], ["2"], ["2"]]
         self.assertEqual(self.transfer(lambda: True, lambda: True, lambda: True), 2)
+
+    def test_a_missing_file_may_be_on_the_offline_set(self):
+        self.crawler.datas_in_batch = {"migrated"}
+        with self.assertRaisesRegex(OSError, "cannot copy migrated"):
+            self.transfer(lambda: True)
+        self.lstat.return_value = os.stat(".")
+        self.assertEqual(self.transfer(lambda: True), 1)
+
+    def test_a_file_is_deleted_only_if_all_sets_agree(self):
+        self.status.return_value = b"1"
+        self.assertEqual(WORKAROUNDS["checked_lstat"](self.lstat, "deleted"), errno.ENOENT)
+        self.lstat.side_effect = [errno.ENOENT, "found"]
+        self.assertEqual(WORKAROUNDS["checked_lstat"](self.lstat, "returned"), "found")
+
+
+class FailureTests(unittest.TestCase):
+    def test_the_directory_of_the_heal_is_not_copied(self):
+        self.assertEqual(WORKAROUNDS["without_heal_directory"]({".gfid/0e4c", ".gfid/0f4c"}, "0f4c"), {".gfid/0f4c"})
+
+    def test_a_name_that_is_gone_is_no_failure(self):
+        def getxattr(path, *_, **__):
+            if path == "gone":
+                raise FileNotFoundError(errno.ENOENT, "gone")
+            return b"1\0"
+
+        entries = ("CREATE", "gone"), ("CREATE", "kept"), ("MKDIR", "gone")
+        failures = [({"op": op, "gfid": "1", "entry": name}, errno.ENOENT) for op, name in entries]
+        with mock.patch("os.getxattr", getxattr):
+            self.assertEqual(WORKAROUNDS["lasting_failures"](failures), failures[1:])

@@ -151,6 +151,19 @@ struct SessionRoutesTests {
         #expect(names == expected.split(separator: " ").map { "georep.\($0)" })
     }
 
+    @Test(arguments: ["Active", "Passive"]) func doctorReportsSkippedChanges(status: String)
+        async throws
+    {
+        let core = try GeoVolumes([GeoVolumes.session()])
+        var worker = GeorepWorker(host: "", peerID: "", brick: "/d", status: status)
+        worker.failures = 1
+        let line = GeoCalls.WorkerLine(remote: GeoVolumes.remoteID, brick: 0, worker: worker)
+        core.state.withLock { $0.workers = [line] }
+        let found = try await SessionHealth.examine(core)
+        #expect(found.map(\.code) == ["GEO_REPLICATION_DIVERGED"])
+        #expect(found.first?.command == "glustercli geo-replication resync gv0 far1::copy")
+    }
+
     @Test func doctorReportsFaultyWorkers() async throws {
         let core = try GeoVolumes([GeoVolumes.session()])
         #expect(try await SessionHealth.examine(core).isEmpty)

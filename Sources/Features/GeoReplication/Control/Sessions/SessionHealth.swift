@@ -45,6 +45,7 @@ enum SessionHealth {
         let answers = await core.query(GeoCalls.workers, volume.id, on: Set(bricks.map(\.peer)))
         let now = Int(Date.now.timeIntervalSince1970)
         var (faulty, behind) = ([FeatureFinding](), [FeatureFinding]())
+        var diverged = SessionResync.finding(of: volume)
         for session in sessions {
             var lines: [Int: GeoCalls.WorkerLine] = [:]
             for brick in bricks {
@@ -53,6 +54,7 @@ enum SessionHealth {
                     $0.remote == session.volumeID && $0.brick == brick.index
                 }
             }
+            diverged = diverged ?? skippedChanges(of: session, lines, volume, core)
             if let found = fault(of: session, lines, volume, core) {
                 faulty.append(found)
             } else if session.isDiverged != true,
@@ -61,7 +63,6 @@ enum SessionHealth {
                 behind.append(found)
             }
         }
-        let diverged = SessionResync.finding(of: volume)
         return [faulty.first, diverged, behind.first, failedCheck(answers, volume, core)].compactMap
         { $0 }
     }
@@ -83,6 +84,22 @@ enum SessionHealth {
                 "check that the secondary cluster is reachable, and see gsyncd.log under "
                 + "/var/log/glusterfs/geo-replication on \(core.peerName(first.peer))",
             command: "glustercli geo-replication status \(volume.name)")
+    }
+
+    /// A brick keeps its count while its worker is passive, until the next resync.
+    private static func skippedChanges(
+        of session: GeoSession, _ lines: [Int: GeoCalls.WorkerLine], _ volume: Volume,
+        _ core: any VolumeCore
+    ) -> FeatureFinding? {
+        let brick = volume.topology.bricks.first { lines[$0.index]?.worker.failures ?? 0 > 0 }
+        guard let brick else { return nil }
+        return FeatureFinding(
+            code: "GEO_REPLICATION_DIVERGED", isError: false, volume: volume.name,
+            why: "geo-replication to \(session.remote) skipped changes on \(core.name(of: brick))",
+            next:
+                "find the cause in gsyncd.log under /var/log/glusterfs/geo-replication on "
+                + "\(core.peerName(brick.peer)), fix it, then resync",
+            command: SessionResync.command(for: session, of: "\(volume.name)"))
     }
 
     /// Ignores nodes without online bricks, which are reported in a separate finding.

@@ -79,29 +79,31 @@ def send_attributes(server: Any, paths: list[str], prefixes: tuple[str, ...]) ->
     return is_complete
 
 
+def has_name(entry: dict[str, Any]) -> bool:
+    """Whether the primary, which is the working directory, still has the name of a changelog entry for the same file."""
+    try:
+        gfid = os.getxattr(entry["entry"], "glusterfs.gfid.string", follow_symlinks=False)
+    except OSError as error:
+        # The file may be on the set that is offline.
+        if error.errno == errno.ENOTCONN:
+            raise
+        return False
+    return bool(gfid.rstrip(b"\0").decode() == entry["gfid"])
+
+
 def without_migrations(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Drops the deletions of names that the primary, which is the working directory, still has for the same file.
+    """Drops the deletions of names that the primary still has.
 
     A changelog omits what a rebalance does, but not what a heal does (changelog-helpers.h, CHANGELOG_NOT_ACTIVE_THEN_GOTO).
     If a replica was down while a file migrated to another set, its changelog therefore says that the file was deleted.
     """
-    def still_exists(entry: dict[str, Any]) -> bool:
-        try:
-            gfid = os.getxattr(entry["entry"], "glusterfs.gfid.string", follow_symlinks=False)
-        except OSError as error:
-            # The file may be on the set that is offline.
-            if error.errno == errno.ENOTCONN:
-                raise
-            return False
-        return bool(gfid.rstrip(b"\0").decode() == entry["gfid"])
-
     kept = []
     # A name must be free for another file that takes it later.
     next_owners: dict[str, str] = {}
     for entry in reversed(entries):
         if entry["op"] != "UNLINK":
             next_owners[entry.get("entry1", entry["entry"])] = entry["gfid"]
-        elif next_owners.get(entry["entry"], entry["gfid"]) == entry["gfid"] and still_exists(entry):
+        elif next_owners.get(entry["entry"], entry["gfid"]) == entry["gfid"] and has_name(entry):
             continue
         kept.append(entry)
     return kept[::-1]
@@ -134,7 +136,35 @@ def count_reconnections(position: int = 0) -> list[str]:
     return re.findall(r"\ngen = (\d+)", dump)
 
 
-def process_batch(crawler: Any, process: Callable[[], None], position: int) -> None:
+def checked_lstat(lstat: Callable[[str], Any], path: str) -> Any:
+    """gsyncd drops the changes of a file that is missing at the primary. It may have migrated to an offline set instead.
+
+    Like gsyncd's lstat, returns an errno if the file is missing. The second lookup allows for a set that has just returned.
+    """
+    for _ in range(2):
+        result = lstat(path)
+        if not isinstance(result, int):
+            break
+        if not has_all_sets():
+            raise OSError(errno.EIO, f"cannot copy {path}: it may be on a set that is offline or has no quorum")
+    return result
+
+
+def without_heal_directory(paths: set[str], volume_id: str) -> set[str]:
+    """A heal creates this hidden directory on some sets only, so rsync fails on it (afr.c, afr_handle_anon_inode_options)."""
+    return paths - {f".gfid/{int(volume_id[:2], 16) ^ 1:02x}{volume_id[2:]}"}
+
+
+def lasting_failures(failures: list[Any]) -> list[Any]:
+    """Drops the failures to create a name that the primary no longer has.
+
+    Another set's worker may have deleted the directory already. The file's later rename or link creates it (resource.py,
+    entry_ops).
+    """
+    return [failure for failure in failures if failure[0]["op"] not in ("CREATE", "MKNOD", "LINK") or has_name(failure[0])]
+
+
+def process_batch(crawler: Any, process: Callable[[], None], position: int, lstat: Callable[[str], Any]) -> None:
     """The files of an offline set seem to be deleted, so rsync skips them and succeeds (resource.py, --existing).
 
     During an outage, the worker therefore exits, and repeats the batch later. gsyncd also skips a batch after
@@ -149,6 +179,9 @@ def process_batch(crawler: Any, process: Callable[[], None], position: int) -> N
     def wait_and_check() -> bool:
         nonlocal is_copied, latest
         is_copied, earlier = bool(wait()), latest
+        # rsync does not report missing files (--ignore-missing-args).
+        for path in crawler.datas_in_batch if crawler.datas_in_batch and not has_all_sets() else ():
+            checked_lstat(lstat, path)
         latest = reconnections()
         is_copied = is_copied and latest == earlier
         return is_copied
@@ -163,13 +196,22 @@ def process_batch(crawler: Any, process: Callable[[], None], position: int) -> N
 
 
 def patch_batches(module: Any) -> None:
-    crawlers = sys.modules["primary"].GPrimaryChangelogMixin
-    process = crawlers.process
+    primary: Any = sys.modules["primary"]
+    crawlers, lstat = primary.GPrimaryChangelogMixin, primary.lstat
+    process, log_failures = crawlers.process, crawlers.log_failures
 
     def process_with_checks(crawler: Any, *arguments: Any) -> None:
-        process_batch(crawler, lambda: process(crawler, *arguments), module.rconf.args.subvol_num)
+        process_batch(crawler, lambda: process(crawler, *arguments), module.rconf.args.subvol_num, lstat)
+
+    def patch_engine(engine: Any) -> None:
+        copy = engine.a_syncdata
+        engine.a_syncdata = lambda crawler, paths: copy(crawler, without_heal_directory(set(paths), crawler.uuid))
 
     crawlers.process = process_with_checks
+    crawlers.log_failures = lambda crawler, failures, *rest: log_failures(crawler, lasting_failures(failures), *rest)
+    primary.lstat = lambda path: checked_lstat(lstat, path)
+    patch_engine(primary.RsyncEngine)
+    patch_engine(primary.TarSSHEngine)
 
 
 def patch_resource(module: Any) -> None:
