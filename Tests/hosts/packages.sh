@@ -84,11 +84,14 @@ replaced 1.0
 on sh -c 'echo "log-level = \"debug\"" >/etc/gd2/gd2-rest.toml'
 on apt-get remove -y gd2 || fail remove
 nothing_failed remove
+on apt-get install -y /data/old/gd2.deb && fail "after a removal, programs were installed that cannot read the store"
 on sh -c 'apt-get install -y /data/first/gd2_*.deb && systemctl enable --now gd2.target' || fail "installation after a removal"
 wait_for 30 well || fail "not well after a removal: $(well)"
 on glustercli volume info gv0 && on grep -q debug /etc/gd2/gd2-rest.toml || fail "the removal has lost something"
 
+on touch /etc/gd2/gd2-docker.toml
 on apt-get purge -y gd2 || fail purge
+on rm /etc/gd2/gd2-docker.toml && on rmdir /etc/gd2 || fail "the purge must keep only the settings of gd2-docker"
 [ "$(on pgrep -x glusterfsd)" = "$brick" ] || fail "the purge ended the brick"
 touch "$data/enough"; wait $writer
 on test -s /data/errors && fail "the client saw the purge: $(on head -n 3 /data/errors)"
