@@ -40,7 +40,10 @@ int glfs_fd_set_lkowner(struct file *file) { errno = EBADF; return file ? !(file
 int glfs_h_stat(void *volume, struct file *file) { return reach(file); }
 int glfs_h_getxattrs(void *volume, struct file *file) { return reach(file); }
 int glfs_h_readlink(void *volume, struct file *file) { return reach(file); }
-long glfs_h_acl_get(void *volume, struct file *file) { return reach(file) > 0; }
+long glfs_h_acl_get(int *empty_replies, struct file *file) {
+    if (empty_replies) return errno = 0, (*empty_replies)-- <= 0;
+    return reach(file) > 0;
+}
 """
 
 
@@ -79,6 +82,11 @@ class LibraryTests(unittest.TestCase):
     def test_a_file_on_a_lost_set_is_not_stale(self):
         self.assertEqual(self.library.glfs_h_stat(None, (ctypes.c_int * 5)(-1), None), -1)
         self.assertEqual(ctypes.get_errno(), errno.ENOTCONN)
+
+    def test_a_reply_without_an_acl_is_no_invalid_request(self):
+        for empty_replies, result, error in (1, 1, 0), (2, 0, errno.ENOTCONN):
+            self.assertEqual(self.library.glfs_h_acl_get(ctypes.byref(ctypes.c_int(empty_replies)), None, 0x8000), result)
+            self.assertEqual(ctypes.get_errno(), error)
 
     def test_lost_bricks_hold_one_export_and_are_no_lock_conflict(self):
         for export, status in ((1, IN_GRACE), (2, DELAY)):

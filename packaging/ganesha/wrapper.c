@@ -14,6 +14,9 @@ struct fsal_obj_handle {
     void *handles[2], *fs, *fsal, *obj_ops;
 };
 
+// sys/acl.h.
+enum { ACL_TYPE_ACCESS = 0x8000 };
+
 // fsal_status_t.
 struct status { int major, minor; };
 
@@ -104,9 +107,14 @@ int glfs_h_stat(void *volume, void *handle, struct stat *status) {
     return result < 0 && follow(volume, handle) ? next_stat(volume, handle, status) : result;
 }
 
+// If a reply has no ACL, this call fails without an errno (glfs-handleops.c, pub_glfs_h_acl_get). Ganesha would then
+// reject the client's request as invalid (gluster_internal.c, gluster2fsal_error).
 void *glfs_h_acl_get(void *volume, void *handle, int type) {
     void *acl = next_get_acl(volume, handle, type);
-    return !acl && follow(volume, handle) ? next_get_acl(volume, handle, type) : acl;
+    if (!acl && (!errno || follow(volume, handle))) acl = next_get_acl(volume, handle, type);
+    // The client must wait. A directory need not have a default ACL.
+    if (!acl && !errno && type == ACL_TYPE_ACCESS) errno = ENOTCONN;
+    return acl;
 }
 
 int glfs_h_getxattrs(void *volume, void *handle, const char *name, void *value, size_t size) {
