@@ -4,11 +4,12 @@ nodes_start 1
 B=/run/btrfs
 on 1 bash -c "truncate -s 1G /run/bricks/image && mkfs.btrfs -q /run/bricks/image && mkdir $B /run/snap && mount -o loop /run/bricks/image $B" || fail btrfs
 must volume create gv0 replica 2 h1:$B/{a,b} --create-brick-dir force
-must volume set gv0 features.uss enable
+must volume set gv0 features.uss enable features.shard on features.shard-block-size 4MB
 must volume start gv0
 on 1 mount -t glusterfs h1:/gv0 /run/mnt || fail mount
 take() { on 1 sh -c "mkdir -p /run/mnt/d && echo $1 >/run/mnt/d/file" && must snapshot create "$1" gv0; }
 shown() { [ "$(on 1 timeout 20 sh -c 'cat /run/mnt/d/.snaps/*/file' | xargs)" = "$*" ]; }
+on 1 truncate -s 20M /run/mnt/{sparse,thin} || fail "cannot create sparse files"
 take s1
 take s2
 must snapshot activate s1
@@ -18,8 +19,11 @@ must_not "already deactivated" snapshot deactivate s2
 [ "$(cli_on 1 snapshot status s1 -o json | jq -c '[.snapbrickstatus[].brick.online]')" = "[true,true]" ] || fail "$(cli_on 1 snapshot status s1)"
 on 1 sh -c 'mount -t glusterfs h1:/snaps/s1/gv0 /run/snap && grep -x s1 /run/snap/d/file' || fail "s1 is not served"
 refused Read-only on 1 touch /run/snap/new
+on 1 cmp -n 20M /run/snap/sparse /dev/zero || fail "a hole is unreadable"
 on 1 umount /run/snap
 wait_for 30 .snaps shown s1 || fail "s1 is not in .snaps: $(on 1 tail -n 20 /var/log/glusterfs/snapd-gv0.log)"
+
+on 1 cmp -n 20M /run/mnt/.snaps/s1/thin /dev/zero || fail "a hole is unreadable in .snaps"
 
 say "restarts"
 snapd=$(on 1 pgrep -f 'gd2-snap[d]')

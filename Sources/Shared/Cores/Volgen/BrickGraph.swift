@@ -16,6 +16,10 @@ extension GraphBuilder {
         }
         stack("features/worm")
         stack("features/read-only") { xlator, _ in xlator["read-only"] = "off" }
+        if isShardedSnapshot, let at = xlators.lastIndex(where: { $0.type == "features/read-only" })
+        {
+            xlators[at]["read-only"] = "off"
+        }
         stack("features/leases")
         stack("features/upcall")
         stack("performance/io-threads")

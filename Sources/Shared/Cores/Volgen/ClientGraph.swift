@@ -31,12 +31,16 @@ extension GraphBuilder {
         add(xlator)
     }
 
+    /// Reading a hole creates its shards (shard.c, `shard_post_lookup_shards_readv_handler`). Such
+    /// a snapshot is therefore read-only in the client, as with glusterd, and not on the bricks.
+    var isShardedSnapshot: Bool { volume.head.snapshot != nil && isOn("features.shard") }
+
     /// Adds the xlators between DHT (or the connection to gfproxyd) and the caches.
     mutating func addClientFeatures() {
         if isOn("features.cloudsync") { stack("features/cloudsync") }
         if isOn("features.shard") { stack("features/shard") }
         if isOn("features.ctime") { stack("features/utime") }
-        if context.snapshot != nil {
+        if context.snapshot != nil || isShardedSnapshot {
             stack("features/read-only") { xlator, _ in xlator["read-only"] = "on" }
         }
         addCompression(mode: "client")
