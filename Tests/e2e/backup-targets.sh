@@ -13,8 +13,8 @@ backup() { cli backup create "$V" --target "$V" "$@"; }
 drill() { cli backup drill "$V" --target "$V"; }
 finding() { prints "$1" jq -r ".findings[] | select(.code == \"BACKUP_FAILED\" and .name == \"$V\") | .why" <(cli doctor -o json); }
 # Starts a backup that takes at least 20 s, and sets $JOB.
-slow_backup() {
-    head -c 40M /dev/urandom >"$M/large"
+slow_backup() { # [RATE [SIZE]]
+    head -c "${2:-40M}" /dev/urandom >"$M/large"
     JOB=$(backup --async --limit "${1:-2M}") || fail "the backup does not start"
     eventually 30 prints "reading" cli job show "$JOB"
 }
@@ -197,7 +197,8 @@ test_offline() {
 
 # An added set could be offline when the client loads it, which fails the backup for another reason.
 test_more_bricks() {
-    volume replica 2 "$H"/{0,1}; on_disk; slow_backup 500K
+    # restic must still be reading when the brick is added, and newer versions read 40 MiB ahead.
+    volume replica 2 "$H"/{0,1}; on_disk 500M; slow_backup 1M 160M
     must volume add-brick "$V" replica 3 "$H/2" force
     ended failed "bricks were added"
     equal "complete backups" 0 "$(cli backup list "$V" -o json | jq 'map(select(.complete)) | length')"

@@ -39,6 +39,8 @@ package struct BackupSpec: Hashable, Sendable, Codable {
         package var layout: String
         /// True if the bricks map root to an unprivileged user.
         package var isSquashed: Bool?
+        /// The shard size of new files, or nil without sharding.
+        package var shardBytes: Int?
 
         /// `served` is the volume itself, or the hidden volume of its snapshot.
         package init(_ served: Volume, of volume: Volume) {
@@ -46,6 +48,10 @@ package struct BackupSpec: Hashable, Sendable, Codable {
             formerNames = volume.head.formerNames
             isSquashed = ["server.root-squash", "server.all-squash"].contains {
                 (served.options[$0] ?? "off") != "off"
+            }
+            if served.options["features.shard"] == "on" {
+                let size = ByteSize.bytes(served.options["features.shard-block-size"] ?? "64MB")
+                shardBytes = size.flatMap { Int(exactly: $0.rounded(.down)) } ?? 0
             }
             layout =
                 switch served.topology.layout {

@@ -37,6 +37,7 @@ class Backup:
         self.summary: Json = {}
         # The path and the error number of each file that restic could not read.
         self.errors: list[tuple[str, Optional[int], str]] = []
+        self._reported: set[tuple[str, Optional[int], str]] = set()
         self.errors_count = 0
         self.doubts: list[str] = []
         self.offline: set[str] = set()
@@ -60,6 +61,7 @@ class Backup:
                 "--tag=gd2"] + [f"--tag={key}={value}" for key, value in tags.items()]
 
     def save(self, excluded: list[str], mount: Optional[Mount] = None) -> None:
+        self._reported.clear()
         if self.summary:
             # The receipt must match only the last pass.
             self._superseded.append(self.summary["snapshot_id"])
@@ -120,9 +122,14 @@ class Backup:
             entry = (message.get("item", ""), errno.ENOENT if is_gone else None, text)
         else:
             return
+        error = (os.path.join(self.directory, entry[0]), *entry[1:])
+        # Version 0.18 can report the same error twice.
+        if error in self._reported:
+            return
         self.errors_count += 1
         if len(self.errors) < ERRORS_KEPT:
-            self.errors.append((os.path.join(self.directory, entry[0]), *entry[1:]))
+            self.errors.append(error)
+            self._reported.add(error)
 
     def take_vanished(self) -> set[str]:
         """Removes the errors of the files that clients deleted or replaced, and returns their paths."""

@@ -229,24 +229,32 @@ def extract(job: Job, restic: Restic, mount: Mount, staging: str, source: str, s
         finish_tree(job, staging + "/files", punched if restic.version < (0, 15) else None)
         if punched:
             restore_times(restic, staging, source, punched)
-    if job.spec["mount"]["layout"] == "disperse":
+    if job.spec["mount"]["layout"] == "disperse" or "shardBytes" in job.spec["mount"]:
         job.progress("flushing the restored files", 95)
-        flush_shards(job, staging + "/files")
+        finish_shards(job, staging + "/files")
     mount.check()
 
 
-def flush_shards(job: Job, directory: str) -> None:
-    """Syncs each file that is large enough to have shards, which would otherwise read as zeros after the unmount.
+def finish_shards(job: Job, directory: str) -> None:
+    """Creates the shards of holes, and syncs each file that is large enough to have shards.
 
-    cluster/ec records a new size only on a flush, on an fsync or when its eager lock expires (ec-common.c,
-    `ec_flush_size_version`), and close(2) flushes only the first shard (shard.c, `shard_flush`).
+    Reading a hole creates its shard (shard.c, `shard_post_lookup_shards_readv_handler`), which fails once the volume is
+    read-only. Without the sync, dispersed shards would read as zeros after the unmount: cluster/ec records a new size only
+    on a flush, on an fsync or when its eager lock expires (ec-common.c, `ec_flush_size_version`), and close(2) flushes
+    only the first shard (shard.c, `shard_flush`).
     """
+    shard_bytes = job.spec["mount"].get("shardBytes")
     for entry in list(os.scandir(directory)):
         job.check()
         if entry.is_dir(follow_symlinks=False):
-            flush_shards(job, entry.path)
+            finish_shards(job, entry.path)
         elif entry.is_file(follow_symlinks=False) and entry.stat().st_size > SHARD_BYTES_MIN:
             with open(entry.path, "rb") as file:
+                if shard_bytes is not None:
+                    step = max(shard_bytes, SHARD_BYTES_MIN)
+                    for offset in range(step, entry.stat().st_size, step):
+                        job.check()
+                        os.pread(file.fileno(), 1, offset)
                 os.fsync(file)
 
 
