@@ -3,11 +3,15 @@
 . Tests/e2e/node.sh
 
 # The runtimes get private directories, and no cgroups or networks of their own.
+mounts=$(findmnt -rn -o TARGET | grep ^/opt/)
+mkdir /run/opt && mount --rbind /opt /run/opt || fail "cannot keep /opt"
 for directory in /etc /var/lib /var/cache /opt; do
     mkdir -p /run/{upper,work}$directory
     mount -t overlay -o lowerdir=$directory,upperdir=/run/upper$directory,workdir=/run/work$directory test $directory ||
         fail "cannot cover $directory"
 done
+# An overlay hides the mounts below it, and the Swift toolchain may be one.
+for point in $mounts; do mount --bind "/run$point" "$point" || fail "cannot uncover $point"; done
 for directory in /var/lib/{containers,docker,gd2,glusterd} /etc/gd2; do mkdir -p $directory && mount -t tmpfs test $directory; done
 ! findmnt /sys/fs/cgroup/unified >/dev/null || umount /sys/fs/cgroup/unified
 for point in $(findmnt -rn -t cgroup -o TARGET); do mount -o remount,bind,ro "$point"; done

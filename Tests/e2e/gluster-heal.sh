@@ -43,4 +43,6 @@ COMMANDS
 )
 both "$commands"
 [ "$(grep -c '^= ' "$E2E_DISK/theirs")" -gt 30 ] || { tail "$E2E_DISK/theirs"; fail "glusterd did not respond"; }
+# With glusterd 11, glfsheal no longer recognizes a missing volume. gd2 keeps the message and status of version 10.
+sed -i '/^nope: Not able to fetch volfile/,/^= /{s/^nope: .*/Volume nope does not exist/; s/^= .*/= 254/}' "$E2E_DISK/theirs"
 diff "$E2E_DISK/theirs" "$E2E_DISK/ours" || fail "the output differs from glusterd's"
