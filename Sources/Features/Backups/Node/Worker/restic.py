@@ -289,8 +289,9 @@ class Restic:
             del errors[50:-50]
             if "retrying after" in line:
                 self.job.trouble = brief(plain(line))
-                # Since 0.17, restic retries its first request if the bucket is missing (s3.go, `IsPermanentError`).
-                if "Stat(<config" in line and (failure := ResticFailure([line], self.target["name"], "")).kind == "missing":
+                # Since 0.17, restic retries its first request after these lasting errors too (s3.go, `IsPermanentError`).
+                failure = ResticFailure([line], self.target["name"], "")
+                if "Stat(<config" in line and failure.kind in ("missing", "credentials", "certificate"):
                     raise failure
             if on_error:
                 on_error(line)
