@@ -1,4 +1,3 @@
-import EventLoops
 public import Feature
 public import GD2Error
 
@@ -6,7 +5,6 @@ public import GD2Error
 /// `destroy` or `rollback`, so ZFS itself refuses to destroy other snapshots or clones.
 public struct ZFSPool: Sendable {
     static let program = "/sbin/zfs"
-    private static let busyPauses: [Duration] = [.milliseconds(200), .seconds(1), .seconds(2)]
     /// Properties that a clone cannot set, because they are read-only or come from its origin's
     /// encryption root (zfsprops(7)). A new clone must also be mountable.
     private static let fixedProperties: Set = [
@@ -112,19 +110,8 @@ public struct ZFSPool: Sendable {
 
     // MARK: Running zfs
 
-    /// A dataset can stay busy for a moment after it was unmounted.
     func run(_ arguments: [String]) async throws(GD2Error) {
-        for pause in Self.busyPauses {
-            do {
-                try await node.output(of: Self.program, arguments)
-                return
-            } catch {
-                guard error.message.hasSuffix("dataset is busy"),
-                    (try? await ServiceClock.system.sleep(pause)) != nil
-                else { throw error }
-            }
-        }
-        try await node.output(of: Self.program, arguments)
+        try await node.runWhenFree(Self.program, arguments)
     }
 
     private func list(_ arguments: [String]) async throws(GD2Error) -> String {

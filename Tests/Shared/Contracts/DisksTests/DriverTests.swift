@@ -8,9 +8,10 @@ import Testing
 @testable import Disks
 
 @Suite struct DriverTests {
-    /// A fake node on which every program returns the same result.
+    /// A fake node on which every program returns the same result, after any `earlier` ones.
     private final class Node: QuietNode {
         let result: ClientRun
+        let earlier = Mutex<[ClientRun]>([])
         let commands = Mutex<[[String]]>([])
 
         init(_ output: String, status: Int = 0, errors: String = "") {
@@ -21,7 +22,7 @@ import Testing
             async throws(GD2Error) -> ClientRun
         {
             commands.withLock { $0.append([program] + arguments) }
-            return result
+            return earlier.withLock { $0.popLast() } ?? result
         }
     }
 
@@ -39,6 +40,15 @@ import Testing
         #expect(volume.device == DeviceNumber(major: 254, minor: 4))
         #expect(volume.usedPercent == 3.18 && volume.pool == "pool")
         #expect(node.commands.withLock { $0.last?.last } == "vg_name=vg")
+    }
+
+    @Test(arguments: [("umount: /b: target is busy.", 2), ("umount: /b: not mounted.", 1)])
+    func onlyABusyUnmountIsRepeated(errors: String, runs: Int) async {
+        let node = Node("")
+        node.earlier.withLock { $0 = [ClientRun(status: 32, output: "", errors: errors)] }
+        let isUnmounted = (try? await node.unmount("/b")) != nil
+        #expect(isUnmounted == (runs == 2))
+        #expect(node.commands.withLock { $0.count } == runs)
     }
 
     @Test func anUnreadableReportIsAnError() {

@@ -1,4 +1,5 @@
 import CLinux
+import Disks
 import Feature
 import FeatureModel
 import GD2Error
@@ -68,7 +69,7 @@ extension DeviceProvider {
 
     func unmount(_ space: DeviceSpace) async throws(GD2Error) {
         if try await isUnmounted(space) { return }
-        do { try await run("/bin/umount", space.directory) } catch {
+        do { try await node.unmount(space.directory) } catch {
             // A program that outlived the previous gd2-brickd may have unmounted the directory.
             guard try await isUnmounted(space) else { throw error }
         }

@@ -87,7 +87,7 @@ struct ThinCopy: BrickCopy {
 
     private func unmount() async throws(GD2Error) {
         guard isMounted else { return }
-        try await node.output(of: "/bin/umount", [disk.mount.directory])
+        try await node.unmount(disk.mount.directory)
     }
 
     private func mount() async throws(GD2Error) {

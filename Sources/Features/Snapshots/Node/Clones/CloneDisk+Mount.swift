@@ -28,7 +28,7 @@ extension CloneDisk {
 
     /// Also succeeds if the thin volume does not exist.
     func remove(_ node: any NodeTools) async throws(GD2Error) {
-        if isMounted { try await node.output(of: "/bin/umount", [directory]) }
+        if isMounted { try await node.unmount(directory) }
         try await VolumeGroup(group, on: node).remove(volume)
         _ = try? await node.output(of: "/bin/rmdir", [directory])
     }
