@@ -69,11 +69,10 @@ ip address add 10.9.0.100/24 dev br0
 s3_start 10.9.0.100
 R=s3:http://10.9.0.100:8333/backups/gluster
 must backup target add offsite $R --credentials "$CREDENTIALS"
-JOB=$(cli_on 1 backup create gv0 --target offsite --async --limit 300K) || fail "the backup does not start"
-wait_for 60 reading job 1 '.progress.text | test("reading")' || fail "$(cli_on 1 job show "$JOB")"
-# A write that is in flight during the snapshot reaches only some bricks, so two mounts of it could differ.
 on 1 bash -c "mkdir $M/busy; while [ ! -e /run/enough ]; do n=\$((\${n:-0} + 1)); echo \$n | tee $M/busy/{\$n,latest} >/dev/null; sleep 0.1; done" &
 writer=$!
+JOB=$(cli_on 1 backup create gv0 --target offsite --async --limit 300K) || fail "the backup does not start"
+wait_for 60 reading job 1 '.progress.text | test("reading")' || fail "$(cli_on 1 job show "$JOB")"
 mounted 1 "snaps/$(snapshots 1)/gv0" /run/mnt/snapshot
 described 1 /run/mnt/snapshot >/run/expected || fail "cannot read the snapshot"
 on 1 umount /run/mnt/snapshot
