@@ -69,13 +69,30 @@ umount $B/a
 must volume start two force
 
 say "after the heals, the same commands succeed"
-# The client was unmounted before it had updated the versions of directories, so only a full heal finds the files.
-wait_for 30 "a full heal" cli volume heal ec full || fail "cannot start a full heal"
 for volume in rep ec two; do healed $volume; done
 must volume replace-brick rep $H/r3 $H/n3 force --yes
 must volume reset-brick ec $H/e2 start
 must volume remove-brick two replica 1 $H/a commit
 intact rep old; intact ec old; intact two new
+
+say "a dispersed brick dies after a change to a directory, but before the delayed update of its version"
+filled late disperse 3 redundancy 1 $H/l{1,2,3}
+must volume set late disperse.other-eager-lock-timeout 5
+pid=$(pgrep -f -- "[-]-brick-name $B/l2 ") || fail "no process for l2"
+marks() { getfattr --absolute-names -d -m trusted.ec -e hex $B/l1/dir; }
+is_updated() { [ "$(marks)" != "$before" ]; }
+mounted late
+wait_for 30 bricks connected_to_all /run/mnt && mkdir -p /run/mnt/dir/below || fail write
+before=$(marks); kill -STOP "$pid"
+wait_for 10 "the update" is_updated || fail "the client has not updated the other bricks"
+kill -9 "$pid"; umount /run/mnt
+must volume start late force
+healed late
+wait_for 90 "a reset" cli volume reset-brick late $H/l1 start || fail "cannot stop l1"
+mounted late
+equal "the directory on the two other bricks" below "$(ls /run/mnt/dir)"
+umount /run/mnt
+must volume stop late --yes
 
 say "a removed brick with old files is not added again"
 refused "contains files from an earlier volume" cli volume add-brick two $H/a --allow-root-dir

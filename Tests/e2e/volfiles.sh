@@ -31,6 +31,9 @@ describe() {
 
 with_defaults
 both "$(declare -f describe); describe"
+# gd2 differs on purpose in this option.
+equal "volfiles without an optimistic changelog" 2 "$(grep -c 'ec-disperse-0 option optimistic-change-log off$' "$E2E_DISK/ours")"
+sed -i '/option optimistic-change-log off$/d' "$E2E_DISK/ours"
 [ "$(grep -c 'type storage/posix' "$E2E_DISK/theirs")" = 5 ] || fail "glusterd: $(tail "$E2E_DISK/theirs")"
 diff "$E2E_DISK/theirs" "$E2E_DISK/ours" || fail "gd2 (>) differs from glusterd (<)"
 say "$(wc -l <"$E2E_DISK/ours") lines match $(tail -n 1 "$E2E_DISK/theirs")"

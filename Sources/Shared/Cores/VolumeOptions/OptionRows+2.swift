@@ -1,6 +1,10 @@
 extension OptionRows {
     /// Rows in the order of GlusterFS's option map (glusterd-volume-set.c); `OptionRows` names
     /// the columns.
+    ///
+    /// Unlike glusterd, gd2 turns `disperse.optimistic-change-log` off. With it, a brick that dies
+    /// just after a change keeps an old version that no heal index lists (GlusterFS ec-common.c,
+    /// `ec_get_size_version` and `ec_update_info`).
     static let part2 = """
         features.alert-time; features/quota; alert-time; ~; time; 0; 604800; both; 3; hidden; ; 86400
         features.quota-deem-statfs; features/quota; deem-statfs; off; bool; ; ; ; 2; ; ; on
@@ -161,7 +165,7 @@ extension OptionRows {
         cluster.brick-graceful-cleanup; mgmt/glusterd; brick-graceful-cleanup; disable; any; ; ; ; 90000; global,hidden; ; ~
         glusterd.vol_count_per_thread; mgmt/glusterd; vol_count_per_thread; 100; any; ; ; ; 70000; global,hidden; ; ~
         cluster.max-bricks-per-process; mgmt/glusterd; max-bricks-per-process; 250; any; ; ; ; 31200; global; ; ~
-        disperse.optimistic-change-log; cluster/disperse; optimistic-change-log; ~; bool; ; ; ; 31001; client,hidden; ; on
+        disperse.optimistic-change-log; cluster/disperse; optimistic-change-log; off; bool; ; ; ; 31001; client,hidden; ; on
         disperse.stripe-cache; cluster/disperse; stripe-cache; ~; int; 0; 10; both; 40000; client,hidden; ; 4
         cluster.halo-enabled; cluster/replicate; halo-enabled; ~; bool; ; ; ; 31100; client; ; False
         cluster.halo-shd-max-latency; cluster/replicate; halo-shd-max-latency; ~; int; 1; 99999; both; 31100; client; ; 99999

@@ -120,8 +120,19 @@ struct GoldenCase: Sendable, CustomTestStringConvertible {
     }
 
     /// Returns the volfile that gd2 generates as `file` for `volume`, or nil if the file has no
-    /// role.
+    /// role. Requires and omits the one default that glusterd does not write.
     func volfile(_ file: String, of volume: Volume) throws -> Volfile? {
+        guard var volfile = try generated(file, of: volume) else { return nil }
+        guard volume.options["disperse.optimistic-change-log"] == nil else { return volfile }
+        for (index, xlator) in volfile.xlators.enumerated() where xlator.type == "cluster/disperse"
+        {
+            #expect(xlator["optimistic-change-log"] == "off", "\(file)")
+            volfile.xlators[index]["optimistic-change-log"] = nil
+        }
+        return volfile
+    }
+
+    private func generated(_ file: String, of volume: Volume) throws -> Volfile? {
         if let role = roles[file] {
             return try Volgen().volfile(
                 of: volume, for: role, audience: audience(of: file), context: context)
