@@ -46,9 +46,25 @@ struct CopyRisk {
                 defects.contains { $0.kind == .corrupted }
                 ? "repair the corrupted files (to list them, run "
                     + "glustercli volume bitrot \(volume) scrub status)"
-                : "wait for the heal to finish (glustercli wait volume \(volume) --for healed)"
+                : Self.healRemedy(for: set, of: removal.volume, reports)
             isAccepted = removal.acceptedLoss == .anything
         }
+    }
+
+    /// A dispersed heal needs more bricks than data fragments (GlusterFS ec-heal.c,
+    /// `__ec_heal_entry` and `ec_heal_data`).
+    private static func healRemedy(
+        for set: [Brick], of volume: Volume, _ reports: [Int: CopyReport]
+    ) -> String {
+        let online = set.count { reports[$0.index]?.isOnline == true }
+        guard case .disperse(let bricks, let redundancy) = volume.topology.layout,
+            volume.head.state == .started, online <= bricks - redundancy
+        else {
+            return
+                "wait for the heal to finish (glustercli wait volume \(volume.name) --for healed)"
+        }
+        return "try again if clients are writing; otherwise bring the offline bricks back with "
+            + "their files, because the set cannot heal with \(online) of \(bricks) bricks online"
     }
 
     var refusal: GD2Error {

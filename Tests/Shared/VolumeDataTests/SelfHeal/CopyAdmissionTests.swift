@@ -83,6 +83,13 @@ import Testing
         #expect(changed.head.unhealed ?? [] == unhealed)
     }
 
+    @Test(arguments: [(true, "wait for the heal"), (false, "cannot heal with 2 of 3 bricks")])
+    func aRefusalSuggestsWaitingOnlyIfTheSetCanHeal(isOnline: Bool, remedy: String) async throws {
+        let leaving = CopyReport(isOnline: isOnline, versions: [1, 1])
+        let reports = [0: Self.fragments(1, 1), 1: Self.fragments(2, 1), 2: leaving]
+        #expect(try await review(.replacement, reports, layout: Self.dispersed).contains(remedy))
+    }
+
     @Test func aNewBrickHealsBeforeAMigration() async throws {
         let core = try HealVolumes(.replicate(copies: 2, arbiter: false), bricks: 2, counts: [:])
         core.rounds.withLock { $0 = [[0: Self.accusing(1), 1: Self.new]] }
