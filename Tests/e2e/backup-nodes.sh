@@ -73,9 +73,11 @@ on 1 bash -c "mkdir $M/busy; while [ ! -e /run/enough ]; do n=\$((\${n:-0} + 1))
 writer=$!
 JOB=$(cli_on 1 backup create gv0 --target offsite --async --limit 300K) || fail "the backup does not start"
 wait_for 60 reading job 1 '.progress.text | test("reading")' || fail "$(cli_on 1 job show "$JOB")"
-mounted 1 "snaps/$(snapshots 1)/gv0" /run/mnt/snapshot
-described 1 /run/mnt/snapshot >/run/expected || fail "cannot read the snapshot"
-on 1 umount /run/mnt/snapshot
+# A file that is created during the snapshot can be in only some replicas, and a mount lists its own node's replica.
+worker=$(job 1 '.progress.text | capture("on h(?<n>.)").n') || fail "$(cli_on 1 job show "$JOB")"
+mounted "$worker" "snaps/$(snapshots 1)/gv0" /run/mnt/snapshot
+described "$worker" /run/mnt/snapshot >/run/expected || fail "cannot read the snapshot"
+on "$worker" umount /run/mnt/snapshot
 must job wait "$JOB"
 on 1 touch /run/enough; wait $writer
 differ "$(described 1 $M)" "$(cat /run/expected)" || fail "the client wrote nothing during the backup"
