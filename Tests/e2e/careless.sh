@@ -105,7 +105,7 @@ recovered() { recover "$1"; intact "$1"; }
 # Prints the first file that differs, and its directory, as each brick stores them.
 show_copies() {
     local file volume=$1 member
-    file=$(sed -E "s|^[0-7]+ /run/v/$1/||; s|: |/|; s|^[^/]*$MODEL/$1/([^ ]*).*|\1|; q" "$E2E_DISK/differences")
+    file=$(sed -E "s|^diff: /run/v/$1/([^:]*):.*|\\1|; s|^[0-7]+ /run/v/$1/||; s|: |/|; s|^[^/]*$MODEL/$1/([^ ]*).*|\1|; q" "$E2E_DISK/differences")
     look || return
     for member in $(echo "${sets[*]}"); do
         use "$member"; echo "$brick"
