@@ -141,11 +141,12 @@ test_shards_without_index_entry() {
     create replica 2 "$H"/{a,b}; must volume set "$V" features.shard on features.shard-block-size 4MB; start
     head -c 5M /dev/urandom >"$B/file" && cp "$B/file" "$M" && umount "$M" || fail "cannot write"
     must wait volume "$V" --for healed
+    must volume heal "$V" disable
     find "$B/b" -samefile "$(echo "$B"/b/.shard/*.1)" -delete
     setfattr -n "trusted.afr.$V-client-1" -v 0x000000010000000000000001 "$B/a/.shard" || fail setfattr
     refused "has missed changes" cli volume replace-brick "$V" "$H/a" "$H/new" force --yes
-    eventually 30 cli volume heal "$V" full
-    eventually 60 cli volume replace-brick "$V" "$H/a" "$H/new" force --yes
+    must volume heal "$V" enable
+    eventually 60 after_task heal cli volume replace-brick "$V" "$H/a" "$H/new" force --yes
     remount; cmp "$B/file" "$M/file" || fail "the file has lost a shard"
 }
 

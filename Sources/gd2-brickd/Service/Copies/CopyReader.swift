@@ -15,9 +15,6 @@ extension BrickPath {
 struct CopyReader {
     private struct Failure: Error { var reason: String }
 
-    /// `SHARD_ROOT_GFID` (GlusterFS libglusterfs/src/glusterfs/common-utils.h).
-    private static let shardDirectoryID = "be318638-e8a0-4c6d-977d-7a937aa84806"
-
     private let brick: Brick
     private let volume: Volume
     private let deadline: ContinuousClock.Instant
@@ -88,10 +85,10 @@ struct CopyReader {
                 counts[index, default: 0] += 1
             }
         }
-        // The accusation that protects `.shard` from a new brick has no index entry of its own.
+        // The accusation that protects `.shard` from a new brick may not be indexed yet.
         for (index, name) in attributes where counts[index] == nil {
             let counters: [UInt8]?
-            do { counters = try names.attribute(name, of: Self.shardDirectoryID) } catch {
+            do { counters = try names.attribute(name, of: ShardAccusations.directoryID) } catch {
                 throw Self.unreadable(error.code)
             }
             if counters?.contains(where: { $0 != 0 }) == true { counts[index] = 1 }

@@ -35,6 +35,7 @@ final class HealReconciler: Sendable {
     func isNeeded(by volume: Volume) -> Bool { SelfHealDaemon.isOn(volume) }
 
     func run(for volume: Volume, on node: any NodeTools) async {
+        await ShardAccusations.list(in: volume, on: node.peer)
         let now = Waiting(
             entries: await pending(volume, node.peer), generation: volume.head.generation)
         let isTurn = seen.withLock { seen in

@@ -106,6 +106,25 @@ import Testing
         }
     }
 
+    /// Brick 7 has left the set, so no heal clears an accusation against it.
+    @Test(.enabled(if: getuid() == 0), arguments: [(1, 1, true), (1, 0, false), (7, 1, false)])
+    func anAccusationOnTheShardsIsIndexed(accused: Int, count: UInt8, isIndexed: Bool) async throws
+    {
+        try await TemporaryFolder.with { directory in
+            let node = try HealVolumes(directory: directory)
+            var volume = node.volume
+            volume.options["features.shard"] = "on"
+            _ = try note(1, in: [], of: directory + "/b0")
+            #expect(mkdir(directory + "/b0/.shard", 0o755) == 0)
+            let counters = [UInt8](repeating: 0, count: 11) + [count]
+            let shards = Xattrs(directory + "/b0/.shard")
+            #expect(shards.set("trusted.afr.gv0-client-\(accused)", to: counters))
+            await HealReconciler().run(for: volume, on: node)
+            let index = HealIndex(try BrickPath(validating: directory + "/b0"))
+            #expect(index.contains(ShardAccusations.directoryID) == isIndexed)
+        }
+    }
+
     @Test func futureTimesAndDanglingLinksCount() throws {
         try TemporaryFolder.with { directory in
             let future = timeval(tv_sec: time(nil) + 86_400, tv_usec: 0)
