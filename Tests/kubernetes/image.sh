@@ -25,8 +25,9 @@ run_node
 
 test_programs() {
     local programs
-    # The image does not support ZFS, whose tools must match the host's module.
-    mapfile -t programs < <(grep -rhoE '"/(usr/)?s?bin/[a-z0-9_.-]+"' Sources | tr -d '"' | sort -u | grep -vx /sbin/zfs)
+    # The image does not support ZFS, whose tools must match the host's module, or gateways, which need a running systemd.
+    mapfile -t programs < <(grep -rhoE '"/(usr/)?s?bin/[a-z0-9_.-]+"' Sources | tr -d '"' | sort -u |
+        grep -vxE '/sbin/zfs|/usr/s?bin/(dbus-daemon|ganesha.nfsd|keepalived|smbd)')
     [ ${#programs[@]} -gt 30 ] || fail "found only ${programs[*]}"
     inside ls -L "${programs[@]}" /usr/bin/rsync /usr/sbin/thin_check >/dev/null || fail "programs are missing"
 }
