@@ -232,6 +232,7 @@ on h1 sed -i 's/^exchange-after-removal-seconds.*/exchange-after-removal-seconds
 on h1 systemctl restart gd2-store
 exchanged() { on h1 glustercli cluster authority show -o json | jq -e '.removed == null and .exchange.phase == "done"'; }
 wait_for 120 exchanged || { on h1 glustercli cluster authority show; fail "the authorities are not exchanged by themselves"; }
+on h1 glustercli --yes credential replace rest-secret || fail "cannot replace the secret that the removed nodes know"
 calm() { said=$(on "$1" glustercli doctor); grep -q 'checks, as' <<<"$said" && ! grep -q REMOVED_PEER <<<"$said"; }
 for host in h1 h2; do wait_for 20 calm $host || fail "doctor still warns on $host: $said"; done
 scan h3 /data/removed 198.51.100.{1,2}:{24008,2380,2379} || fail "the keys of a removed peer open something"

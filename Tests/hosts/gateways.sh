@@ -127,7 +127,9 @@ if long late-graph; then
     gd2 volume create gv3 replica 3 h{1,2,3}:/data/disk/gv3 force
     gd2 volume start gv3
     gd2 export create gv3 --gateway office --nfs --clients "$NET.4"
-    nfs_put gv3/first || fail put
+    # An earlier case may have started a grace period, which libnfs does not wait for.
+    accepts_files() { nfs_put "gv3/$SRANDOM"; }
+    wait_for 60 accepts_files || fail put
     # The graph of the first change waits for a frozen brick, which the second change removes.
     frozen=$(other "$(active)")
     on "$frozen" pkill -STOP -f -- '--brick-name /data/disk/gv3 ' || fail "cannot freeze the brick"
@@ -136,7 +138,7 @@ if long late-graph; then
     gd2 volume set gv3 performance.read-ahead on
     wait_for 30 has_graphs 2 Connected || fail "the option causes no new graph"
     gd2 volume remove-brick gv3 replica 2 "$frozen:/data/disk/gv3" force
-    has_switched() { nfs_put "gv3/$SRANDOM" && has_graphs 2 "current graph is no longer active"; }
+    has_switched() { accepts_files && has_graphs 2 "current graph is no longer active"; }
     wait_for 60 has_switched || fail "two graphs are still connected"
     graphs "current graph is no longer active" | not grep -x "$(graphs Connected | tail -n 1)" || fail "Ganesha has returned to an older graph"
     gd2 export delete gv3

@@ -15,7 +15,7 @@ installed() { # lists gd2's installed files
 # Tests/hosts/run installs gd2 on each host, but not on this one.
 touch "$LABDIR/bare"
 # Under Tests/debian13, the toolchain is a separate mount.
-LABBIND="$PWD $(realpath "$(dirname "$(realpath "$(command -v swift)")")/..")" boot start 1 || fail boot
+LABBIND="$PWD $BIN $(realpath "$(dirname "$(realpath "$(command -v swift)")")/..")" boot start 1 || fail boot
 # The host's root is an overlay of this machine's root, where gd2 may be installed.
 here "make -s uninstall" || fail "uninstall of what this machine has"
 [ -z "$(installed)" ] || fail "this is there before anything is installed: $(installed)"

@@ -597,8 +597,8 @@ def event_texts():
 def main():
     resize(1360)
     sign_in()
-    for case in [links, by_size, trash, from_bricks, options, mistakes, graphs, snapshots, quota, split_brain, disks, hardware,
-                 maintenance, users, dependents, outage, backups, geo_replication, nodes, exports, event_texts]:
+    for case in [links, by_size, trash, from_bricks, options, mistakes, graphs, snapshots, quota, split_brain, dependents, disks,
+                 hardware, maintenance, users, outage, backups, geo_replication, nodes, exports, event_texts]:
         if re.search(os.environ.get("CASES") or ".", case.__name__):
             print(time.strftime("%H:%M:%S"), case.__name__, flush=True)
             idle()
