@@ -17,14 +17,17 @@ enum FullHeal {
         }
     }
 
-    /// Returns the indices of the bricks that are not crawled. Two nodes crawl each set, because a
-    /// crawl finds only the names on its own brick (GlusterFS afr-self-heald.c,
-    /// `afr_shd_full_sweep`), and that brick may be the one that is missing files.
+    /// Returns the indices of the bricks that are not crawled. Several nodes crawl each set,
+    /// because a crawl finds only the names on its own brick (GlusterFS afr-self-heald.c,
+    /// `afr_shd_full_sweep`), and that brick may be one of those that are missing files.
     static func spared(of volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [Int] {
         let choices = try await core.roles(kind, with: nil)[volume.id] ?? []
+        var count = 2
+        if case .disperse(_, let redundancy) = volume.topology.layout { count = redundancy + 1 }
         return zip(volume.topology.subvolumes, choices).flatMap { set, choice in
-            let crawling = choice.order.prefix(2).map(\.peer)
-            return crawling.count < 2 ? [] : set.filter { !crawling.contains($0.peer) }.map(\.index)
+            let crawling = choice.order.prefix(count).map(\.peer)
+            guard crawling.count == count else { return [Int]() }
+            return set.filter { !crawling.contains($0.peer) }.map(\.index)
         }
     }
 }

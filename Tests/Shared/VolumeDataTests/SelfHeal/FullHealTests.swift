@@ -11,6 +11,14 @@ import Testing
         #expect(try await FullHeal.spared(of: core.volume, core) == spared)
     }
 
+    /// Two of the three nodes could be missing the same file.
+    @Test func moreNodesThanTheRedundancyCrawlADispersedSet() async throws {
+        let core = try HealVolumes(
+            .disperse(bricks: 6, redundancy: 2), bricks: 6,
+            counts: Dictionary(uniqueKeysWithValues: (0..<6).map { ($0, 0) }))
+        #expect(try await FullHeal.spared(of: core.volume, core) == [])
+    }
+
     @Test func aNodeSkipsSparedSets() throws {
         let core = try HealVolumes(bricks: 6)
         let request = HealHandlers.request(core.volume, .full, on: core.peer, sparing: [0])
