@@ -129,6 +129,9 @@ extension HealAction {
         case "granular-disable": "granular entry heal disabled"
         case "enable": "self-heal daemons enabled"
         case "disable": "self-heal daemons disabled"
+        case "full":
+            "heal started; glustercli volume heal \(name) info summary and glustercli wait do not "
+                + "show when a full heal ends (see \"Heal\" in docs/operators/volumes.md)"
         default: "heal started; see glustercli volume heal \(name) info summary"
         }
     }
