@@ -74,6 +74,18 @@ test_future_time_and_dangling_link() {
     eventually 70 listed
 }
 
+test_changes_to_metadata_are_not_pending() {
+    create disperse 3 redundancy 1 "$H"/{a,b,c}; start
+    touch -d 2020-01-01 "$M/old" && ln -s missing "$M/link" || fail "cannot write"
+    while [ ! -e "$B/enough" ]; do chmod g+w "$M/old" && chmod g-w "$M/old" && chown -h 7 "$M/link" || exit; done &
+    local changer=$!
+    is_listed() { [ "$(find "$B/a/.glusterfs/indices/xattrop" -printf '%f\n' | grep -c "$GFID")" -ge 2 ]; }
+    eventually 10 is_listed
+    must wait volume "$V" --for healed --timeout $((10 * PATIENCE))
+    exits 3 "would" cli volume reset-brick "$V" "$H/c" start --dry-run
+    touch "$B/enough"; wait $changer || fail "a change has failed"
+}
+
 # Each brick has the latest replica of one file.
 test_split_brain_by_time() {
     unhealed replica 2 "$H"/{a,b}

@@ -98,9 +98,7 @@ struct HealIndex {
     func isDirty(_ id: String) -> Bool {
         var status = stat()
         guard lstat(handle(id), &status) == 0 else { return errno != ENOENT }
-        // A symbolic link in the volume has its own xattrs, and a second name.
-        let isDirectory = status.st_mode & S_IFMT == S_IFLNK && status.st_nlink == 1
-        let counters = Xattrs(handle(id), followsLinks: isDirectory)
+        let counters = Xattrs(handle(id), followsLinks: Self.isDirectoryHandle(status))
             .read("trusted.afr.dirty", atMost: 12)
         return counters?.contains { $0 != 0 } ?? (errno != ENODATA && errno != ENOENT)
     }
@@ -108,8 +106,9 @@ struct HealIndex {
     /// Only clients send the time for this attribute, so a heal's writes leave it alone (GlusterFS
     /// posix-metadata.c, `posix_set_ctime`). False without `features.ctime`, or if the client's
     /// clock is wrong.
-    func isWrittenByClient(_ id: String, at now: Int) -> Bool {
-        let times = Xattrs(handle(id)).read(DirectoryMetadata.timesAttribute, atMost: 128) ?? []
+    func isWrittenByClient(_ id: String, at now: Int, followsLinks: Bool = true) -> Bool {
+        let xattrs = Xattrs(handle(id), followsLinks: followsLinks)
+        let times = xattrs.read(DirectoryMetadata.timesAttribute, atMost: 128) ?? []
         // The change time follows a version byte and 8 bytes of flags.
         let changed = times.dropFirst(9).prefix(8).reduce(0) { $0 << 8 | Int($1) }
         let margin = HealLimits.changingSeconds
@@ -146,21 +145,27 @@ struct HealIndex {
         return false
     }
 
-    /// The handle of a directory is a symbolic link, which is followed. An entry that cannot be
-    /// examined counts as settled, so that a failing disk does not look healed.
+    /// A directory's handle is a symbolic link. A symbolic link in the volume has a second name.
+    private static func isDirectoryHandle(_ status: stat) -> Bool {
+        status.st_mode & S_IFMT == S_IFLNK && status.st_nlink == 1
+    }
+
+    /// An entry that cannot be examined counts as settled, so that a failing disk does not look
+    /// healed.
     private func isSettled(_ id: String, before latest: Int) -> Bool {
         var status = stat()
         let path = handle(id)
-        guard logged("stat", path, stat(path, &status), expecting: [ELOOP]) == 0 else {
-            // Treat a dangling symbolic link like any other file.
-            return errno != ENOENT || lstat(path, &status) == 0
+        guard logged("lstat", path, lstat(path, &status)) == 0 else { return errno != ENOENT }
+        let isDirectory = Self.isDirectoryHandle(status)
+        if isDirectory, logged("stat", path, stat(path, &status), expecting: [ELOOP]) != 0 {
+            return true
         }
-        if skipsRecentChanges,
-            (0..<HealLimits.changingSeconds).contains(time(nil) - status.st_ctim.tv_sec)
-        {
-            return false
-        }
+        let age = time(nil) - status.st_ctim.tv_sec
+        let isChanging = (0..<HealLimits.changingSeconds).contains(age)
+        if skipsRecentChanges, isChanging { return false }
         // Users can set the modification time to the future, but not the change time.
-        return min(status.st_mtim.tv_sec, status.st_ctim.tv_sec) < latest
+        guard min(status.st_mtim.tv_sec, status.st_ctim.tv_sec) < latest else { return false }
+        // A change to the metadata of an old file is listed until the client releases its lock.
+        return !(isChanging && isWrittenByClient(id, at: time(nil), followsLinks: isDirectory))
     }
 }

@@ -125,6 +125,17 @@ import Testing
         }
     }
 
+    @Test func aNewSymbolicLinkIsNotPendingYet() throws {
+        try TemporaryFolder.with { directory in
+            let link = try note(1, in: ["xattrop"], of: directory)
+            #expect(unlink(link) == 0 && symlink("nowhere", link) == 0)
+            #expect(Glibc.link(link, directory + "/link") == 0)
+            let index = HealIndex(try BrickPath(validating: directory))
+            #expect(index.count(settledBefore: time(nil) - 3_600) == 0)
+            #expect(index.count(settledBefore: time(nil) + 3_600) == 1)
+        }
+    }
+
     @Test func futureTimesAndDanglingLinksCount() throws {
         try TemporaryFolder.with { directory in
             let future = timeval(tv_sec: time(nil) + 86_400, tv_usec: 0)
