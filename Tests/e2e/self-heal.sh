@@ -121,5 +121,39 @@ if ! short; then
     third_returns() { mv "$B.away" "${B}3" && cli volume start gv1 force || fail "start force"; }
     write_as_third_returns second third_returns
 fi
+
+say "a brick restarts while a client keeps writing a file"
+# Without an accusation, the client would read old data from the brick.
+cli volume create gv2 replica 3 localhost:/run/bricks/d{1,2,3} force --create-brick-dir || fail create
+cli volume set gv2 features.shard on features.shard-block-size 4MB && cli volume start gv2 || fail start
+mount -t glusterfs 127.0.0.1:/gv2 /run/mnt && head -c 5M /dev/zero >/run/mnt/sharded && : >/run/mnt/plain || fail write
+cli volume set gv2 cluster.self-heal-daemon off || fail "daemon off"
+python3 - <<'PY' &
+import os
+import time
+
+files = {os.open("/run/mnt/plain", os.O_WRONLY | os.O_SYNC): 0, os.open("/run/mnt/sharded", os.O_WRONLY | os.O_SYNC): 4 << 20}
+while not os.path.exists("/run/enough"):
+    for file, offset in files.items():
+        os.pwrite(file, os.urandom(8), offset)
+    time.sleep(0.05)
+PY
+writer=$!
+busy=(plain "$(cd /run/bricks/d2 && echo .shard/*.1)")
+is_written() { for name in "${busy[@]}"; do [ "$(dirty_mark "/run/bricks/d1/$name")" = 000000010000000000000000 ] || return; done; }
+wait_for 20 "the writes" is_written || fail "the files are not being written"
+pid=$(cli volume status gv2 -o json | jq '.[0].pid') || fail status
+node_hold gd2-brickd
+kill -9 "$pid"
+is_behind() { for name in "${busy[@]}"; do [ "$(cksum <"/run/bricks/d1/$name")" != "$(cksum <"/run/bricks/d2/$name")" ] || return; done; }
+wait_for 20 "missed writes" is_behind || fail "the client does not go on"
+node_release gd2-brickd
+has_started() { pgrep -f -- '--brick-name /run/bricks/d1 '; }
+wait_for 20 "the brick" has_started || fail "the brick does not start"
+for name in "${busy[@]}"; do
+    getfattr -n trusted.afr.gv2-client-0 -e hex "/run/bricks/d2/$name" | grep -E '=0x0{0,7}[1-9a-f]' || fail "the brick returns unaccused on $name"
+done
+touch /run/enough
+wait $writer && umount /run/mnt || fail "the writer has failed"
 node_stop
 say "done"

@@ -9,8 +9,8 @@ extension NodePart {
     private static let builtIn = [
         NodePart(
             handlers: HealHandlers.all + CopyHandlers.all + DirectoryHandlers.all,
-            mounted: [FileHealHandler.work], reconcilers: [HealReconciler().reconciler],
-            measure: HealHandlers.measure),
+            mounted: [FileHealHandler.work, BusyFiles.work],
+            reconcilers: [HealReconciler().reconciler], measure: HealHandlers.measure),
         NodePart(
             handlers: RebalanceHandlers.all + RootHandlers.all + RootMountHandlers.all
                 + MDSHandlers.all + [DirectoryScan.handler],

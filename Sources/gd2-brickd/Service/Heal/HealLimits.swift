@@ -30,4 +30,13 @@ enum HealLimits {
     /// How long clients take to find a brick that has returned. They retry every 3 s, and the
     /// kernel repeats an unanswered connection request after up to 8 s within gd2's TCP timeout.
     static let reconnection = Duration.seconds(15)
+    /// The longest time by which ``BusyFiles`` delay a replica's start, and how many are examined.
+    static let busyFilesMs = 5_000
+    static let busyFilesMax = 256
+    static let busyFilesPollUs: UInt32 = 100_000
+    /// After one timeout, replicas start without that delay for this time. When a whole cluster
+    /// boots, every brick would otherwise wait for the others.
+    static let busyFilesPause = Duration.seconds(60)
+    /// An idle client releases a replicated file after `cluster.post-op-delay-secs`, by default 1 s.
+    static let eagerLockMs = 1_200
 }

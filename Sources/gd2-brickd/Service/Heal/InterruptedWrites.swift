@@ -26,13 +26,16 @@ struct InterruptedWrites: Sendable {
 
     let brick: BrickPath
 
-    var exist: Bool {
-        var isFound = false
-        _ = HealIndex(brick, directory: Self.listed).scan { _ in
-            isFound = true
-            return false
+    var exist: Bool { !ids(atMost: 1).isEmpty }
+
+    /// The GFIDs of the files that are not held yet.
+    func ids(atMost limit: Int) -> [String] {
+        var ids: [String] = []
+        _ = HealIndex(brick, directory: Self.listed).scan { id in
+            ids.append(id)
+            return ids.count < limit
         }
-        return isFound
+        return ids
     }
 
     /// Call this before the brick starts. Like ``review(_:now:)``, it blocks and can be

@@ -1,4 +1,5 @@
 import EventLoops
+import Feature
 import GD2Error
 import GlusterModel
 import Logging
@@ -133,6 +134,7 @@ extension Supervisor {
         guard case .brick(let brick, let volume)? = slots[role]?.desired.program else { return }
         let place = host.place(of: brick)
         guard let writes = place.interruptedWrites, place.problem(volume.id) == nil else { return }
+        await syncBusyFiles(among: writes, of: brick, in: volume, role)
         // A move that finished after the start might never be released.
         guard let isHeld = await blocking(within: HealLimits.examinationWait, { writes.hold() })
         else { throw GD2Error(.timedOut, "cannot update the heal index; check the brick's disk") }
@@ -140,6 +142,37 @@ extension Supervisor {
         if !isHeld {
             log.warning("cannot delay the heal of interrupted writes", metadata: fields(of: role))
         }
+    }
+
+    /// A failure must not keep the brick down.
+    private func syncBusyFiles(
+        among writes: InterruptedWrites, of brick: Brick, in volume: Volume, _ role: ProcessRole
+    ) async {
+        guard BusyFiles.canAffect(brick, of: volume), host.now >= skipsBusyFilesUntil,
+            let ids = await blocking(
+                within: HealLimits.diskWait, { writes.ids(atMost: HealLimits.busyFilesMax) })
+        else { return }
+        let online = onlineBricks(of: volume)
+        let offline = volume.bricks(of: plan.peer).map(\.index).filter { !online.contains($0) }
+        let jobs = MountedJobs(
+            configuration: command.configuration,
+            program: ClientProgram(host: host, runDirectory: command.configuration.runDirectory))
+        let files = BusyFiles(ids: ids, deadlineMs: BusyFiles.nowMs + HealLimits.busyFilesMs)
+        var reason = "an fsync failed"
+        do throws(GD2Error) {
+            let answer = try await jobs.run(
+                BusyFiles.call.name, BusyFiles.call.encode(files),
+                on: BusyFiles.mount(of: volume, without: offline), waits: true)
+            if let answer {
+                if try BusyFiles.call.answer(answer) { return }
+            } else {
+                reason = "timed out"
+                skipsBusyFilesUntil = host.now + HealLimits.busyFilesPause
+            }
+        } catch { reason = error.message }
+        log.notice(
+            "cannot check for files that are still being written",
+            metadata: fields(of: role, ["error": "\(reason)"]))
     }
 
     private func prepareStart(_ role: ProcessRole) throws -> ProcessSpec {

@@ -44,6 +44,7 @@ actor Supervisor {
     /// The part of `outdated` that only has the name of a newer volume, and may be deleted.
     private(set) var namesakes: Set<VolumeID> = []
     var finishedTasks: FinishedTasks
+    var skipsBusyFilesUntil = Duration.zero
     /// The volumes whose rebalance process is waiting for ``DirectoryWalks``.
     private(set) var heldMigrations: Set<VolumeID> = []
     /// The open file limit of the processes that are started here.

@@ -65,13 +65,13 @@ public struct NodeCall<Kind: Sendable, Argument: Codable & Sendable, Answer: Cod
         }
     }
 
-    func answer(_ json: [UInt8]) throws(GD2Error) -> Answer {
+    public func answer(_ json: [UInt8]) throws(GD2Error) -> Answer {
         do { return try JSONDecoder().decode(Answer.self, from: Data(json)) } catch {
             throw GD2Error(.internal, "cannot read the response to \(name): \(error)")
         }
     }
 
-    func encode(_ value: some Encodable) throws(GD2Error) -> [UInt8] {
+    public func encode(_ value: some Encodable) throws(GD2Error) -> [UInt8] {
         do { return Array(try JSONEncoder().encode(value)) } catch {
             throw GD2Error(.internal, "cannot encode the \(name) request or response: \(error)")
         }

@@ -1,0 +1,85 @@
+import CoreFoundation
+import Feature
+import GD2Error
+import Glibc
+import GlusterModel
+import VolumeData
+
+/// The files that a client has kept writing since a replica stopped.
+///
+/// Such a client accuses the replica only when it releases its lock on the file (GlusterFS
+/// afr-transaction.c, `afr_txn_nothing_failed` ignores a brick that was already down, in 10.3 and
+/// 11.1). If the replica returns first, the client reads old data from it until the file has
+/// healed. An `fsync` from another mount competes for that lock, so the client releases it.
+struct BusyFiles: Sendable, Codable {
+    static let call = MountCall<BusyFiles, Bool>("self-heal.sync-busy-files")
+    static let work = MountedWork(call) { files, directory throws(GD2Error) in
+        files.sync(version: { version(of: "\(directory)/.gfid/\($0)") }) {
+            let file = open("\(directory)/.gfid/\($0)", O_RDONLY | O_CLOEXEC)
+            guard file >= 0 else { return false }
+            defer { close(file) }
+            return fsync(file) == 0
+        }
+    }
+
+    /// The GFIDs of the files that were being written when the replica stopped.
+    var ids: [String]
+    /// The time at which the replica starts anyway, in ``nowMs``. The job may outlive it.
+    var deadlineMs: Int
+
+    /// The same in all processes of a node.
+    static var nowMs: Int {
+        var time = timespec()
+        clock_gettime(CLOCK_MONOTONIC, &time)
+        return time.tv_sec * 1_000 + time.tv_nsec / 1_000_000
+    }
+
+    /// Nobody reads from an arbiter or writes to a snapshot. With a thin arbiter, clients accuse at
+    /// once.
+    static func canAffect(_ brick: Brick, of volume: Volume) -> Bool {
+        guard case .replicate = volume.topology.layout else { return false }
+        return !brick.isArbiter && volume.head.snapshot == nil && volume.topology.thinArbiter == nil
+    }
+
+    /// `offline` are the indices of the bricks that the mount must not wait for.
+    static func mount(of volume: Volume, without offline: [Int]) -> ClientMount {
+        var mount = Outage(volume: volume.id, bricks: offline).mount(of: volume)
+        mount.logName = "heal-mount-\(volume.name)"
+        mount.options += [
+            "--aux-gfid-mount", "--attribute-timeout=0",
+            "--xlator-option=*-md-cache.md-cache-timeout=0",
+        ]
+        mount.timeout = .milliseconds(HealLimits.busyFilesMs)
+        return mount
+    }
+
+    /// Calls `flush` for each file that changes, and returns false if that fails or comes too late.
+    ///
+    /// An `fsync` accuses the replica too. A file that does not change is therefore left alone:
+    /// its writer may have died, and the replica may have the only copy of the last writes.
+    func sync(
+        now: () -> Int = { nowMs }, pause: () -> Void = { usleep(HealLimits.busyFilesPollUs) },
+        version: (String) -> [Int]?, flush: (String) -> Bool
+    ) -> Bool {
+        var unchanged = ids.compactMap { id in version(id).map { (id: id, version: $0) } }
+        let end = now() + HealLimits.eagerLockMs
+        var (isFlushed, isLastRound) = (true, false)
+        while !unchanged.isEmpty, !isLastRound {
+            pause()
+            isLastRound = now() >= end
+            unchanged.removeAll { file in
+                guard let current = version(file.id), current != file.version else { return false }
+                if now() >= deadlineMs || !flush(file.id) { isFlushed = false }
+                return true
+            }
+        }
+        return isFlushed
+    }
+
+    /// Nil for anything but a regular file. A write to a shard changes only the size of its file.
+    private static func version(of path: String) -> [Int]? {
+        var status = stat()
+        guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return nil }
+        return [status.st_mtim.tv_sec, status.st_mtim.tv_nsec, status.st_size]
+    }
+}
