@@ -38,6 +38,8 @@ struct ProcessSlot {
     var earlySignIn: Int32?
     var attempts = 0
     var exitedWhileStarting = false
+    /// Whether the volume has been stopped since this process last ran, so it has had no clients.
+    var startsWithVolume = false
     var device = ""
     /// When the brick was first seen to be removed from its volume.
     var removedAt: Duration?

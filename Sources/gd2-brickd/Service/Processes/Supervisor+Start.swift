@@ -148,12 +148,14 @@ extension Supervisor {
     private func syncBusyFiles(
         among writes: InterruptedWrites, of brick: Brick, in volume: Volume, _ role: ProcessRole
     ) async {
-        guard BusyFiles.canAffect(brick, of: volume), host.now >= skipsBusyFilesUntil,
+        guard BusyFiles.canAffect(brick, of: volume), slots[role]?.startsWithVolume == false,
+            host.now >= skipsBusyFilesUntil,
             let ids = await blocking(
                 within: HealLimits.diskWait, { writes.ids(atMost: HealLimits.busyFilesMax) })
         else { return }
-        let online = onlineBricks(of: volume)
-        let offline = volume.bricks(of: plan.peer).map(\.index).filter { !online.contains($0) }
+        let offline = volume.bricks(of: plan.peer).map(\.index).filter {
+            slots[.brick(volume.id, index: $0)]?.process == nil
+        }
         let jobs = MountedJobs(
             configuration: command.configuration,
             program: ClientProgram(host: host, runDirectory: command.configuration.runDirectory))
@@ -223,6 +225,7 @@ extension Supervisor {
     }
 
     func follow(_ role: ProcessRole, _ process: any AttachedProcess) async {
+        slots[role]?.startsWithVolume = false
         if case .brick = role { runningBricks.continuation.yield((role, process.pid)) }
         guard let how = await process.waitForExit() else { return }
         guard let slot = slots[role], slot.process?.pid == process.pid else { return }

@@ -187,7 +187,14 @@ actor Supervisor {
         heldMigrations.subtract(touched ?? heldMigrations)
         heldMigrations.formUnion(desired.filter { $0.isUp && awaitsWalk($0) }.flatMap(\.volumes))
         desired.removeAll { awaitsWalk($0) }
-        for process in desired { want(process) }
+        for process in desired {
+            want(process)
+            if let id = process.role.volume, previous.identity != nil,
+                previous.volumes[id]?.head.state != .started
+            {
+                slots[process.role]?.startsWithVolume = true
+            }
+        }
         endUnwanted(but: Set(desired.map(\.role)), touched)
         stopOrphans(state)
         notifyWatchers(touched)
