@@ -37,6 +37,6 @@ enum HealLimits {
     /// After one timeout, replicas start without that delay for this time. When a whole cluster
     /// boots, every brick would otherwise wait for the others.
     static let busyFilesPause = Duration.seconds(60)
-    /// An idle client releases a replicated file after `cluster.post-op-delay-secs`, by default 1 s.
+    /// An idle client releases a file after `cluster.post-op-delay-secs`, by default 1 s.
     static let eagerLockMs = 1_200
 }
