@@ -12,9 +12,10 @@ lines() { wc -l <"$DATA/$1"; }
 has_more() { [ "$(lines "$1")" -gt "$2" ]; }
 progress() { local file; for file; do wait_for 60 has_more "$file" "$(lines "$file")" || fail "$file makes no progress"; done; }
 writers_start() { client_start "$1.nfs" write-nfs "$VIP" gv0 "$1"; client_start "$1.smb" write-smb "$VIP" projects "$1"; progress "$1".{nfs,smb}; }
-writers_verify() {
+writers_verify() { # NAME [COMMAND...]: the command runs between the last write and the first read
     progress "$1".{nfs,smb}
     on h4 systemctl stop "client-$1".{nfs,smb}.service || fail "a writer has exited"
+    "${@:2}"
     client verify "$VIP" gv0 projects "$1" || fail "an acknowledged write is lost"
 }
 has_left() { is_held "$VIP" && [ "$(holders)" != "$1" ]; }
@@ -335,8 +336,9 @@ if long partition; then
     moves_from "$old"
     progress partition.{nfs,smb}
     each iptables -F
-    writers_verify partition
-    healed; all_ready; watch_stop
+    # The first node to be cut off is missing files. AFR refuses a lookup that only one connected brick can answer.
+    writers_verify partition healed
+    all_ready; watch_stop
 fi
 
 if long freeze; then
