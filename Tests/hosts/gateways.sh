@@ -437,6 +437,8 @@ fi
 if long firewalld; then
     each systemctl start firewalld
     for host in $NODES; do HOST=$host await "the ports are closed" 'firewall-cmd --list-ports | grep -w 2049/tcp | grep -w 445/tcp'; done
+    # firewalld has also cut off the store until gd2 opened its ports.
+    settle $NODES
     all_ready; old=$(active); watch_start
     gd2 gateway move office "$(other "$old")"
     on h4 nfs-ls "$(url gv0)" >/dev/null && smb projects ls >/dev/null || fail "firewalld blocks the clients"
