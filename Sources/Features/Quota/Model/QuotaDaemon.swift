@@ -10,6 +10,8 @@ struct QuotaDaemon: ManagedDaemon {
     let title = "quota daemon"
     let logName = "quotad"
     let scope = DaemonScope.node
+    /// Restarts a quotad that gd2 0.2.0 has started, because it cannot switch to today's graph.
+    let variant = "spanning"
 
     func isWanted(by volume: Volume, on peer: PeerID) -> Bool { QuotaOption.isOn(volume) }
 

@@ -42,8 +42,12 @@ public struct Volgen: Sendable {
     }
 
     /// An empty graph, which a daemon fills.
-    public func graph(of volume: Volume, context: VolgenContext) -> GraphBuilder {
-        GraphBuilder(volume: volume, context: context, table: table)
+    public func graph(
+        of volume: Volume, context: VolgenContext, release: GlusterRelease = .v10
+    ) -> GraphBuilder {
+        var graph = GraphBuilder(volume: volume, context: context, table: table)
+        graph.release = release
+        return graph
     }
 
     private func brick(_ index: Int, of volume: Volume) throws(VolgenError) -> Brick {

@@ -12,13 +12,17 @@ public struct GlusterRelease: Hashable, Sendable {
     /// Whether a client strips the port twice from the address of a backup volfile server
     /// (common-utils.c, `gf_set_volfile_server_common`).
     public let stripsPortTwice: Bool
+    /// Whether an inode has room only for the xlators below and above its table's (inode.c,
+    /// `inode_get_ctx_index`).
+    public let sizesInodesBySubgraph: Bool
 
     public static let v10 = GlusterRelease(
         major: 10, xlatorLayout: .original, hasSimpleQuota: false, removedOptions: [],
-        stripsPortTwice: false)
+        stripsPortTwice: false, sizesInodesBySubgraph: false)
     public static let v11 = GlusterRelease(
         major: 11, xlatorLayout: .packed, hasSimpleQuota: true,
-        removedOptions: ["cluster.readdir-failover"], stripsPortTwice: true)
+        removedOptions: ["cluster.readdir-failover"], stripsPortTwice: true,
+        sizesInodesBySubgraph: true)
     /// The oldest comes first.
     public static let supported = [v10, v11]
 

@@ -332,7 +332,8 @@ final class VolfileServer: Sendable {
                 context.apply(cluster.networks, toBrickOf: volume, hasTLS: false, certificates: nil)
                 context.tls.plaintextSubnets = cluster.networks.plaintextSubnets?.map(\.description)
                 context.apply(key.origin, toClientOf: volume, certificates: certificates)
-                return volgen.graph(of: volume, context: context)
+                return volgen.graph(
+                    of: volume, context: context, release: .closest(to: audience.opVersion))
             }
             var volfile = try daemon.volfile(graphs, on: peer)
             if let volume = volumes.first { secret.addAlternative(to: &volfile, of: volume) }

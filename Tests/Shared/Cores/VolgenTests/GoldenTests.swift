@@ -47,6 +47,30 @@ import Volgen
         compareVolfiles(ours, try Volfile(parsing: text), "\(directory)/\(file)")
     }
 
+    /// Numbers the xlators as GlusterFS 11 does (graph.c, `gluster_graph_set_params`).
+    @Test func quotadOfGlusterFS11HasRoomInItsInodesForEveryVolume() throws {
+        let graphs = try ["quota", "debugxl"].map { name in
+            let golden = try GoldenCase(name)
+            return Volgen().graph(of: golden.volume, context: golden.context, release: .v11)
+        }
+        let volfile = try GraphBuilder.quotad(graphs)
+        let children = Dictionary(
+            uniqueKeysWithValues: volfile.xlators.map { ($0.name, $0.subvolumes) })
+        var subgraphs: [String: Range<Int>] = [:]
+        func number(_ name: String, from first: Int) -> Int {
+            let end = children[name, default: []].reduce(first + 1) { number($1, from: $0) }
+            subgraphs[name] = first..<end
+            return end
+        }
+        let top = try #require(volfile.top)
+        _ = number(top.name, from: 1)
+        let room = try #require(subgraphs[top.subvolumes[0]])
+        for xlator in volfile.xlators where xlator.type.hasPrefix("cluster/") {
+            #expect(room.contains(try #require(subgraphs[xlator.name]).lowerBound))
+        }
+        #expect(graphs.allSatisfy { top.subvolumes.contains($0.name) })
+    }
+
     @Test func enabledDebugXlatorsAreInsertedAtEachNamedPosition() throws {
         let golden = try GoldenCase("debugxl")
         var volume = golden.volume

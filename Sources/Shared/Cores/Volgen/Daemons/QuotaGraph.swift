@@ -8,7 +8,17 @@ extension GraphBuilder {
         for index in graphs.indices { try graphs[index].addQuotaVolume() }
         var top = Xlator("quotad", "features/quotad", subvolumes: graphs.map(\.name))
         for graph in graphs { top["\(graph.name).volume-id"] = graph.name }
-        return joined(graphs, under: top)
+        guard graphs.count > 1, graphs[0].release.sizesInodesBySubgraph else {
+            return joined(graphs, under: top)
+        }
+        // quotad uses its first subvolume's inodes for all volumes (GlusterFS quotad-helpers.c,
+        // `get_quotad_aggregator_state`), so that subvolume must span them all. It must also be
+        // reached last, because an xlator keeps the last number that it gets (graph.c,
+        // `gluster_graph_set_params`). A sink passes on no requests or events.
+        let all = Xlator("quotad.all", "debug/sink", subvolumes: top.subvolumes)
+        let last = Xlator("quotad.last", "debug/sink", subvolumes: [all.name])
+        top.subvolumes = [all.name] + top.subvolumes + [last.name]
+        return Volfile(xlators: joined(graphs, under: all).xlators + [last, top])
     }
 }
 
