@@ -91,3 +91,12 @@ struct MountClients: Sendable {
             source: source, point: "\(directory)/\(name)", logFile: "\(logPrefix)\(name).log")
     }
 }
+
+extension MountTable {
+    /// The bind mounts of a client, apart from those for the plugin's own use.
+    func binds(of client: MountClient) -> [Entry] {
+        guard let own = self[client.anchor] ?? self[client.point], own.isGluster else { return [] }
+        let ownPoints = [client.point, client.anchor, client.scratch]
+        return entries.filter { $0.device == own.device && !ownPoints.contains($0.point) }
+    }
+}

@@ -49,13 +49,6 @@ package struct MountTable: Sendable {
     /// The topmost mount at `point`.
     subscript(point: String) -> Entry? { entries.last { $0.point == point } }
 
-    /// The bind mounts of a client, apart from those for the plugin's own use.
-    func binds(of client: MountClient) -> [Entry] {
-        guard let own = self[client.anchor] ?? self[client.point], own.isGluster else { return [] }
-        let ownPoints = [client.point, client.anchor, client.scratch]
-        return entries.filter { $0.device == own.device && !ownPoints.contains($0.point) }
-    }
-
     /// The kernel writes spaces, tabs, newlines and backslashes as three octal digits.
     private static func text(_ field: ArraySlice<UInt8>) -> String {
         var (rest, bytes) = (field, [UInt8]())
