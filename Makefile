@@ -233,6 +233,7 @@ install:
 	install -D -m 644 -t $(DESTDIR)$(LIBRARIES)/gateway Sources/Features/Exports/Agent/*.py
 	packaging/ganesha/install $(DESTDIR)$(LIBRARIES)/ganesha
 	packaging/tls-guard/install $(DESTDIR)$(LIBRARIES)
+	packaging/snaps-guard/install $(DESTDIR)$(LIBRARIES)
 	# The process that stands in for glusterd takes its name from this link.
 	ln -sfn /bin/sleep $(DESTDIR)$(LIBRARIES)/glusterd
 	install -m 644 units/gd2.sysusers $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf

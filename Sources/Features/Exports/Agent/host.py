@@ -16,6 +16,8 @@ SETTINGS = "/etc/gd2/gateways"
 LOGS = "/var/log/glusterfs"
 # Prevents a crash of GlusterFS clients that use TLS (packaging/tls-guard).
 TLS_GUARD = "/usr/lib/gd2/preload/libgd2-tls.so"
+# Lets users enter .snaps on GlusterFS 11 (packaging/snaps-guard).
+SNAPS_GUARD = "/usr/lib/gd2/preload/libgd2-snaps.so"
 
 libc = ctypes.CDLL(None, use_errno=True)
 MS_BIND, MNT_DETACH, UMOUNT_NOFOLLOW = 4096, 2, 8  # <sys/mount.h>

@@ -55,7 +55,7 @@ class Mount:
              "--volfile-id=" + self._volume, "--log-file=" + self.log, "--log-level=WARNING", *self._options,
              "--fuse-mountopts=nosuid,nodev", self.path],
             stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True,
-            env={"LD_PRELOAD": host.TLS_GUARD})
+            env={"LD_PRELOAD": f"{host.TLS_GUARD}:{host.SNAPS_GUARD}"})
         self._fence.protect("mount/" + self._volume, self._process.pid)
         try:
             host.wait_until(lambda: self.path in host.mount_points() or not self.is_running, 20)
