@@ -68,7 +68,7 @@ systemd-tmpfiles --create gd2.conf || true
 if [ -d /run/systemd/system ]; then
     systemctl daemon-reload
     # etcd and the bricks keep running.
-    for unit in gd2-store gd2-brickd gd2-pmap gd2-rest gd2-sender gd2-links; do
+    for unit in gd2-store gd2-pmap gd2-brickd gd2-rest gd2-sender gd2-links; do
         systemctl try-restart $unit.service || true
     done
 fi
