@@ -127,19 +127,22 @@ say "a brick restarts while a client keeps writing a file"
 cli volume create gv2 replica 3 localhost:/run/bricks/d{1,2,3} force --create-brick-dir || fail create
 cli volume set gv2 features.shard on features.shard-block-size 4MB && cli volume start gv2 || fail start
 mount -t glusterfs 127.0.0.1:/gv2 /run/mnt && head -c 5M /dev/zero >/run/mnt/sharded && : >/run/mnt/plain || fail write
+# Overwriting these files changes neither their size nor their mtime.
+truncate -s 8 /run/mnt/future{0..7} && touch -m -d tomorrow /run/mnt/future{0..7} || fail touch
 cli volume set gv2 cluster.self-heal-daemon off || fail "daemon off"
 python3 - <<'PY' &
 import os
 import time
 
 files = {os.open("/run/mnt/plain", os.O_WRONLY | os.O_SYNC): 0, os.open("/run/mnt/sharded", os.O_WRONLY | os.O_SYNC): 4 << 20}
+files |= {os.open(f"/run/mnt/future{number}", os.O_WRONLY | os.O_SYNC): 0 for number in range(8)}
 while not os.path.exists("/run/enough"):
     for file, offset in files.items():
         os.pwrite(file, os.urandom(8), offset)
     time.sleep(0.05)
 PY
 writer=$!
-busy=(plain "$(cd /run/bricks/d2 && echo .shard/*.1)")
+busy=(plain future{0..7} "$(cd /run/bricks/d2 && echo .shard/*.1)")
 is_written() { for name in "${busy[@]}"; do [ "$(dirty_mark "/run/bricks/d1/$name")" = 000000010000000000000000 ] || return; done; }
 wait_for 20 "the writes" is_written || fail "the files are not being written"
 pid=$(cli volume status gv2 -o json | jq '.[0].pid') || fail status

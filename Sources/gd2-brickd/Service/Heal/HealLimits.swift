@@ -34,8 +34,8 @@ enum HealLimits {
     static let busyFilesMs = 5_000
     static let busyFilesMax = 256
     static let busyFilesPollUs: UInt32 = 100_000
-    /// After one timeout, replicas start without that delay for this time. When a whole cluster
-    /// boots, every brick would otherwise wait for the others.
+    /// After a timeout in gd2-brickd's first minute, replicas start without that delay for this
+    /// time. When a whole cluster boots, every brick would otherwise wait for the others.
     static let busyFilesPause = Duration.seconds(60)
     /// An idle client releases a file after `cluster.post-op-delay-secs`, by default 1 s.
     static let eagerLockMs = 1_200

@@ -1,8 +1,10 @@
 import CoreFoundation
+import Dispatch
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import Synchronization
 import VolumeData
 
 /// The files that a client has kept writing since a replica stopped.
@@ -14,11 +16,14 @@ import VolumeData
 struct BusyFiles: Sendable, Codable {
     static let call = MountCall<BusyFiles, Bool>("self-heal.sync-busy-files")
     static let work = MountedWork(call) { files, directory throws(GD2Error) in
-        files.sync(version: { version(of: "\(directory)/.gfid/\($0)") }) {
-            let file = open("\(directory)/.gfid/\($0)", O_RDONLY | O_CLOEXEC)
-            guard file >= 0 else { return false }
-            defer { close(file) }
-            return fsync(file) == 0
+        files.forAll { id in
+            let path = "\(directory)/.gfid/\(id)"
+            return files.sync(version: { version(of: path) }) {
+                let file = open(path, O_RDONLY | O_CLOEXEC)
+                guard file >= 0 else { return false }
+                defer { close(file) }
+                return fsync(file) == 0
+            }
         }
     }
 
@@ -41,9 +46,12 @@ struct BusyFiles: Sendable, Codable {
         return !brick.isArbiter && volume.head.snapshot == nil && volume.topology.thinArbiter == nil
     }
 
-    /// `offline` are the indices of the bricks that the mount must not wait for.
-    static func mount(of volume: Volume, without offline: [Int]) -> ClientMount {
-        var mount = Outage(volume: volume.id, bricks: offline).mount(of: volume)
+    /// A mount of `brick`'s set, because a dead node in another set would delay it. `offline` are
+    /// the indices of further bricks that it must not wait for.
+    static func mount(for brick: Brick, of volume: Volume, without offline: [Int]) -> ClientMount {
+        let others = volume.topology.subvolumes.filter { !$0.contains { $0.index == brick.index } }
+        let unused = Set(offline + others.joined().map(\.index)).sorted()
+        var mount = Outage(volume: volume.id, bricks: unused).mount(of: volume)
         mount.logName = "heal-mount-\(volume.name)"
         mount.options += [
             "--aux-gfid-mount", "--attribute-timeout=0",
@@ -53,33 +61,46 @@ struct BusyFiles: Sendable, Codable {
         return mount
     }
 
-    /// Calls `flush` for each file that changes, and returns false if that fails or comes too late.
+    /// Returns true if `body` does for every file. Each file has its own thread, because an `fsync`
+    /// waits for the writer's next write.
+    func forAll(_ body: @escaping @Sendable (String) -> Bool) -> Bool {
+        let group = DispatchGroup()
+        let isDone = Mutex(true)
+        for id in ids {
+            // The global queues have only one thread for each core.
+            DispatchQueue(label: id).async(group: group) {
+                if !body(id) { isDone.withLock { $0 = false } }
+            }
+        }
+        group.wait()
+        return isDone.withLock { $0 }
+    }
+
+    /// Calls `flush` if the file changes, and returns false if that fails or comes too late.
     ///
     /// An `fsync` accuses the replica too. A file that does not change is therefore left alone:
     /// its writer may have died, and the replica may have the only copy of the last writes.
     func sync(
         now: () -> Int = { nowMs }, pause: () -> Void = { usleep(HealLimits.busyFilesPollUs) },
-        version: (String) -> [Int]?, flush: (String) -> Bool
+        version: () -> [Int]?, flush: () -> Bool
     ) -> Bool {
-        var unchanged = ids.compactMap { id in version(id).map { (id: id, version: $0) } }
+        guard let first = version() else { return true }
         let end = now() + HealLimits.eagerLockMs
-        var (isFlushed, isLastRound) = (true, false)
-        while !unchanged.isEmpty, !isLastRound {
+        var isLastRound = false
+        while !isLastRound {
             pause()
             isLastRound = now() >= end
-            unchanged.removeAll { file in
-                guard let current = version(file.id), current != file.version else { return false }
-                if now() >= deadlineMs || !flush(file.id) { isFlushed = false }
-                return true
-            }
+            if let current = version(), current != first { return now() < deadlineMs && flush() }
         }
-        return isFlushed
+        return true
     }
 
-    /// Nil for anything but a regular file. A write to a shard changes only the size of its file.
+    /// Nil for anything but a regular file. A write to a shard changes only the size of its file,
+    /// and a write does not change an mtime that is in the future (GlusterFS posix-metadata.c).
     private static func version(of path: String) -> [Int]? {
         var status = stat()
         guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return nil }
-        return [status.st_mtim.tv_sec, status.st_mtim.tv_nsec, status.st_size]
+        return [status.st_mtim, status.st_ctim].flatMap { [$0.tv_sec, $0.tv_nsec] }
+            + [status.st_size]
     }
 }

@@ -149,32 +149,42 @@ extension Supervisor {
         among writes: InterruptedWrites, of brick: Brick, in volume: Volume, _ role: ProcessRole
     ) async {
         guard BusyFiles.canAffect(brick, of: volume), slots[role]?.startsWithVolume == false,
-            host.now >= skipsBusyFilesUntil,
             let ids = await blocking(
-                within: HealLimits.diskWait, { writes.ids(atMost: HealLimits.busyFilesMax) })
+                within: HealLimits.diskWait, { writes.ids(atMost: HealLimits.busyFilesMax + 1) }),
+            let reason = await sync(ids, beforeStartOf: brick, in: volume)
         else { return }
+        log.notice(
+            "cannot check for files that are still being written",
+            metadata: fields(of: role, ["error": "\(reason)"]))
+    }
+
+    /// Returns the reason if a file may have been missed.
+    private func sync(_ ids: [String], beforeStartOf brick: Brick, in volume: Volume) async
+        -> String?
+    {
+        guard host.now >= skipsBusyFilesUntil else { return "an earlier check timed out" }
         let offline = volume.bricks(of: plan.peer).map(\.index).filter {
             slots[.brick(volume.id, index: $0)]?.process == nil
         }
         let jobs = MountedJobs(
             configuration: command.configuration,
             program: ClientProgram(host: host, runDirectory: command.configuration.runDirectory))
-        let files = BusyFiles(ids: ids, deadlineMs: BusyFiles.nowMs + HealLimits.busyFilesMs)
-        var reason = "an fsync failed"
+        let files = BusyFiles(
+            ids: Array(ids.prefix(HealLimits.busyFilesMax)),
+            deadlineMs: BusyFiles.nowMs + HealLimits.busyFilesMs)
         do throws(GD2Error) {
             let answer = try await jobs.run(
                 BusyFiles.call.name, BusyFiles.call.encode(files),
-                on: BusyFiles.mount(of: volume, without: offline), waits: true)
-            if let answer {
-                if try BusyFiles.call.answer(answer) { return }
-            } else {
-                reason = "timed out"
-                skipsBusyFilesUntil = host.now + HealLimits.busyFilesPause
+                on: BusyFiles.mount(for: brick, of: volume, without: offline), waits: true)
+            guard let answer else {
+                if host.now < HealLimits.busyFilesPause {
+                    skipsBusyFilesUntil = host.now + HealLimits.busyFilesPause
+                }
+                return "timed out"
             }
-        } catch { reason = error.message }
-        log.notice(
-            "cannot check for files that are still being written",
-            metadata: fields(of: role, ["error": "\(reason)"]))
+            guard try BusyFiles.call.answer(answer) else { return "an fsync failed" }
+        } catch { return error.message }
+        return ids == files.ids ? nil : "there are more than \(HealLimits.busyFilesMax) such files"
     }
 
     private func prepareStart(_ role: ProcessRole) throws -> ProcessSpec {
