@@ -24,9 +24,10 @@ test_reset_keeps_df() {
 }
 
 # One quotad serves both. On GlusterFS 11, it would overrun its inodes for any volume but the first.
+# The other volume also has the name of quotad's own xlator.
 test_two_volumes() {
     local quotad
-    (V=another M=$M/../another; mkdir "$M"; with_quota "$H/other"; umount "$M") || fail "no first volume"
+    (V=quotad M=$M/../another; mkdir "$M"; with_quota "$H/other"; umount "$M") || fail "no first volume"
     with_quota replica 3 "$H"/{a,b,c}
     quota soft-timeout 0; quota hard-timeout 0
     limit d
@@ -35,7 +36,7 @@ test_two_volumes() {
     mkdir "$M"/d/{1..20} || fail "cannot write below the limit"
     eventually 30 refused 'quota exceeded' dd if=/dev/zero of="$M/d/file" bs=128K count=40 oflag=sync
     equal "quotad's pid" "$quotad" "$(pgrep -f 'volfile-id quotad/')"
-    must volume stop another --yes
+    must volume stop quotad --yes
 }
 
 test_deleted_directory() {

@@ -6,7 +6,9 @@ extension GraphBuilder {
     public static func quotad(_ graphs: [GraphBuilder]) throws(VolgenError) -> Volfile {
         var graphs = graphs
         for index in graphs.indices { try graphs[index].addQuotaVolume() }
-        var top = Xlator("quotad", "features/quotad", subvolumes: graphs.map(\.name))
+        // Each volume's topmost xlator has the volume's name, which cannot contain a dot.
+        let name = graphs.contains { $0.name == "quotad" } ? "quotad.top" : "quotad"
+        var top = Xlator(name, "features/quotad", subvolumes: graphs.map(\.name))
         for graph in graphs { top["\(graph.name).volume-id"] = graph.name }
         guard graphs.count > 1, graphs[0].release.sizesInodesBySubgraph else {
             return joined(graphs, under: top)
