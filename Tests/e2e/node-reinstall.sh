@@ -47,6 +47,7 @@ if ! short; then
     say "another brick is in the place of the node's own"
     on 3 bash -c "mv $B/single $B/own && cp -a $B/second $B/single" || fail "cannot swap the bricks"
     must_not "mount the correct disk" peer replace h3 h3 --code "$code" --yes
+    wait_for 60 all_vote all_vote || fail "the store does not keep three voters while h3 waits for its disk"
     is_reported() { cli_on 1 doctor | grep REPLACEMENT_UNFINISHED; }
     wait_for 30 doctor is_reported || fail "$(cli_on 1 doctor)"
     must_not "peer replace h3 h3" peer maintenance exit h3

@@ -80,11 +80,15 @@ final class MemberObserver: Sendable {
         return peers.peers.values.map { peer in
             let seen = liveness.of(peer.id)
             let isOwn = peer.id == peers.own
+            // A replacement is in maintenance only until its disks are checked. If it could not
+            // vote meanwhile, three voters would shrink to one, and interrupt the command.
+            let isReplacement =
+                peer.replacedName != nil && peer.restoration == nil && seen.isReachable
             return Candidate(
                 peer: peer.id, name: peer.name, isReachable: isOwn || seen.isReachable,
                 unreachableFor: isOwn ? .zero : seen.unreachable(for: now),
                 isLeaving: leaving.contains(peer.id),
-                isInMaintenance: peer.metadata["_maintenance"] == "true",
+                isInMaintenance: peer.isInMaintenance && !isReplacement,
                 mayVote: peer.metadata["_voter"] != "never",
                 isWitness: peer.isWitness,
                 zone: peer.metadata["_zone"] ?? "")
