@@ -107,6 +107,18 @@ case_paused_bricks() { under_load pause_bricks; }
 bad_links() { local host; for host in h9 "$(active)"; do impair "$host" "$@"; sleep 30; progress; unimpair "$host"; done; }
 case_loss() { under_load bad_links 2 0; }
 case_delay() { under_load bad_links 0 100; }
+# The new node copies the records of the clients on shared storage, which has a brick on the slow node.
+case_slow_move() {
+    local next slow
+    without_smb
+    next=$(standby)
+    slow=$(xargs -n 1 <<<"$NODES" | grep -vx -e "$(active)" -e "$next")
+    impair "$slow" 0 100
+    cluster_cli --yes gateway move office "$next"
+    wait_for 90 on "$next" jq -e '.state == "active"' /run/gluster-gateway/office/status.json || fail "$next does not take over"
+    progress
+    unimpair "$slow"
+}
 case_cable() { cable out; sleep 15; cable in; }
 case_away() { cable out; sleep 40; cable in; }
 case_partition() {

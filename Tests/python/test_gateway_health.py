@@ -80,6 +80,13 @@ class RestartTests(AgentCase):
         ganesha.prepare(self.config())
         self.assertEqual([sorted(os.listdir(shared + name)) for name in ("/v4old", "/v4recov")], [[], ["busy", "idle"]])
 
+    def test_a_slow_takeover_keeps_the_lease_but_a_hung_one_does_not(self):
+        for active_since, seconds, is_renewed in ((None, 30, True), (None, 51, False), (1, 15, False), (1, 13, True)):
+            lease = mock.Mock(is_superseded=False)
+            self.agent.active_since, self.time = active_since, self.agent.ticked + seconds
+            self.agent._renew(lease)
+            self.assertEqual(lease.renew.called, is_renewed)
+
     def test_ganesha_restarts_when_an_upgrade_adds_the_libraries(self):
         ganesha = self.agent.ganesha
         ganesha.applied = self.config()

@@ -386,8 +386,9 @@ class Agent:
         os.write(self._wake[1], b".")
 
     def _renew(self, lease: Lease) -> None:
-        # If the main thread hangs, the address expires, so the lease must expire too.
-        if host.now() - self.ticked > 2 * timeouts.LEASE:
+        # If the main thread hangs, the address expires, so the lease must expire too. A takeover gets longer:
+        # if a slow brick or many clients delay it, they would delay the next node's as well.
+        if host.now() - self.ticked > (timeouts.TAKEOVER if self.active_since is None else 2 * timeouts.LEASE):
             return
         lease.observe()
         if lease.is_superseded:

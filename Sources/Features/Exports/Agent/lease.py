@@ -7,6 +7,7 @@ Only the rates of the nodes' clocks must agree.
 """
 import json
 import os
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import asdict, dataclass, replace
 from typing import Callable, NamedTuple, Optional, Protocol
 
@@ -14,6 +15,8 @@ import timeouts
 
 IDLE, CLAIM, HOLD = "idle", "claim", "hold"
 RECORD_BYTES = 512
+# Each read takes four round trips to the slowest brick. One after another, they could outlast the lease.
+READERS = ThreadPoolExecutor(16)
 
 
 @dataclass(frozen=True)
@@ -53,17 +56,18 @@ class Directory:
         # The listing finds nodes that were removed from the gateway, and may still hold the lease.
         if self._listed[0] != nodes:
             self._listed = (nodes, self._listed[1] | set(nodes) | set(os.listdir(self._directory)))
-        records: dict[str, Optional[Record]] = {}
-        for node in self._listed[1]:
-            try:
-                descriptor = os.open(node, os.O_RDONLY, dir_fd=self._directory)
-            except FileNotFoundError:
-                continue
-            try:
-                records[node] = decode(os.read(descriptor, RECORD_BYTES))
-            finally:
-                os.close(descriptor)
-        return records
+        contents = zip(self._listed[1], READERS.map(self._read, self._listed[1]))
+        return {node: decode(data) for node, data in contents if data is not None}
+
+    def _read(self, node: str) -> Optional[bytes]:
+        try:
+            descriptor = os.open(node, os.O_RDONLY, dir_fd=self._directory)
+        except FileNotFoundError:
+            return None
+        try:
+            return os.read(descriptor, RECORD_BYTES)
+        finally:
+            os.close(descriptor)
 
     def write(self, node: str, record: Record) -> None:
         descriptor = os.open(node, os.O_WRONLY | os.O_CREAT, 0o600, dir_fd=self._directory)

@@ -1,4 +1,5 @@
 """Supervises servers, and NFS-Ganesha in particular. They run on standby nodes too, where no client can reach them."""
+import contextlib
 import json
 import os
 import re
@@ -8,7 +9,7 @@ import signal
 import subprocess
 import threading
 import time
-from typing import Callable, Optional
+from typing import Callable, Iterator, Optional
 
 import host
 import network
@@ -205,13 +206,14 @@ class Ganesha(Server):
         shutil.rmtree(self._recovery, ignore_errors=True)
         os.mkdir(self._recovery)
         if self._shared:
-            self._link()
             # At its start, Ganesha deletes the records in v4old, although their clients may still have to reclaim.
             # It also waits twice for a client that is in both directories (`fs_read_recov_clids_recover`).
-            old = self._shared + "/v4old"
-            shutil.copytree(old, self._shared + "/v4recov", dirs_exist_ok=True, copy_function=shutil.copyfile)
-            for client in os.listdir(old):
-                shutil.rmtree(f"{old}/{client}")
+            with self._records() as records:
+                self._link()
+                old = records + "/v4old"
+                shutil.copytree(old, records + "/v4recov", dirs_exist_ok=True, copy_function=shutil.copyfile)
+                for client in os.listdir(old):
+                    shutil.rmtree(f"{old}/{client}")
         if self._bus is None or self._bus.poll() is not None:
             host.write(private + "/bus.conf", self.BUS.format(self.directory))
             self._bus = subprocess.Popen(
@@ -296,29 +298,44 @@ class Ganesha(Server):
             # when the grace period ends (SAL/recovery/recovery_fs.c, `fs_read_recov_clids_takeover`).
             previous = self._recovery + "/previous/v4recov"
             os.makedirs(previous)
-            for name in ("v4old", "v4recov"):
-                os.makedirs(f"{shared}/{name}", exist_ok=True)
-                shutil.copytree(f"{shared}/{name}", previous, dirs_exist_ok=True, copy_function=shutil.copyfile)
-            self._link()
-            if not os.listdir(previous):
-                return
-            succeeded, message = self._call("admin", "admin", "grace", "s", "previous")
-            if not succeeded:
-                raise host.Failure(f"cannot start the NFS grace period: {message}")
-            # A client that does not return now must not reclaim after a later failover (RFC 8881, 8.4.3).
-            for client in os.listdir(f"{shared}/v4recov"):
-                shutil.rmtree(f"{shared}/v4recov/{client}")
+            with self._records() as records:
+                for name in ("v4old", "v4recov"):
+                    shutil.copytree(f"{records}/{name}", previous, dirs_exist_ok=True, copy_function=shutil.copyfile)
+                self._link()
+                if not os.listdir(previous):
+                    return
+                succeeded, message = self._call("admin", "admin", "grace", "s", "previous", timeout=timeouts.TAKEOVER)
+                if not succeeded:
+                    raise host.Failure(f"cannot start the NFS grace period: {message}")
+                # A client that does not return now must not reclaim after a later failover (RFC 8881, 8.4.3).
+                for client in os.listdir(f"{records}/v4recov"):
+                    shutil.rmtree(f"{records}/v4recov/{client}")
         finally:
             self.lock.release()
 
+    @contextlib.contextmanager
+    def _records(self) -> Iterator[str]:
+        """Yields a short path to the shared records. On their mount, each component costs requests to every brick."""
+        try:
+            directory = os.open(self._shared, os.O_PATH)
+        except FileNotFoundError:
+            os.makedirs(self._shared, exist_ok=True)
+            directory = os.open(self._shared, os.O_PATH)
+        try:
+            for name in ("v4old", "v4recov"):
+                with contextlib.suppress(FileExistsError):
+                    os.mkdir(name, dir_fd=directory)
+            yield f"/proc/self/fd/{directory}"
+        finally:
+            os.close(directory)
+
     def _link(self) -> None:
         for name in ("v4old", "v4recov"):
-            os.makedirs(f"{self._shared}/{name}", exist_ok=True)
             shutil.rmtree(f"{self._recovery}/{name}", ignore_errors=True)
             os.symlink(f"{self._shared}/{name}", f"{self._recovery}/{name}")
 
-    def _call(self, path: str, interface: str, *arguments: str) -> list:
+    def _call(self, path: str, interface: str, *arguments: str, timeout: int = 15) -> list:
         return json.loads(host.run(
-            "busctl", f"--address=unix:path={self.directory}/private/bus", "--json=short", "call",
-            "org.ganesha.nfsd", "/org/ganesha/nfsd/" + path, "org.ganesha.nfsd." + interface, *arguments,
-            timeout=15))["data"]
+            "busctl", f"--address=unix:path={self.directory}/private/bus", "--json=short", f"--timeout={timeout}",
+            "call", "org.ganesha.nfsd", "/org/ganesha/nfsd/" + path, "org.ganesha.nfsd." + interface, *arguments,
+            timeout=timeout))["data"]
