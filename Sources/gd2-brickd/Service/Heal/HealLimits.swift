@@ -30,9 +30,10 @@ enum HealLimits {
     /// How long clients take to find a brick that has returned. They retry every 3 s, and the
     /// kernel repeats an unanswered connection request after up to 8 s within gd2's TCP timeout.
     static let reconnection = Duration.seconds(15)
-    /// The longest time by which ``BusyFiles`` delay a replica's start, and how many are examined.
+    /// The longest time by which ``BusyFiles`` delay a replica's start.
     static let busyFilesMs = 5_000
-    static let busyFilesMax = 256
+    /// How many are examined. Each takes one of the 255 threads of libdispatch's serial queues.
+    static let busyFilesMax = 240
     static let busyFilesPollUs: UInt32 = 100_000
     /// After a timeout in gd2-brickd's first minute, replicas start without that delay for this
     /// time. When a whole cluster boots, every brick would otherwise wait for the others.
