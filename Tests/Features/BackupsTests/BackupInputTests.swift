@@ -11,6 +11,7 @@ import Testing
         ("sftp:ann@nas:/srv/my backups", "sftp:ann@nas:/srv/my backups"),
         ("sftp://ann@[fd00::1]:2222//srv", "sftp://ann@[fd00::1]:2222//srv"),
         ("/mnt//usb/", "/mnt/usb"), ("file:///mnt/usb", "/mnt/usb"),
+        ("/\u{301}t/b", "/\u{301}t/b"),
     ]
 
     @Test(arguments: locations) func locationsAreNormalized(text: String, url: String) throws {

@@ -21,7 +21,9 @@ package struct BackupLocation: Hashable, Sendable, Encodable {
         guard text.utf8.count <= 1_000, text.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x7f }) else {
             throw Self.invalid("up to 1,000 bytes without control characters")
         }
-        let scheme = text.prefix { $0 != ":" && $0 != "/" }
+        // A slash and a combining mark form one Character.
+        let isPath = text.utf8.first == UInt8(ascii: "/")
+        let scheme = isPath ? "" : text.prefix { $0 != ":" && $0 != "/" }
         let rest = text.dropFirst(scheme.count + 1)
         switch scheme.lowercased() {
         case "s3": (kind, url) = (.s3, try Self.s3(rest))
