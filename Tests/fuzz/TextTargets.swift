@@ -131,6 +131,10 @@ enum NamesTarget {
     private static func checkVolfileID(_ text: String) {
         let id = VolfileID(text)
         switch id {
+        case .client(let volume) where text.hasPrefix(VolfileID.thinClientPrefix):
+            // A thin client's transport, after a dot, is ignored.
+            let name = text.dropFirst(VolfileID.thinClientPrefix.count).drop { $0 == "/" }
+            check(name == volume || name.hasPrefix(volume + "."), "a thin client's volume")
         case .client(let volume) where volume.hasPrefix(ServedSnapshot.prefix):
             // Whatever follows a snapshot's name is ignored.
             let key = text.utf8.dropFirst(text.hasPrefix("/") ? 1 : 0)
