@@ -2,10 +2,12 @@
 import dataclasses
 import errno
 import os
+import shutil
 import socket
 import struct
 import sys
 import unittest
+from functools import partial
 from unittest import mock
 
 sys.dont_write_bytecode = True
@@ -76,16 +78,9 @@ class RestartTests(AgentCase):
         for record in ("v4old/idle", "v4old/busy", "v4recov/busy"):
             os.makedirs(f"{shared}/{record}")
         ganesha._bus = mock.Mock(poll=lambda: None)
-        ganesha.take_over(shared)
+        ganesha.take_over(shared, mock.Mock())
         ganesha.prepare(self.config())
         self.assertEqual([sorted(os.listdir(shared + name)) for name in ("/v4old", "/v4recov")], [[], ["busy", "idle"]])
-
-    def test_a_slow_takeover_keeps_the_lease_but_a_hung_one_does_not(self):
-        for active_since, seconds, is_renewed in ((None, 30, True), (None, 51, False), (1, 15, False), (1, 13, True)):
-            lease = mock.Mock(is_superseded=False)
-            self.agent.active_since, self.time = active_since, self.agent.ticked + seconds
-            self.agent._renew(lease)
-            self.assertEqual(lease.renew.called, is_renewed)
 
     def test_ganesha_restarts_when_an_upgrade_adds_the_libraries(self):
         ganesha = self.agent.ganesha
@@ -94,6 +89,71 @@ class RestartTests(AgentCase):
             for text, restarts in (("EXPORT {}", False), ('Plugins_Dir = "/a";', True)):
                 ganesha.reload(self.config(text))
                 self.assertEqual(bool(ganesha.restart_reason), restarts)
+
+
+class TakeoverTests(AgentCase):
+    """Each deletion of a record takes 5 s, and the lease's thread then runs."""
+    CLIENTS = {f"client{number}" for number in range(40)}
+
+    def setUp(self):
+        super().setUp()
+        self.resume()
+        self.agent.shared, self.agent.deadline = host.RUN + "/shared", 1000
+        self.records, self.lease, self.states = self.agent.shared + "/nfs/", mock.Mock(is_superseded=False, deadline=1000), []
+        for client in self.CLIENTS:
+            os.makedirs(f"{self.records}v4recov/{client}/rest of a long name")
+        self.ganesha = self.agent.ganesha
+        self.ganesha.pid, self.ganesha._call = 1, mock.Mock(return_value=[True, ""])
+        patch = mock.patch.object(shutil, "rmtree", partial(self.delete, shutil.rmtree))
+        patch.start()
+        self.addCleanup(patch.stop)
+
+    def delete(self, rmtree, path, **options):
+        rmtree(path, **options)
+        if "/client" in path:
+            self.time += 5
+            self.agent._renew(self.lease)
+            self.states.append(self.agent._status[1]["state"])
+
+    def names(self, directory):
+        return {name for name in os.listdir(directory) if os.listdir(f"{directory}/{name}") == ["rest of a long name"]}
+
+    def assert_abandoned(self):
+        self.assertRaises(host.Failure, self.tick)
+        self.agent.address.hold.assert_not_called()
+        self.assertEqual(self.names(self.records + "v4old") | self.names(self.records + "v4recov"), self.CLIENTS)
+
+    def test_a_slow_takeover_keeps_the_lease_and_the_whole_grace_period(self):
+        recovery = self.ganesha._recovery
+
+        def start_grace(*_):
+            self.assertEqual((self.names(recovery + "/previous/v4recov"), len(self.states)), (self.CLIENTS, 40))
+            self.assertFalse(os.path.islink(recovery + "/v4old"))
+            return [True, ""]
+
+        self.ganesha._call.side_effect = start_grace
+        self.assertEqual(self.tick()[0], "active")
+        self.assertEqual((self.ganesha._call.call_count, self.lease.renew.call_count, self.states[-1]), (1, 40, "unready"))
+        self.assertEqual((self.names(recovery + "/v4old"), os.listdir(recovery + "/v4recov")), (self.CLIENTS, []))
+
+    def test_a_hung_takeover_loses_the_lease(self):
+        self.time += 2 * timeouts.LEASE + 1
+        self.agent._renew(self.lease)
+        self.lease.renew.assert_not_called()
+
+    def test_a_superseded_node_leaves_the_other_records_and_the_address_alone(self):
+        self.lease.is_superseded = True
+        self.assert_abandoned()
+        self.assertEqual(len(self.states), 1)
+
+    def test_a_revoked_export_is_not_served_after_the_takeover(self):
+        def revoke(*_):
+            path = agent.Config.path("office")
+            host.write(path, host.read(path).replace('"revision": 1', '"revision": 2'))
+            return [True, ""]
+
+        self.ganesha._call.side_effect = revoke
+        self.assert_abandoned()
 
 
 class HealthTests(AgentCase):

@@ -8,7 +8,8 @@ import json
 import sys
 
 import network
-from agent import Agent, clean
+from agent import Agent
+from cleanup import clean
 
 
 def main(arguments: list[str]) -> int:

@@ -10,7 +10,6 @@ import json
 import os
 import random
 import select
-import shutil
 import signal
 import threading
 import time
@@ -21,6 +20,7 @@ import clients
 import host
 import network
 import timeouts
+from cleanup import clean
 from config import Config
 from election import COMPLETE_BONUS, FAULT, HOLDER_BONUS, PAUSED_BONUS, Election
 from fence import Fence, discard_unsent_at_exit
@@ -35,28 +35,6 @@ TICK_SECONDS = 1
 GRACE_SECONDS = 20
 # When the address is announced, in seconds after the takeover.
 ANNOUNCEMENTS = (0, 1, 2, 5, 10, 30)
-
-
-def clean(name: str) -> None:
-    """Removes everything that an agent leaves, however it ended."""
-    directory = f"{host.RUN}/{name}"
-    units = [f"gluster-gateway-{kind}@{name}" for kind in ("nfs", "smb", "vrrp")]
-    try:
-        host.run("systemctl", "stop", *units)
-    except host.Failure as error:
-        # systemd rejects this during a shutdown. The fence has killed the servers in any case.
-        host.log("failed to stop the gateway's services", error=error)
-    if os.path.exists(directory + "/address"):
-        address = network.Address(host.read(directory + "/address"), "")
-        address.drop()
-        if os.path.exists(f"{network.FLOATING}/{address.ip}"):
-            os.unlink(f"{network.FLOATING}/{address.ip}")
-    for path in host.mount_points():
-        if path.startswith(directory + "/"):
-            host.unmount(path)
-    if any(path.startswith(directory + "/") for path in host.mount_points()):
-        raise host.Failure(f"cannot unmount the volumes in {directory}")
-    shutil.rmtree(directory, ignore_errors=True)
 
 
 class Timer:
@@ -146,10 +124,14 @@ class Agent:
         traceback.print_exception(thread.exc_type, thread.exc_value, thread.exc_traceback)
         self.request_exit(f"internal error: {thread.exc_value}")
 
-    def _tick(self) -> None:
+    def _begin_step(self) -> None:
+        """Shows the lease's thread that the main thread is alive."""
         self.ticked = host.now()
         if self.fence.has_fired:
             raise host.Failure("this node did not renew its lease on the gateway address in time")
+
+    def _tick(self) -> None:
+        self._begin_step()
         self._follow_config()
         config = self.config
         failed = self._failed_exports(config)
@@ -258,7 +240,21 @@ class Agent:
 
     def _take_over(self, config: Config) -> None:
         self._moves, self._failures = config.moves, self._count_failures()
-        self.ganesha.take_over(self.shared + "/nfs")
+        began = host.now()
+
+        def progress() -> None:
+            self._begin_step()
+            if self.exit_reason:
+                raise host.Failure(self.exit_reason)
+            # While no node is active, a command that revokes access does not wait for this node.
+            if max(self.newest_revision, Config.load(self.name).revision) > config.revision:
+                raise host.Failure("the gateway configuration changed during the takeover")
+            if host.now() - began > timeouts.LEASE:
+                self._report({**self._status[1], "state": "unready",
+                              "problem": "this node is taking over the NFS clients, and shared storage is slow"})
+
+        self.ganesha.take_over(self.shared + "/nfs", progress)
+        progress()
         self.active_since = host.now()
         self._hold_address()
         for body in (lambda: clients.run(self.address.ip, self.shared + "/connections"), self._guard_connections,
@@ -386,9 +382,8 @@ class Agent:
         os.write(self._wake[1], b".")
 
     def _renew(self, lease: Lease) -> None:
-        # If the main thread hangs, the address expires, so the lease must expire too. A takeover gets longer:
-        # if a slow brick or many clients delay it, they would delay the next node's as well.
-        if host.now() - self.ticked > (timeouts.TAKEOVER if self.active_since is None else 2 * timeouts.LEASE):
+        # If the main thread hangs, the address expires, so the lease must expire too.
+        if host.now() - self.ticked > 2 * timeouts.LEASE:
             return
         lease.observe()
         if lease.is_superseded:

@@ -167,6 +167,18 @@ class Server:
         raise NotImplementedError
 
 
+def copy_record(source: str, target: str) -> None:
+    """A client's record consists only of names. shutil.copytree would also copy metadata, with many more requests."""
+    with contextlib.suppress(FileExistsError):
+        os.mkdir(target, 0o700)
+    with os.scandir(source) as entries:
+        for entry in entries:
+            if entry.is_dir():
+                copy_record(entry.path, f"{target}/{entry.name}")
+            else:
+                host.write(f"{target}/{entry.name}", "", in_place=True)
+
+
 class Ganesha(Server):
     protocol, title, port = "nfs", "NFS-Ganesha", 2049
     # Every Ganesha claims the same name, so each has a bus of its own (dbus-daemon(1)).
@@ -284,8 +296,11 @@ class Ganesha(Server):
         text = re.sub(r"(?m)^(?= *FSAL \{$)", rule, config.files["ganesha.conf"])
         host.write(self.directory + "/private/ganesha.conf", text)
 
-    def take_over(self, shared: str) -> None:
-        """Lets the clients of the last active node reclaim their state. Call it before adding the address."""
+    def take_over(self, shared: str, progress: Callable[[], None]) -> None:
+        """Lets the clients of the last active node reclaim their state. Call it before adding the address.
+
+        A record takes seconds if a brick has a slow link, so `progress` is called before each. It may raise Failure.
+        """
         self._shared = shared
         if not self.lock.acquire(timeout=0.5):
             # SMB must not wait for a slow start. The exports stay held until the next process has read the records.
@@ -294,22 +309,28 @@ class Ganesha(Server):
         try:
             if not self.pid:
                 return
-            # `grace NAME` reads RecoveryRoot/NAME/v4recov, and copies its records to v4old, which is emptied
-            # when the grace period ends (SAL/recovery/recovery_fs.c, `fs_read_recov_clids_takeover`).
             previous = self._recovery + "/previous/v4recov"
             os.makedirs(previous)
             with self._records() as records:
-                for name in ("v4old", "v4recov"):
-                    shutil.copytree(f"{records}/{name}", previous, dirs_exist_ok=True, copy_function=shutil.copyfile)
-                self._link()
-                if not os.listdir(previous):
-                    return
-                succeeded, message = self._call("admin", "admin", "grace", "s", "previous", timeout=timeouts.TAKEOVER)
+                for client in os.listdir(records + "/v4old"):
+                    progress()
+                    copy_record(f"{records}/v4old/{client}", f"{previous}/{client}")
+                # A client that does not return now must not reclaim after a later failover (RFC 8881, 8.4.3).
+                # Ganesha empties v4old when the grace period ends.
+                for client in os.listdir(records + "/v4recov"):
+                    progress()
+                    copy_record(f"{records}/v4recov/{client}", f"{previous}/{client}")
+                    copy_record(f"{previous}/{client}", f"{records}/v4old/{client}")
+                    progress()
+                    shutil.rmtree(f"{records}/v4recov/{client}")
+            progress()
+            # `grace NAME` reads RecoveryRoot/NAME/v4recov, and copies its records to v4old (SAL/recovery/recovery_fs.c,
+            # `fs_read_recov_clids_takeover`). v4old is still local, so that this uses up none of the grace period.
+            if os.listdir(previous):
+                succeeded, message = self._call("admin", "admin", "grace", "s", "previous")
                 if not succeeded:
                     raise host.Failure(f"cannot start the NFS grace period: {message}")
-                # A client that does not return now must not reclaim after a later failover (RFC 8881, 8.4.3).
-                for client in os.listdir(f"{records}/v4recov"):
-                    shutil.rmtree(f"{records}/v4recov/{client}")
+            self._link()
         finally:
             self.lock.release()
 
@@ -334,8 +355,8 @@ class Ganesha(Server):
             shutil.rmtree(f"{self._recovery}/{name}", ignore_errors=True)
             os.symlink(f"{self._shared}/{name}", f"{self._recovery}/{name}")
 
-    def _call(self, path: str, interface: str, *arguments: str, timeout: int = 15) -> list:
+    def _call(self, path: str, interface: str, *arguments: str) -> list:
         return json.loads(host.run(
-            "busctl", f"--address=unix:path={self.directory}/private/bus", "--json=short", f"--timeout={timeout}",
+            "busctl", f"--address=unix:path={self.directory}/private/bus", "--json=short",
             "call", "org.ganesha.nfsd", "/org/ganesha/nfsd/" + path, "org.ganesha.nfsd." + interface, *arguments,
-            timeout=timeout))["data"]
+            timeout=15))["data"]

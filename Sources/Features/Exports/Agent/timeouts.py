@@ -20,8 +20,6 @@ CANDIDATE_READ = 0.25
 STORAGE_UNRESPONSIVE = STANDBY_READ + LEASE
 # How long a lease that was handed over is reserved for the successor.
 HANDOVER = 2 * STANDBY_READ + 2
-# How long a new holder may take to copy the records of the NFS clients. The unit's WatchdogSec must be longer.
-TAKEOVER = max(50, 2 * LEASE)
 
 # The default of network.ping-timeout.
 DATA_BRICK = 42
