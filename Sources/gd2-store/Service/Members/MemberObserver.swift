@@ -82,8 +82,7 @@ final class MemberObserver: Sendable {
             let isOwn = peer.id == peers.own
             // A replacement is in maintenance only until its disks are checked. If it could not
             // vote meanwhile, three voters would shrink to one, and interrupt the command.
-            let isReplacement =
-                peer.replacedName != nil && peer.restoration == nil && seen.isReachable
+            let isReplacement = peer.replacedName != nil && peer.restoration == nil
             return Candidate(
                 peer: peer.id, name: peer.name, isReachable: isOwn || seen.isReachable,
                 unreachableFor: isOwn ? .zero : seen.unreachable(for: now),

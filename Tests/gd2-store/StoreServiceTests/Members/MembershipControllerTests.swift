@@ -75,6 +75,21 @@ import Testing
         }
     }
 
+    @Test(arguments: [false, true])
+    func maintenanceKeepsADeadVoterUnlessItIsAReplacement(isReplacement: Bool) async throws {
+        try await Self.withFour { node, voters, client in
+            var peer = try #require(node.node.peers.peer(voters[0]))
+            peer.isInMaintenance = true
+            peer.replacedName = isReplacement ? peer.name : nil
+            try await node.write(node.keys.peer(peer.id), peer)
+            node.others.crash(peer.id)
+            try await node.settle()
+            node.time.advance(by: .seconds(601))
+            try await node.settle()
+            #expect(node.etcd.voters == [node.own, voters[1], isReplacement ? client : peer.id])
+        }
+    }
+
     @Test func voterThatReturnsInTimeIsKept() async throws {
         try await Self.withFour { node, voters, _ in
             let member = node.liveness.of(voters[0]).member
