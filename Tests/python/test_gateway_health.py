@@ -80,7 +80,23 @@ class RestartTests(AgentCase):
         ganesha._bus = mock.Mock(poll=lambda: None)
         ganesha.take_over(shared, mock.Mock())
         ganesha.prepare(self.config())
-        self.assertEqual([sorted(os.listdir(shared + name)) for name in ("/v4old", "/v4recov")], [[], ["busy", "idle"]])
+        old, current = ganesha._recovery + "/v4old", ganesha._recovery + "/v4recov"
+        self.assertEqual([sorted(os.listdir(each)) for each in (old, current)], [["busy", "idle"], []])
+        # Ganesha reads and deletes these while its grace period runs, so they must not be on shared storage.
+        self.assertFalse(os.path.islink(old))
+        ganesha.started()
+        self.assertEqual([os.readlink(old), os.readlink(current)], [shared + "/v4old", shared + "/v4recov"])
+        self.assertEqual(sorted(os.listdir(old)), ["busy", "idle"])
+
+    def test_a_process_that_started_on_a_standby_cannot_delete_the_shared_records(self):
+        ganesha = self.agent.ganesha
+        ganesha._bus = mock.Mock(poll=lambda: None)
+        ganesha.prepare(self.config())
+        with ganesha.lock:
+            ganesha.take_over(host.RUN + "/nfs", mock.Mock())
+        ganesha.started()
+        self.assertEqual(os.listdir(ganesha._recovery), [])
+        self.assertTrue(ganesha.restart_reason)
 
     def test_ganesha_restarts_when_an_upgrade_adds_the_libraries(self):
         ganesha = self.agent.ganesha
@@ -145,6 +161,13 @@ class TakeoverTests(AgentCase):
         self.lease.is_superseded = True
         self.assert_abandoned()
         self.assertEqual(len(self.states), 1)
+
+    def test_a_node_that_enters_maintenance_does_not_add_the_address(self):
+        def enter(*_):
+            host.write(host.BRICKD_STATE + "/maintenance", "")
+            return [True, ""]
+        self.ganesha._call = enter
+        self.assert_abandoned()
 
     def test_a_revoked_export_is_not_served_after_the_takeover(self):
         def revoke(*_):

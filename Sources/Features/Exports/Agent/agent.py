@@ -246,6 +246,8 @@ class Agent:
             self._begin_step()
             if self.exit_reason:
                 raise host.Failure(self.exit_reason)
+            if self._condition(config)[0] == "maintenance":
+                raise host.Failure("the node is in maintenance")
             # While no node is active, a command that revokes access does not wait for this node.
             if max(self.newest_revision, Config.load(self.name).revision) > config.revision:
                 raise host.Failure("the gateway configuration changed during the takeover")

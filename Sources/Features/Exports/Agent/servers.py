@@ -136,6 +136,7 @@ class Server:
             lambda: address in network.listeners(self.port) or not host.is_alive(self.pid), START_SECONDS, 0.2)
         if address not in network.listeners(self.port):
             raise host.Failure(f"the process is not listening on port {self.port}")
+        self.started()
         self.served = self.probe(config)
 
     def _stop(self) -> None:
@@ -149,6 +150,9 @@ class Server:
 
     def prepare(self, config: Config) -> None:
         raise NotImplementedError
+
+    def started(self) -> None:
+        """Runs once a new process listens."""
 
     def reload(self, config: Config) -> None:
         """Returns when access that `config` no longer allows has ended."""
@@ -218,14 +222,10 @@ class Ganesha(Server):
         shutil.rmtree(self._recovery, ignore_errors=True)
         os.mkdir(self._recovery)
         if self._shared:
-            # At its start, Ganesha deletes the records in v4old, although their clients may still have to reclaim.
-            # It also waits twice for a client that is in both directories (`fs_read_recov_clids_recover`).
-            with self._records() as records:
-                self._link()
-                old = records + "/v4old"
-                shutil.copytree(old, records + "/v4recov", dirs_exist_ok=True, copy_function=shutil.copyfile)
-                for client in os.listdir(old):
-                    shutil.rmtree(f"{old}/{client}")
+            # The grace period runs while Ganesha reads its records, so it gets local copies. It deletes those in v4old,
+            # and waits twice for a client that is in both directories (`fs_read_recov_clids_recover`).
+            self._collect(self._recovery + "/v4old", lambda: None)
+            self._link("v4recov")
         if self._bus is None or self._bus.poll() is not None:
             host.write(private + "/bus.conf", self.BUS.format(self.directory))
             self._bus = subprocess.Popen(
@@ -234,6 +234,11 @@ class Ganesha(Server):
             assert self._bus.stdout
             with self._bus.stdout as ready:
                 ready.readline()
+
+    def started(self) -> None:
+        # If this node became active after `prepare`, the process must not delete the records that it has not read.
+        if os.path.islink(self._recovery + "/v4recov"):
+            self._link("v4old")
 
     @staticmethod
     def _plugins(config: Config) -> list[str]:
@@ -310,19 +315,7 @@ class Ganesha(Server):
             if not self.pid:
                 return
             previous = self._recovery + "/previous/v4recov"
-            os.makedirs(previous)
-            with self._records() as records:
-                for client in os.listdir(records + "/v4old"):
-                    progress()
-                    copy_record(f"{records}/v4old/{client}", f"{previous}/{client}")
-                # A client that does not return now must not reclaim after a later failover (RFC 8881, 8.4.3).
-                # Ganesha empties v4old when the grace period ends.
-                for client in os.listdir(records + "/v4recov"):
-                    progress()
-                    copy_record(f"{records}/v4recov/{client}", f"{previous}/{client}")
-                    copy_record(f"{previous}/{client}", f"{records}/v4old/{client}")
-                    progress()
-                    shutil.rmtree(f"{records}/v4recov/{client}")
+            self._collect(previous, progress)
             progress()
             # `grace NAME` reads RecoveryRoot/NAME/v4recov, and copies its records to v4old (SAL/recovery/recovery_fs.c,
             # `fs_read_recov_clids_takeover`). v4old is still local, so that this uses up none of the grace period.
@@ -330,9 +323,25 @@ class Ganesha(Server):
                 succeeded, message = self._call("admin", "admin", "grace", "s", "previous")
                 if not succeeded:
                     raise host.Failure(f"cannot start the NFS grace period: {message}")
-            self._link()
+            self._link("v4old", "v4recov")
         finally:
             self.lock.release()
+
+    def _collect(self, target: str, progress: Callable[[], None]) -> None:
+        """Copies all shared records to the new directory `target`, and leaves them in the shared v4old."""
+        os.makedirs(target)
+        with self._records() as records:
+            for client in os.listdir(records + "/v4old"):
+                progress()
+                copy_record(f"{records}/v4old/{client}", f"{target}/{client}")
+            # A client that does not return now must not reclaim after a later failover (RFC 8881, 8.4.3).
+            # Ganesha empties v4old when the grace period ends.
+            for client in os.listdir(records + "/v4recov"):
+                progress()
+                copy_record(f"{records}/v4recov/{client}", f"{target}/{client}")
+                copy_record(f"{target}/{client}", f"{records}/v4old/{client}")
+                progress()
+                shutil.rmtree(f"{records}/v4recov/{client}")
 
     @contextlib.contextmanager
     def _records(self) -> Iterator[str]:
@@ -350,8 +359,8 @@ class Ganesha(Server):
         finally:
             os.close(directory)
 
-    def _link(self) -> None:
-        for name in ("v4old", "v4recov"):
+    def _link(self, *names: str) -> None:
+        for name in names:
             shutil.rmtree(f"{self._recovery}/{name}", ignore_errors=True)
             os.symlink(f"{self._shared}/{name}", f"{self._recovery}/{name}")
 
