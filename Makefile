@@ -107,9 +107,11 @@ setup-all:
 	@$(CLANG) -x c++-header -std=c++17 -fblocks -fPIC -fpch-instantiate-templates $(abspath $<) -o $@
 
 # Filter out the warning about SwiftPM's own flags that the compiler prints for each module.
+# gd2-brickd looks for the heal guard beside its executable. Tests/released builds sources that do not have it.
 build build-tests: .build/standard.pch
 	set -o pipefail; $(BUILD) $(if $(filter build-tests,$@),--build-tests) 2>&1 | sed -u '/whole.module.optimization/d'
 	$(if $(filter release,$(CONFIGURATION)),packaging/link-shared .build/release)
+	$(if $(wildcard packaging/heal-guard),packaging/heal-guard/install .build/$(CONFIGURATION))
 
 demo:
 	$(MAKE) --no-print-directory setup PACKAGES='$(DEMO_PACKAGES)'
@@ -234,6 +236,7 @@ install:
 	packaging/ganesha/install $(DESTDIR)$(LIBRARIES)/ganesha
 	packaging/tls-guard/install $(DESTDIR)$(LIBRARIES)
 	packaging/snaps-guard/install $(DESTDIR)$(LIBRARIES)
+	packaging/heal-guard/install $(DESTDIR)$(LIBRARIES)
 	# The process that stands in for glusterd takes its name from this link.
 	ln -sfn /bin/sleep $(DESTDIR)$(LIBRARIES)/glusterd
 	install -m 644 units/gd2.sysusers $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf

@@ -40,6 +40,7 @@ cli volume heal gv0 info | grep -A2 "^Brick" | grep -q "^Number of entries: 0" |
 say "replace-brick on an idle volume"
 wait_for 30 "the client" connected_to_all /run/mnt || fail "the client does not reconnect"
 for d in 1 2 3; do mkdir -p /run/mnt/d$d/e; for f in $(seq 30); do echo "$d $f" >/run/mnt/d$d/e/f$f; done; done
+touch -d @1000000000 /run/mnt /run/mnt/d1 /run/mnt/d1/e/f1 || fail touch
 umount /run/mnt
 mkdir /run/bricks/b4
 cli volume replace-brick gv0 localhost:/run/bricks/b3 localhost:/run/bricks/b4 force --yes || fail replace-brick
@@ -47,6 +48,10 @@ sums() { (cd "$1" && find . -path ./.glusterfs -prune -o -type f -print0 | sort 
 filled() { alike "$(sums /run/bricks/b1)" "$(sums /run/bricks/b4)"; }
 wait_for 150 "the new brick" after_task heal filled || { cli volume heal gv0 info summary; tail -n 20 /var/log/glusterfs/glustershd-gv0.log; fail "the new brick is not filled"; }
 wait_for 60 "nothing pending" all_healed || { cli volume heal gv0 info summary; fail "entries stay"; }
+# A heal restores times, but must not give the root random ones (packaging/heal-guard).
+mtime() { echo $((16#$(getfattr --absolute-names --only-values -n trusted.glusterfs.mdata "$1" | xxd -p -s 25 -l 8))); }
+for path in /run/bricks/b{1,2,4}/{,d1,d1/e/f1}; do equal "the mtime of $path" 1000000000 "$(mtime "$path")"; done
+equal "the mtime of the healed file on disk" 1000000000 "$(stat -c %Y /run/bricks/b4/d1/e/f1)"
 exits 6 "b3 .*\(is not empty\|contains files\)" cli volume replace-brick gv0 localhost:/run/bricks/b4 localhost:/run/bricks/b3 force --yes
 mount -t glusterfs 127.0.0.1:/gv0 /run/mnt || fail mount
 

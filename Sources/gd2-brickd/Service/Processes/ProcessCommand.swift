@@ -5,6 +5,7 @@ import FoundationEssentials
 import GlusterModel
 import Processes
 import Volgen
+import VolumeData
 
 /// Builds the command lines of bricks and daemons (GlusterFS glusterd-utils.c), and recognises them
 /// in the process table.
@@ -92,13 +93,24 @@ struct ProcessCommand: Sendable {
                 "--brick-port", "\(port)", "--xlator-option", "*-server.listen-port=\(port)",
             ]
         }
+        arguments += daemon.arguments(for: volumes, on: node) + owner
+        arguments += ["--process-name", "gd2-\(daemon.kind)", "-N"]
+        var executable = configuration.glusterfs
+        if daemon is SelfHealDaemon, let library = Self.healGuard {
+            arguments = ["LD_PRELOAD=\(library)", executable] + arguments
+            executable = "/usr/bin/env"
+        }
         return ProcessSpec(
-            unit: unit, description: title + of,
-            executable: configuration.glusterfs,
-            arguments: arguments
-                + daemon.arguments(for: volumes, on: node) + owner + [
-                    "--process-name", "gd2-\(daemon.kind)", "-N",
-                ])
+            unit: unit, description: title + of, executable: executable, arguments: arguments)
+    }
+
+    /// The library that keeps a heal from writing random times (packaging/heal-guard). It is
+    /// installed with this program's executable.
+    private static var healGuard: String? {
+        let own = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
+        guard let own, let slash = own.lastIndex(of: "/") else { return nil }
+        let library = "\(own[..<slash])/preload/libgd2-heal.so"
+        return FileManager.default.fileExists(atPath: library) ? library : nil
     }
 
     /// The socket path, which is unique to this node and `key` and so identifies the process.
