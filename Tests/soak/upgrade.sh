@@ -42,7 +42,8 @@ switch() { # HOST TREE
         systemctl daemon-reload && systemctl restart $UNITS" && runs "$@"
 }
 upgrade() { switch "$1" "$new"; }
-set_back() { switch "$1" "$old"; }
+# The package's prerm runs this at a downgrade. The oldest units conflict with the stand-in for glusterd.
+set_back() { LIMIT_ON=60 on "$1" /usr/lib/gd2/glusterd-unit release && switch "$1" "$old"; }
 version() { on "$1" glustercli cluster version -o json | jq -e "$2"; }
 schema() { version "$1" .version; }
 bricks() { on "$1" pgrep -x glusterfsd | sort | tr '\n' ' '; }
