@@ -4,6 +4,7 @@ Usage: csi-call.py SOCKET METHOD [JSON...]      several requests are sent at the
 PYTHONPATH must have the csi_pb2.py that protoc generates.
 """
 import json
+import os
 import sys
 
 import csi_pb2
@@ -21,4 +22,7 @@ try:
     for pending in calls:
         print(json.dumps(json_format.MessageToDict(pending.result(), preserving_proto_field_name=True)))
 except grpc.RpcError as error:
-    sys.exit(f"{error.code().name}: {error.details()}")
+    sys.stdout.flush()
+    print(f"{error.code().name}: {error.details()}", file=sys.stderr, flush=True)
+    # With calls still pending, the library can deadlock while the interpreter exits.
+    os._exit(1)
