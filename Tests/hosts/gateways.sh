@@ -107,7 +107,8 @@ if wanted pause-one; then
     all_paused 1
     check "the pause is not shown" 'glustercli export list | grep "gv2/docs.*paused" && glustercli gateway show office | grep "docs is paused"'
     # During a reload, Ganesha 6 asks new clients to retry (FSAL_PSEUDO/handle.c, `lookup`), which libnfs does not do.
-    not smb docs ls && wait_for 30 on h4 nfs-ls "$(url gv0)" || fail "the wrong exports are paused"
+    is_answered() { answer=$(on h4 nfs-ls "$(url gv0)" 2>&1); status=$?; [[ $answer != *NFS4ERR_DELAY* ]]; }
+    not smb docs ls && wait_for 30 is_answered && [ "$status" = 0 ] || fail "the wrong exports are paused"
     wait_for 40 no_finding 'GATEWAY_\|EXPORT_' || fail "doctor reports a pause: $(finding_codes)"
     gd2 export set docs --read-only
     gd2 snapshot restore before
