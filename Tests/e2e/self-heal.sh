@@ -49,6 +49,8 @@ filled() { alike "$(sums /run/bricks/b1)" "$(sums /run/bricks/b4)"; }
 wait_for 150 "the new brick" after_task heal filled || { cli volume heal gv0 info summary; tail -n 20 /var/log/glusterfs/glustershd-gv0.log; fail "the new brick is not filled"; }
 wait_for 60 "nothing pending" all_healed || { cli volume heal gv0 info summary; fail "entries stay"; }
 # A heal restores times, but must not give the root random ones (packaging/heal-guard).
+# With GlusterFS 10, the uninitialized memory often has the right times, so also check for the library.
+grep -q libgd2-heal "/proc/$(pgrep -nf 'process-name gd2-shd')/maps" || fail "the self-heal daemon has no guard"
 mtime() { echo $((16#$(getfattr --absolute-names --only-values -n trusted.glusterfs.mdata "$1" | xxd -p -s 25 -l 8))); }
 for path in /run/bricks/b{1,2,4}/{,d1,d1/e/f1}; do equal "the mtime of $path" 1000000000 "$(mtime "$path")"; done
 equal "the mtime of the healed file on disk" 1000000000 "$(stat -c %Y /run/bricks/b4/d1/e/f1)"
