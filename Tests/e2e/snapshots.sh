@@ -117,6 +117,21 @@ if ! short; then
     settled() { local left; left=$(snapshot list gv0 -o name | wc -l) && for i in 1 2 3; do [ "$(copies $i)" = $((left * 2)) ] || return 1; done; }
     wait_for 60 "finished or undone" settled || fail "$(snapshot list): $(copies 1) $(copies 2) $(copies 3)"
     goes_on
+
+    say "gd2-rest is paused until another node has taken over its job"
+    settle
+    before=$(copies 1) pid=$(on 1 cat /run/gd2-node/gd2-rest.pid)
+    cli_on 1 snapshot create paused gv0 --idempotency-key paused & caller=$!
+    on 1 timeout 60 bash -c "until set -- $B/.gd2-snapshots/*; [ \$# != $before ]; do :; done; kill -STOP $pid" ||
+        fail "the snapshot does not begin"
+    job_ended() { cli_on 2 job list -o json | jq -e 'all(.state == "done" or .state == "failed")'; }
+    wait_for 60 "finished or undone" job_ended || fail "$(cli_on 2 job list)"
+    on 1 kill -CONT "$pid"
+    wait $caller; say "the caller got $?"
+    settle
+    cli_on 2 snapshot create paused gv0 --idempotency-key paused || fail "the retry"
+    snapshot delete paused --yes || fail "delete paused"
+    goes_on
 fi
 
 say restore

@@ -295,6 +295,19 @@ import Transaction
         }
     }
 
+    @Test func storeOutageDuringAJobNamesTheJob() async throws {
+        try await SharedCluster.with { cluster, group in
+            let node = try Coordinator(
+                1, cluster.store, cluster.nodes, directory: cluster.directory,
+                dyingAt: "rest-commit")
+            group.addTask { try await node.run() }
+            _ = try await Self.lease(of: node, cluster)
+            let error = await #expect(throws: GD2Error.self) { try await node.create("gv0") }
+            let job = try #require(try await cluster.jobs().first)
+            #expect(error?.code == .unavailable && error?.fields["job"] == job.id.description)
+        }
+    }
+
     @Test func orphanedTransactionBlocksOtherChangesToItsObject() async throws {
         try await SharedCluster.with { cluster, group in
             let first = try Coordinator(

@@ -118,7 +118,7 @@ struct BackupRestoration {
             do { volume = try await core.create(creation, for: call) } catch {
                 let hint =
                     creation.size == nil ? "" : "; to choose the bricks yourself, pass --bricks"
-                throw GD2Error(error.code, error.message + hint)
+                throw GD2Error(error.code, error.message + hint, fields: error.fields)
             }
             run.volume = volume?.id
             let backup = (run.backup ?? "").prefix(8)

@@ -157,7 +157,7 @@ struct SnapshotCreation {
             throw GD2Error(
                 error.code,
                 "snapshot \(name) was created, but a later step failed (auto-deleting an older "
-                    + "snapshot or activating the new one): \(error.message)")
+                    + "snapshot or activating the new one): \(error.message)", fields: error.fields)
         }
     }
 

@@ -57,7 +57,7 @@ struct SnapshotRotation {
                 throw GD2Error(
                     error.code,
                     "snapshot \(taken) was created, but older snapshot \(name) could not be "
-                        + "deleted: \(error.message)"
+                        + "deleted: \(error.message)", fields: error.fields
                 )
             }
         }

@@ -2,7 +2,7 @@ import StoreAPI
 
 /// Records that a request has changed the store, for routes whose response is known only after
 /// their writes. The receipt is part of each such write, and is deleted when the request's outcome
-/// is stored. It outlives the key's reservation, so a crash cannot make a change happen twice.
+/// is known. It outlives the key's reservation, so a crash cannot make a change happen twice.
 enum ChangeReceipt {
     /// Writes the receipt of the running request. Set by ``RepeatedRequests/once(_:_:)``.
     @TaskLocal static var current: StoreAPI.Operation?

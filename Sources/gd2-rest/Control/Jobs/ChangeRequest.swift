@@ -57,6 +57,15 @@ struct ChangeRequest: Sendable {
         return try writing(record, keys, lease: 0) + audited
     }
 
+    /// Stores the idempotency key of a request that was interrupted while it waited for `job`.
+    func keeping(_ keys: StoreKeys, lastJob job: JobID?, answer: StoredAnswer) throws
+        -> [StoreAPI.Operation]
+    {
+        var record = RequestRecord(digest: key?.digest ?? "", answer: answer)
+        record.lastJob = job
+        return try writing(record, keys, lease: 0)
+    }
+
     /// Releases the reservation of the idempotency key.
     func releasing(_ keys: StoreKeys) -> [StoreAPI.Operation] {
         key.map { [.delete(key: keys.request($0.hash))] } ?? []
@@ -120,6 +129,9 @@ struct RequestRecord: Hashable, Sendable, Codable {
     var job: JobID?
     /// For a job, the response to send once it has succeeded.
     var answer: StoredAnswer?
+    /// A job that the request started, and whose end it did not see. Older versions ignore this
+    /// field and send `answer`.
+    var lastJob: JobID?
     var startedMs: Int64
 
     init(digest: String, job: JobID? = nil, answer: StoredAnswer? = nil) {

@@ -32,6 +32,12 @@ struct RepeatedRequests: Sendable {
             if let job = record.job {
                 if job == changeRequest.job { return nil }
                 if found.lease == 0 { return try await answer(of: job, record, changeRequest) }
+            } else if let id = record.lastJob, try await jobs.stored(id) != nil {
+                try await requireUndone(id, ChangeReceipt.key(of: key, keys))
+                _ = try await store.txn(
+                    if: [.modRevision(key: found.key, equals: found.modRevision)],
+                    then: changeRequest.releasing(keys))
+                continue
             } else if let answer = record.answer {
                 return answer.response
             }
@@ -76,11 +82,16 @@ struct RepeatedRequests: Sendable {
                 .unavailable,
                 "a concurrent request with the same idempotency key failed; try again")
         }
-        func record(_ outcome: [StoreAPI.Operation]) async {
-            let operations = outcome + [.delete(key: receipt)]
-            do { _ = try await store.txn(if: [], then: operations) } catch {
-                unwritten.add(key.hash, changeRequest.job, operations)
+        func record(_ outcome: [StoreAPI.Operation], keepsReceipt: Bool = false) async {
+            let operations = outcome + (keepsReceipt ? [] : [.delete(key: receipt)])
+            // The reservation may have expired, and a retry may have taken the key since.
+            let isReserved = Compare.modRevision(
+                key: keys.request(key.hash), equals: taken.revision)
+            if (try? await store.txn(if: [isReserved], then: operations))?.succeeded == true {
+                return
             }
+            unwritten.add(key.hash, changeRequest.job, operations)
+            try? await writeOutcome(of: key.hash, keys)
         }
         let response: RouteResponse
         do {
@@ -90,7 +101,10 @@ struct RepeatedRequests: Sendable {
             }
         } catch {
             if Self.mayContinue(after: error) {
-                await record(try changeRequest.keeping(keys, answer: Self.unknownOutcome()))
+                let job = Self.unfinishedJob(error)
+                await record(
+                    try changeRequest.keeping(keys, lastJob: job, answer: Self.unknownOutcome()),
+                    keepsReceipt: job != nil)
             } else {
                 await record(changeRequest.releasing(keys))
             }
@@ -160,8 +174,40 @@ struct RepeatedRequests: Sendable {
     /// True if the request timed out or left a job running. Running it again could then make the
     /// change twice.
     private static func mayContinue(after error: any Error) -> Bool {
+        Task.isCancelled || unfinishedJob(error) != nil
+    }
+
+    /// A job whose step is being retried reports that step's error code. Other errors can name the
+    /// job of another request, such as the one that holds a lock.
+    private static func unfinishedJob(_ error: any Error) -> JobID? {
         let failure = GD2Error(converting: error)
-        return Task.isCancelled || isTemporary(failure) && failure.fields["job"] != nil
+        guard isTemporary(failure) || failure.fields["step"] != nil else { return nil }
+        return failure.fields["job"].flatMap { JobID($0) }
+    }
+
+    /// Waits for the last job of an interrupted request. Throws unless the job was rolled back and
+    /// the request has made no other change.
+    private func requireUndone(_ id: JobID, _ receipt: String) async throws {
+        let job = try await end(of: id)
+        guard let failure = job.error else {
+            throw GD2Error(
+                .conflict,
+                "the original request with this \(idempotencyHeader) was interrupted, but its job "
+                    + "\(id) (\(job.operation)) has succeeded. Later steps of the request may "
+                    + "not have run; check the result, and use a new key to run it again",
+                fields: ["job": id.description])
+        }
+        guard !job.isCommitted, try await store.get(receipt) == nil else { throw Self.interrupted }
+        guard job.state == .failed else { throw GD2Error(failure) }
+    }
+
+    private func end(of id: JobID) async throws -> JobRecord {
+        guard let ended = try await jobs.ended(id, within: Limits.firstJobWait) else {
+            throw GD2Error(
+                .timedOut, "job \(id) is still running; wait for it with glustercli job wait \(id)",
+                fields: ["job": id.description])
+        }
+        return ended
     }
 
     private static let interrupted = GD2Error(
@@ -189,12 +235,7 @@ struct RepeatedRequests: Sendable {
             )
         }
         if changeRequest.isAsync { return try .accepted(jobs.info(job)) }
-        guard let ended = try await jobs.ended(id, within: Limits.firstJobWait) else {
-            throw GD2Error(
-                .timedOut, "job \(id) is still running; wait for it with glustercli job wait \(id)",
-                fields: ["job": id.description])
-        }
-        if let failure = ended.error { throw GD2Error(failure) }
+        if let failure = try await end(of: id).error { throw GD2Error(failure) }
         return record.answer?.response ?? RouteResponse(status: 204)
     }
 }

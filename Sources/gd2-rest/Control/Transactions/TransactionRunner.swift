@@ -272,10 +272,11 @@ final class TransactionRunner: Service {
         log.warning(
             "transaction interrupted and left for recovery",
             metadata: ["txn": "\(record.id)", "error": "\(error)"])
-        let failure = GD2Error(converting: error)
-        work.reports.yield(
-            failure == Self.lockLost && written.hasBegun
-                ? .taken(failure) : .ended(.failure(failure)))
+        var failure = GD2Error(converting: error)
+        let isTaken = failure == Self.lockLost && written.hasBegun
+        // Recovery may complete the job, so a retry must follow it instead of starting another.
+        if written.hasBegun { failure.fields["job"] = record.job.description }
+        work.reports.yield(isTaken ? .taken(failure) : .ended(.failure(failure)))
         // A lock that is taken with the first write always has a journal.
         guard written.journal == 0, work.commit != nil, work.lock.acquisition == nil else { return }
         abandon(

@@ -210,6 +210,107 @@ import Transaction
         }
     }
 
+    /// A request without a job of its own, such as a snapshot restore, that fails while a job which
+    /// it started is running.
+    private struct InterruptedRequest {
+        let rest: RESTFixture
+        var job: JobRecord
+
+        init(_ rest: RESTFixture, hasWritten: Bool = false) async throws {
+            self.rest = rest
+            job = JobRecord(
+                id: JobID(high: 1, low: 2), operation: "restore-snapshot", object: "volume/gv0",
+                by: "test", startedMs: Date.nowMs)
+            job.owner = try await rest.session.require().id
+            try await save()
+            let failure = GD2Error(.unavailable, "not finished", fields: ["job": "\(job.id)"])
+            let response = try? await send {
+                let records = FeatureRecords(local: rest.nodes.local)
+                if hasWritten { try await records.setSettings(["by": "first"], "demo") }
+                throw failure
+            }
+            #expect(response == nil)
+        }
+
+        func end(_ state: JobRecord.State, isCommitted: Bool = false) async throws {
+            var ended = self
+            let code: ErrorCode = state == .cancelled ? .conflict : .unavailable
+            let error = JobRecord.Failure(GD2Error(code, "the job's error"))
+            ended.job = job.ended(state, error: state == .done ? nil : error, atMs: Date.nowMs)
+            ended.job.isCommitted = isCommitted
+            try await ended.save()
+        }
+
+        /// Returns "ran", or the error's code and message.
+        func retry() async -> String {
+            do {
+                return try await send { RouteResponse(status: 201) }.status == 201 ? "ran" : ""
+            } catch {
+                let failure = GD2Error(converting: error)
+                return "\(failure.code): \(failure.message)"
+            }
+        }
+
+        private func save() async throws {
+            let key = try await rest.store.identity().keys.job(job.id)
+            _ = try await rest.store.txn(
+                if: [], then: [.put(key: key, value: RecordCoding.encode(job))])
+        }
+
+        func send(_ change: () async throws -> RouteResponse) async throws -> RouteResponse {
+            let (store, mirror) = (rest.store, rest.mirror)
+            let repeated = RepeatedRequests(
+                store: store, mirror: mirror,
+                jobs: JobPresenter(store: store, mirror: mirror, cluster: ClusterReader(mirror)),
+                session: rest.session)
+            var request = ChangeRequest(by: "test")
+            request.key = RequestKey(hash: "key", digest: "request")
+            return try await repeated.once(request, change)
+        }
+    }
+
+    @Test func aRetryWaitsForTheJobAndRunsAfterItsRollback() async throws {
+        try await RESTFixture.with { rest in
+            let request = try await InterruptedRequest(rest)
+            async let outcome = request.retry()
+            try await request.end(.failed)
+            #expect(await outcome == "ran")
+        }
+    }
+
+    @Test(arguments: [
+        (JobRecord.State.done, true, false, "its job 00000000-0000-0001-0000-000000000002"),
+        (.cancelled, false, false, "the job's error"),
+        (.failed, true, false, "some or all of its changes"),
+        (.failed, false, true, "some or all of its changes"),
+    ])
+    func aRetryDoesNotRepeatOrOverruleAnEarlierChange(
+        state: JobRecord.State, isCommitted: Bool, hasWritten: Bool, words: String
+    ) async throws {
+        try await RESTFixture.with { rest in
+            let request = try await InterruptedRequest(rest, hasWritten: hasWritten)
+            try await request.end(state, isCommitted: isCommitted)
+            let outcome = await request.retry()
+            #expect(
+                outcome.hasPrefix("\(ErrorCode.conflict)") && outcome.contains(words), "\(outcome)")
+        }
+    }
+
+    /// The first request is paused beyond its reservation, and fails after a retry has succeeded.
+    @Test func aLateFailureKeepsTheResponseOfARetry() async throws {
+        try await RESTFixture.with { rest in
+            let request = try await InterruptedRequest(rest)
+            try await request.end(.failed)
+            let key = try await rest.store.identity().keys.request("key")
+            _ = try? await request.send {
+                _ = try await rest.store.txn(if: [], then: [.delete(key: key)])
+                _ = try await request.send { RouteResponse(status: 202) }
+                throw GD2Error(.unavailable, "rolled back", fields: ["job": "\(request.job.id)"])
+            }
+            #expect(try await request.send { RouteResponse(status: 201) }.status == 202)
+        }
+    }
+
     @Test(arguments: ["/v1/peers/tokens", "/v1/peers/pair", "/v1/cluster/join"])
     func tokenPairAndJoinRoutesRejectKeys(path: String) async throws {
         try await RESTFixture.with { rest in

@@ -97,7 +97,12 @@ struct VolumeTransactions: Sendable {
         let revision = try await runner.perform(
             record, change.job, lock: change.lock, commit: commit,
             until: changeRequest.isAsync ? .begun : .ended)
-        try await cluster.mirror.see(revision)
+        do { try await cluster.mirror.see(revision) } catch {
+            // The job has run, so a retry must not start another.
+            var failure = GD2Error(converting: error)
+            failure.fields["job"] = record.job.description
+            throw failure
+        }
     }
 
     /// Schedules the release of `change`'s lock, because its transaction will not start.
