@@ -14,12 +14,12 @@ for option in "network.ping-timeout 2" "cluster.quorum-type none" "performance.w
 done
 cli_on 3 volume start gv0 || fail start
 for i in 1 2; do on $i bash -c "mkdir -p /run/mnt; mount -t glusterfs h$i:/gv0 /run/mnt" || fail "mount on h$i"; done
-on 1 bash -c 'cd /run/mnt && mkdir d && for f in time size mode "two words" d/e; do echo old >"$f"; done' || fail write
+on 1 bash -c 'cd /run/mnt && mkdir d merged && for f in time size mode "two words" d/e; do echo old >"$f"; done' || fail write
 
 say "clients change files apart"
 cut 2
 for i in 1 2; do
-    on $i bash -c "cd /run/mnt && ls >/dev/null && for f in time size 'two words' d/e; do echo of h$i >>\"\$f\"; done && chmod 60$i mode && echo h$i >d/same" ||
+    on $i bash -c "cd /run/mnt && ls >/dev/null && for f in time size 'two words' d/e; do echo of h$i >>\"\$f\"; done && chmod 60$i mode && echo h$i >d/same && touch merged/h$i" ||
         fail "h$i cannot write"
 done
 on 1 bash -c 'echo more >>/run/mnt/size'
@@ -52,6 +52,13 @@ chosen "/two words" "of h2" source-brick h2:$B/a "/two words"
 heal split-brain source-brick h1:$B/a /mode || fail mode
 for i in 1 2; do [ "$(on $i stat -c %a $B/a/mode)" = 601 ] || fail "mode on h$i is of another copy"; done
 heal split-brain source-brick H2:$B/a /d/same || fail "/d/same"
+# Without packaging/heal-guard, GlusterFS 11 gives a merged directory random times.
+heal split-brain source-brick h1:$B/a /merged || fail "/merged"
+for i in 1 2; do
+    equal "the merged files on h$i" "h1 h2" "$(on $i ls $B/a/merged | xargs)"
+    mtime=$((16#$(on $i getfattr --absolute-names --only-values -n trusted.glusterfs.mdata $B/a/merged | xxd -p -s 25 -l 8)))
+    [ $((EPOCHSECONDS - mtime)) -ge 0 ] && [ $((EPOCHSECONDS - mtime)) -lt 3600 ] || fail "/merged on h$i has the mtime $mtime"
+done
 
 say "the rest from one brick"
 cli_on 3 volume set gv0 cluster.self-heal-daemon on || fail "self-heal daemon"

@@ -160,6 +160,9 @@ further h2; further h3
 upgrade h1 || fail "the units of h1 do not start again"
 further h1
 cluster_wait h1 3 90
+# An older version's self-heal daemon is replaced, because it runs without packaging/heal-guard.
+guarded() { local pid; pid=$(on "$1" pgrep -f 'shd/gv0 .*process-name gd2-shd') && on "$1" grep -q libgd2-heal "/proc/$pid/maps"; }
+for i in 1 2 3; do wait_for 30 guarded h$i || fail "h$i does not run one self-heal daemon with a guard"; done
 
 touch "$LABDIR/load/stop"; for i in 1 2 3; do on h$i touch /data/stop; done
 wait "${loads[@]}"

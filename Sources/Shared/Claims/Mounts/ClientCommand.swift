@@ -1,6 +1,3 @@
-import FoundationEssentials
-import HostSystem
-
 /// The command line of a client.
 enum ClientCommand {
     static let searchPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -40,15 +37,6 @@ enum ClientCommand {
             "--xlator-option=*-disperse-*.eager-lock-timeout=1",
             "--volfile-id=\(source.volume)",
         ] + servers.map { "--volfile-server=\($0)" } + source.arguments + [client.point]
-    }
-
-    /// Preloads the library that prevents a crash of clients that use TLS (packaging/tls-guard).
-    /// It is installed with the plugin's executable.
-    static func guarded(_ command: [String]) -> [String] {
-        let own = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
-        guard let own, let slash = own.lastIndex(of: "/") else { return command }
-        let library = "\(own[..<slash])/preload/libgd2-tls.so"
-        return FileStatus(library) == nil ? command : ["env", "LD_PRELOAD=\(library)"] + command
     }
 
     /// Wraps `command`, so that it survives the end of the plugin's unit or container. The

@@ -134,7 +134,7 @@ package struct SystemMounts: MountHost {
 
     /// Returns the cause if the client could not mount the volume.
     private func run(_ client: MountClient, first: String) async -> StartFailure? {
-        var command = ClientCommand.guarded(ClientCommand.arguments(client, first: first))
+        var command = PreloadLibrary.tls.wrapping(ClientCommand.arguments(client, first: first))
         if outlivesPlugin { command = ClientCommand.outliving(command, client, plugin: getpid()) }
         let program = HelperProgram(
             path: "/usr/bin/env", environment: ["PATH": ClientCommand.searchPath],

@@ -11,6 +11,8 @@ package struct SelfHealDaemon: ManagedDaemon {
     package let logName = "glustershd"
     package let scope = DaemonScope.volume
     package let needsConfirmedTopology = true
+    /// Replaces the daemons of older versions, which run without packaging/heal-guard.
+    package let variant = "guarded"
 
     package init() {}
 

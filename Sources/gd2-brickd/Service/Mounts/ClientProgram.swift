@@ -20,7 +20,10 @@ struct ClientProgram {
         guard let helpers = GlusterInstallation.find()?.helpers else {
             throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
         }
-        return try await run(program: "\(helpers)/\(name)", arguments, title: title)
+        // glfsheal merges directories itself when it resolves a split brain (glfs-heal.c,
+        // `glfsh_set_heal_options`).
+        let command = PreloadLibrary.heal.wrapping(["\(helpers)/\(name)"] + arguments)
+        return try await run(program: command[0], Array(command.dropFirst()), title: title)
     }
 
     /// Waits until the program exits, and throws if it had to be killed at the deadline.

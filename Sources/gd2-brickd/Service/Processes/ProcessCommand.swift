@@ -3,6 +3,7 @@ import Feature
 import Formats
 import FoundationEssentials
 import GlusterModel
+import HostSystem
 import Processes
 import Volgen
 import VolumeData
@@ -95,22 +96,11 @@ struct ProcessCommand: Sendable {
         }
         arguments += daemon.arguments(for: volumes, on: node) + owner
         arguments += ["--process-name", "gd2-\(daemon.kind)", "-N"]
-        var executable = configuration.glusterfs
-        if daemon is SelfHealDaemon, let library = Self.healGuard {
-            arguments = ["LD_PRELOAD=\(library)", executable] + arguments
-            executable = "/usr/bin/env"
-        }
+        var command = [configuration.glusterfs] + arguments
+        if daemon is SelfHealDaemon { command = PreloadLibrary.heal.wrapping(command) }
         return ProcessSpec(
-            unit: unit, description: title + of, executable: executable, arguments: arguments)
-    }
-
-    /// The library that keeps a heal from writing random times (packaging/heal-guard). It is
-    /// installed with this program's executable.
-    private static var healGuard: String? {
-        let own = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
-        guard let own, let slash = own.lastIndex(of: "/") else { return nil }
-        let library = "\(own[..<slash])/preload/libgd2-heal.so"
-        return FileManager.default.fileExists(atPath: library) ? library : nil
+            unit: unit, description: title + of, executable: command[0],
+            arguments: Array(command.dropFirst()))
     }
 
     /// The socket path, which is unique to this node and `key` and so identifies the process.
