@@ -1,5 +1,6 @@
 # Snapshots on LVM thin volumes are taken and restored while a client is mounted, rolled back when one brick fails, and
 # rejected when the pool is nearly full. Runs on one node with its own kernel (with-lvm).
+# Runs alone, because other scripts can starve the guest until its requests time out.
 [ -e /dev/ubda ] || exec Tests/e2e/with-lvm 3G "$0"
 PATIENCE=20
 . Tests/e2e/node.sh
@@ -12,12 +13,7 @@ PATIENCE=20
 } 2>&1 | grep -v WARNING
 node_start || fail start
 # The whole guest pauses while it reads from the host. On a busy machine, a lease can expire during the pause.
-# If a snapshot job outlasts its request, the retry reports the job's success with status 6.
-change() {
-    retry cli "$@" 2>/run/said; local status=$?
-    cat /run/said >&2
-    [ $status = 0 ] || { [ $status = 6 ] && grep -q "its job .* has succeeded" /run/said; }
-}
+change() { retry cli "$@"; }
 change volume create gv0 replica 3 h1:/data/b{1,2,3}/brick --create-brick-dir force || fail create
 change volume start gv0 || fail "volume start"
 mkdir /run/mnt && mount -t glusterfs localhost:/gv0 /run/mnt || fail mount
