@@ -6,6 +6,7 @@ cli_on 1 ${line#glustercli } || fail "peer add"
 two() { [ "$(cli_on "$1" cluster members -o json | jq '.members | map(select(.healthy)) | length')" = 2 ]; }
 wait_for 30 two two 1 || { cli_on 1 cluster members; fail "h2 is no member"; }
 settle
+on 2 python3 - <Tests/e2e/nodelay.py || fail "a connection that was queued during a start delays its responses"
 watchers() {
     on 1 curl -s --cacert /var/lib/gd2/store/pki/client-ca.pem --cert /var/lib/gd2/store/pki/client.pem \
         --key /var/lib/gd2/store/pki/client.key https://127.0.0.1:2379/metrics |

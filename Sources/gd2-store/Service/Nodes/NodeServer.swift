@@ -36,7 +36,10 @@ struct NodeServer: Service {
                         .flatMap { listener.install(on: channel) }
                 }
                 config.channelDebuggingCallbacks.onAcceptTCPConnection = { channel in
-                    answerPings(on: channel, asServerOf: listener.calls)
+                    // NIO sets this only on the listener, and a connection that is already queued
+                    // does not inherit it. Each of its responses would wait 40 ms for an ACK.
+                    channel.setOption(.tcpOption(.tcp_nodelay), value: 1)
+                        .flatMap { answerPings(on: channel, asServerOf: listener.calls) }
                         .flatMap { bounds.install(on: channel) }
                         .flatMap { listener.track(channel) }
                 }
