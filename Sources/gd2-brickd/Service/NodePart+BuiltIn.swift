@@ -10,7 +10,8 @@ extension NodePart {
         NodePart(
             handlers: HealHandlers.all + CopyHandlers.all + DirectoryHandlers.all,
             mounted: [FileHealHandler.work, BusyFiles.work],
-            reconcilers: [HealReconciler().reconciler], measure: HealHandlers.measure),
+            reconcilers: [HealReconciler().reconciler, FullHeals().reconciler],
+            measure: HealHandlers.measure),
         NodePart(
             handlers: RebalanceHandlers.all + RootHandlers.all + RootMountHandlers.all
                 + MDSHandlers.all + [DirectoryScan.handler],

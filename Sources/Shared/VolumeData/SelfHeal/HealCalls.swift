@@ -37,6 +37,8 @@ package struct HealCount: Hashable, Sendable, Codable {
     package var withRecent: Int?
     /// True while gd2-brickd hides interrupted writes from GlusterFS's own tools.
     package var holdsWrites: Bool?
+    /// True until a requested full heal has crawled the brick.
+    package var hasFullHeal: Bool?
 
     package init(
         entries: Int, isOnline: Bool, isUnfilled: Bool? = nil, withRecent: Int? = nil,
@@ -55,6 +57,8 @@ package struct HealRequest: Hashable, Sendable, Codable {
     package var isFull: Bool
     /// The indices of bricks that need no crawl.
     package var spared: [Int]?
+    /// True if the node must report and restart the full heal until it has finished.
+    package var isTracked: Bool?
 
     package init(volume: VolumeID, isFull: Bool) {
         self.volume = volume

@@ -12,7 +12,7 @@ package struct SelfHealDaemon: ManagedDaemon {
     package let scope = DaemonScope.volume
     package let needsConfirmedTopology = true
     /// Replaces the daemons of older versions, which run without packaging/heal-guard.
-    package let variant = "guarded"
+    package let variant = "crawl-guarded"
 
     package init() {}
 

@@ -37,7 +37,12 @@ enum HealHandlers {
         NodeHandler(HealCalls.start) { request, node throws(GD2Error) in
             let volume = try await node.knownVolume(request.volume)
             let spared = Set(request.spared ?? [])
-            if volume.bricks(of: node.peer).contains(where: { !spared.contains($0.index) }) {
+            guard volume.bricks(of: node.peer).contains(where: { !spared.contains($0.index) })
+            else { return true }
+            if request.isTracked == true {
+                try FullHeals.requireGuard()
+                try await FullHeals.start(volume, sparing: spared, node)
+            } else {
                 _ = try await call(request.isFull ? .full : .index, volume, sparing: spared, node)
             }
             return true
@@ -60,8 +65,14 @@ enum HealHandlers {
 
     private static func counts(of volume: Volume, _ node: any NodeTools) async -> [Int: HealCount] {
         let online = await node.onlineBricks(of: volume)
+        let marks = FullHealMarks(state: node.directories.state)
         return await each(of: volume, node.peer) { brick, latest in
-            count(of: brick, settledBefore: latest, isOnline: online.contains(brick.index))
+            // A crawl can add entries, so its mark is read before the index.
+            let hasFullHeal = SelfHealDaemon.isOn(volume) && marks.isUnfinished(brick, of: volume)
+            let isOnline = online.contains(brick.index)
+            var found = count(of: brick, settledBefore: latest, isOnline: isOnline)
+            if hasFullHeal { found?.hasFullHeal = true }
+            return found
         }
     }
 

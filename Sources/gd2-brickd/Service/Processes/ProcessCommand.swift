@@ -97,7 +97,10 @@ struct ProcessCommand: Sendable {
         arguments += daemon.arguments(for: volumes, on: node) + owner
         arguments += ["--process-name", "gd2-\(daemon.kind)", "-N"]
         var command = [configuration.glusterfs] + arguments
-        if daemon is SelfHealDaemon { command = PreloadLibrary.heal.wrapping(command) }
+        if daemon is SelfHealDaemon, let volume = volumes.first {
+            let marks = FullHealMarks(state: configuration.stateDirectory).prefix(of: volume)
+            command = PreloadLibrary.heal.wrapping(command, setting: ["GD2_FULL_HEALS=\(marks)"])
+        }
         return ProcessSpec(
             unit: unit, description: title + of, executable: command[0],
             arguments: Array(command.dropFirst()))

@@ -128,10 +128,12 @@ enum HealRoutes {
         return volume.topology.bricks.map { brick in
             var (status, entries) = (BrickHealInfo.connected, BrickHealInfo.unknown)
             var isUnfilled: Bool?
+            var hasFullHeal: Bool?
             switch answers[brick.peer] {
             case .success(let counts):
                 if let count = counts[brick.index] {
                     (entries, isUnfilled) = (count.entries, count.isUnfilled)
+                    hasFullHeal = count.hasFullHeal
                     if countsRecent.contains(brick.index) { entries = count.withRecent ?? entries }
                     if !count.isOnline { status = "the brick is offline" }
                 } else {
@@ -145,6 +147,7 @@ enum HealRoutes {
                 status: status, entries: entries)
             info.isUnfilled =
                 volume.head.unhealed?.contains(brick.index) == true ? true : isUnfilled
+            info.hasFullHeal = hasFullHeal
             if volume.head.showsNodeNames == true { info.nodeName = core.peerName(brick.peer) }
             return info
         }

@@ -42,7 +42,10 @@ enum Healing: String, CaseIterable {
         _ volume: Volume, isFull: Bool, _ core: any VolumeCore, clock: ServiceClock = .system
     ) async throws {
         var request = HealRequest(volume: volume.id, isFull: isFull)
-        if isFull { request.spared = try await FullHeal.spared(of: volume, core) }
+        if isFull {
+            request.spared = try await FullHeal.spared(of: volume, core)
+            request.isTracked = true
+        }
         let spared = Set(request.spared ?? [])
         var peers = Set(volume.topology.bricks.filter { !spared.contains($0.index) }.map(\.peer))
         let deadline = clock.now() + connectTime

@@ -1,6 +1,6 @@
 /// The entries on one brick that need healing.
 ///
-/// Follows GlusterD2, which has no `unfilled`.
+/// Follows GlusterD2, which has no `unfilled` or `full-heal`.
 public struct BrickHealInfo: Hashable, Sendable, Codable {
     /// ID of the brick's peer.
     public var hostID: String
@@ -19,6 +19,8 @@ public struct BrickHealInfo: Hashable, Sendable, Codable {
     public var entries: [HealEntry]?
     /// True for a new brick until its first heal has finished.
     public var isUnfilled: Bool?
+    /// True until a requested full heal has crawled this brick.
+    public var hasFullHeal: Bool?
     /// Name of the peer. Present if the volume was created with names rather than addresses.
     public var nodeName: String?
 
@@ -55,6 +57,7 @@ public struct BrickHealInfo: Hashable, Sendable, Codable {
         case nodeName = "node-name"
         case hostID = "host-id"
         case isUnfilled = "unfilled"
+        case hasFullHeal = "full-heal"
         case totalEntries = "total-entries"
         case pendingEntries = "entries-in-heal-pending"
     }

@@ -82,7 +82,8 @@ extension HealAction {
                 // The notes appear only in tables. JSON output has a reason for each entry.
                 Report(
                     bricks, names: bricks.flatMap { $0.entries ?? [] }.map(\.text),
-                    table: shown(bricks)[keyPath: text], notes: bricks.notes(on: name))
+                    table: shown(bricks)[keyPath: text],
+                    notes: bricks.notes(on: name) + [bricks.fullHealNote].compactMap(\.self))
             }
         }
         func heal(_ what: String, _ request: APIRequest<SplitBrainInfo>, list: String)
@@ -130,8 +131,7 @@ extension HealAction {
         case "enable": "self-heal daemons enabled"
         case "disable": "self-heal daemons disabled"
         case "full":
-            "heal started; glustercli volume heal \(name) info summary and glustercli wait do not "
-                + "show when a full heal ends (see \"Heal\" in docs/operators/volumes.md)"
+            "heal started; to wait for its end, run glustercli wait volume \(name) --for healed"
         default: "heal started; see glustercli volume heal \(name) info summary"
         }
     }

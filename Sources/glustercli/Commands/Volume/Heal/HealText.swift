@@ -55,6 +55,10 @@ extension [BrickHealInfo] {
         }.joined()
     }
 
+    var fullHealNote: String? {
+        first { $0.hasFullHeal == true }.map { "the full heal of \($0.shownName) has not finished" }
+    }
+
     /// Returns one note for each distinct reason that files cannot heal, with the next step.
     func notes(on volume: String) -> [String] {
         let entries = Set(flatMap { $0.entries ?? [] })

@@ -2,7 +2,7 @@ import CLIClient
 import RESTAPI
 
 extension WaitCondition {
-    /// All bricks are online, and no heals are pending.
+    /// All bricks are online, no heals are pending, and no full heal is unfinished.
     static let healed = WaitCondition(.volume, "healed") { client, name in
         let bricks = try await client.get(API.selfHealInfoSummary(name))
         return bricks.first { !$0.isConnected || $0.totalEntries != 0 }.map {
@@ -11,5 +11,6 @@ extension WaitCondition {
             ?? bricks.first { $0.isUnfilled == true }.map {
                 "new brick \($0.shownName) has not healed yet"
             }
+            ?? bricks.fullHealNote
     }
 }

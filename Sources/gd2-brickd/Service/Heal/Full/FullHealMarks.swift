@@ -1,0 +1,68 @@
+import Glibc
+import GlusterModel
+import HostSystem
+
+/// The full heals that users have requested and that have not finished, as one file for each
+/// crawled brick. The self-heal daemon locks and empties these files
+/// (packaging/heal-guard/crawl.c).
+struct FullHealMarks: Sendable {
+    private static let bytesMax = 4_096
+
+    private let directory: String
+
+    init(state: String) { directory = state + "/full-heals" }
+
+    /// The path of each mark of a volume, without the brick's index.
+    func prefix(of volume: Volume) -> String { "\(directory)/\(volume.id)." }
+
+    private func path(_ brick: Brick, _ volume: Volume) -> String {
+        prefix(of: volume) + "\(brick.index)"
+    }
+
+    /// Replaces the file, so that a crawl that is already running cannot finish this request.
+    func set(_ brick: Brick, of volume: Volume, delay: Duration = .zero) throws(FileError) {
+        let set = volume.topology.subvolumes.first { $0.contains(brick) } ?? [brick]
+        let fields = ["\(delay.components.seconds)"] + set.map { "\($0.index)" }
+        logged("mkdir", directory, mkdir(directory, 0o700))
+        try DurableFile.replace(
+            path(brick, volume), with: Array(fields.joined(separator: " ").utf8))
+    }
+
+    func remove(_ brick: Brick, of volume: Volume) {
+        logged("unlink", path(brick, volume), unlink(path(brick, volume)))
+    }
+
+    /// An unreadable mark counts as unfinished.
+    func isUnfinished(_ brick: Brick, of volume: Volume) -> Bool {
+        do {
+            return try DurableFile.read(path(brick, volume), atMost: Self.bytesMax)?.isEmpty
+                == false
+        } catch { return true }
+    }
+
+    /// Whether the heal is unfinished, and no crawl is working on it.
+    func isInterrupted(_ brick: Brick, of volume: Volume) -> Bool {
+        let descriptor = open(path(brick, volume), O_RDONLY | O_CLOEXEC)
+        guard descriptor >= 0 else { return false }
+        defer { close(descriptor) }
+        return flock(descriptor, LOCK_EX | LOCK_NB) == 0 && lseek(descriptor, 0, SEEK_END) != 0
+    }
+
+    var isEmpty: Bool { directoryEntries(directory)?.isEmpty ?? true }
+
+    /// Removes all marks except the unfinished ones of this node's bricks in `volumes`. Returns the
+    /// volumes that still have marks.
+    func prune(keeping volumes: [Volume], of peer: PeerID) -> [Volume] {
+        var unused = Set((directoryEntries(directory) ?? []).map { "\(directory)/\($0)" })
+        var marked: [Volume] = []
+        for volume in volumes {
+            let kept = volume.bricks(of: peer).filter {
+                unused.contains(path($0, volume)) && isUnfinished($0, of: volume)
+            }
+            unused.subtract(kept.map { path($0, volume) })
+            if !kept.isEmpty { marked.append(volume) }
+        }
+        for path in unused { logged("unlink", path, unlink(path)) }
+        return marked
+    }
+}

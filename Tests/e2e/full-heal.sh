@@ -1,0 +1,71 @@
+# `wait --for healed` returns only after a full heal has reached every file, also if clients delete files meanwhile, or if
+# the self-heal daemon or a brick restarts.
+. Tests/e2e/node.sh
+. Tests/e2e/cases
+node_start
+
+# Brick c loses files without a trace in any index, so that only a full heal finds them. Listings are slow.
+damaged() { # LAYOUT...
+    local file
+    create "$@" "$H"/{a,b,c}
+    must volume set "$V" debug.delay-gen posix delay-gen.enable readdirp delay-gen.delay-percentage 100 \
+        delay-gen.delay-duration 100000
+    start
+    mkdir "$M"/{kept,gone}{1..20} && touch "$M"/file{1..20} && echo data | tee "$M"/kept{1..20}/file || fail "cannot write"
+    is_settled() { equal "index entries" "" "$(find "$B"/?/.glusterfs/indices/{xattrop,dirty} -printf '%f\n' | grep "$GFID")"; }
+    eventually 30 is_settled
+    for file in "$B"/c/kept*/file; do find "$B/c" -samefile "$file" -print0 | xargs -0 rm; done
+    equal "files on the damaged brick" 0 "$(restored)"
+}
+restored() { find "$B"/c/kept* -type f -size +0 | wc -l; }
+begin() {
+    must volume heal "$V" full
+    has_begun() { [ -n "$(find "$B"/c/kept* -type f)" ]; }
+    eventually 30 has_begun
+}
+finish() {
+    has_healed() { cli task run heal; cli task run full-heal; cli wait volume "$V" --for healed --timeout 2; }
+    eventually 60 has_healed
+    equal "files on the damaged brick" 20 "$(restored)"
+}
+have_crawls_ended() { [ "$(grep -c 'finished full sweep' "/var/log/glusterfs/glustershd-$V.log")" -ge 3 ]; }
+daemon() { pgrep -f "shd/$V .*process-name gd2-shd"; }
+
+survives_deletions() { # LAYOUT...
+    damaged "$@"; begin
+    rmdir "$M"/gone* && rm "$M"/file* || fail "cannot delete"
+    eventually 60 have_crawls_ended
+    equal "files on the damaged brick" 20 "$(restored)"
+    finish
+}
+test_replica_with_deletions() { survives_deletions replica 3; }
+test_disperse_with_deletions() { survives_deletions disperse 3 redundancy 1; }
+
+test_daemon_restarts() {
+    damaged disperse 3 redundancy 1; begin
+    kill -9 "$(daemon)"; node_kill gd2-brickd
+    finish
+}
+
+test_brick_goes_offline() {
+    damaged replica 3
+    must volume set "$V" delay-gen.delay-duration 300000; begin
+    must volume reset-brick "$V" "$H/c" start force
+    eventually 60 have_crawls_ended
+    prints "full heal of .*/a has not finished" cli volume heal "$V" info
+    must volume reset-brick "$V" "$H/c" commit
+    finish
+}
+
+test_cancel() {
+    damaged replica 3; begin
+    must volume heal "$V" disable
+    has_stopped() { ! daemon; }
+    eventually 30 has_stopped
+    must task run full-heal
+    must volume heal "$V" enable
+    omits full-heal cli volume heal "$V" info -o json
+}
+
+short && CASES=${CASES:-deletions|daemon}
+run_cases

@@ -1,0 +1,167 @@
+// Lets a full heal run to its end, and tells gd2-brickd whether it did (docs/internals/replicas.md, "Full heals").
+//
+// GlusterFS ends a crawl at the first file or directory that a client has just deleted (syncop-utils.c, syncop_ftw), and
+// still logs "finished full sweep" (afr_shd_full_healer, ec_shd_full_healer). It also crawls on past a brick that is offline.
+//
+// The mark of a brick is the file named by GD2_FULL_HEALS and the brick's index. It holds a delay in seconds, and then the
+// indices of the brick's set. A crawl locks the mark, and empties it if the set was connected from start to end.
+#define _GNU_SOURCE
+#include <dlfcn.h>
+#include <errno.h>
+#include <limits.h>
+#include <pthread.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+// GF_EVENT_CHILD_UP and GF_EVENT_CHILD_DOWN.
+#define CONNECTED 5
+#define DISCONNECTED 6
+#define SET_MAX 256
+
+// The start of xlator_t (xlator.h).
+struct xlator {
+    const char *name, *type;
+};
+typedef int (*visitor)(struct xlator *, void *, void *, void *);
+
+struct connection {
+    int index;
+    // In nanoseconds. NEVER while the brick is disconnected.
+    _Atomic long long since;
+    struct connection *next;
+};
+#define NEVER LLONG_MAX
+#define SECOND 1000000000LL
+
+// Each crawl has its own thread.
+static __thread struct crawl {
+    visitor visit;
+    bool is_healing;
+    long long start;
+    int count;
+    struct connection *set[SET_MAX];
+} *crawl;
+
+static int (*next_notify)(struct xlator *, int, void *, ...);
+static int (*next_walk)(struct xlator *, void *, int, void *, visitor);
+static int (*next_list)(struct xlator *, void *, size_t, off_t, void *, void *, void *);
+
+__attribute__((constructor)) static void load(void) {
+    next_notify = dlsym(RTLD_NEXT, "default_notify");
+    next_walk = dlsym(RTLD_NEXT, "syncop_ftw");
+    next_list = dlsym(RTLD_NEXT, "syncop_readdirp");
+}
+
+static long long now(void) {
+    struct timespec time;
+    clock_gettime(CLOCK_MONOTONIC, &time);
+    return time.tv_sec * SECOND + time.tv_nsec;
+}
+
+// Returns N for the xlator VOLUME-client-N, and otherwise -1.
+static int index_of(const struct xlator *xlator) {
+    const char *dash = strrchr(xlator->name, '-');
+    if (strcmp(xlator->type, "protocol/client") || !dash || dash - xlator->name < 7 || strncmp(dash - 7, "-client", 7)) return -1;
+    return atoi(dash + 1);
+}
+
+static struct connection *connection_to(int index) {
+    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+    static struct connection *all;
+    pthread_mutex_lock(&lock);
+    struct connection *found = all;
+    while (found && found->index != index) found = found->next;
+    if (!found) {
+        if (!(found = malloc(sizeof *found))) abort();
+        *found = (struct connection){index, NEVER, all};
+        all = found;
+    }
+    pthread_mutex_unlock(&lock);
+    return found;
+}
+
+// A client xlator passes its events to its parent through this function (client.c, client_notify_dispatch).
+int default_notify(struct xlator *xlator, int event, void *data, ...) {
+    int index = event == CONNECTED || event == DISCONNECTED ? index_of(xlator) : -1;
+    if (index >= 0 && event == DISCONNECTED) connection_to(index)->since = NEVER;
+    if (index >= 0 && event == CONNECTED && connection_to(index)->since == NEVER) connection_to(index)->since = now();
+    return next_notify(xlator, event, data);
+}
+
+// Returns the time since which the whole set has been connected.
+static long long connected_since(void) {
+    long long latest = 0;
+    for (int i = 0; i < crawl->count; i++)
+        if (crawl->set[i]->since > latest) latest = crawl->set[i]->since;
+    return latest;
+}
+
+static bool is_interrupted(void) { return connected_since() > crawl->start; }
+
+// Skips a file that cannot be looked up, as AFR does. EBUSY means that self-heal has been turned off.
+static int visit(struct xlator *brick, void *entry, void *parent, void *healer) {
+    if (is_interrupted()) return -ENOTCONN;
+    crawl->is_healing = true;
+    int result = crawl->visit(brick, entry, parent, healer);
+    crawl->is_healing = false;
+    return result == -ENOTCONN || result == -EBUSY ? result : 0;
+}
+
+// Locks the brick's mark, and reads its set. Returns NULL if the brick has none.
+static FILE *take_mark(int index, int *delay) {
+    const char *prefix = getenv("GD2_FULL_HEALS");
+    char path[PATH_MAX];
+    if (!prefix || snprintf(path, sizeof path, "%s%d", prefix, index) >= (int)sizeof path) return NULL;
+    FILE *mark = fopen(path, "r+e");
+    if (!mark) return NULL;
+    if (flock(fileno(mark), LOCK_EX) == 0 && fscanf(mark, "%d", delay) == 1)
+        while (crawl->count < SET_MAX && fscanf(mark, "%d", &index) == 1) crawl->set[crawl->count++] = connection_to(index);
+    if (crawl->count > 0) return mark;
+    fclose(mark);
+    return NULL;
+}
+
+// Waits until the set has been connected for the delay. Returns false if gd2-brickd replaces or removes the mark first.
+static bool wait_for_set(FILE *mark, int delay) {
+    struct stat status;
+    while ((crawl->start = connected_since()) > now() - delay * SECOND) {
+        if (fstat(fileno(mark), &status) || status.st_nlink == 0) return false;
+        sleep(1);
+    }
+    return true;
+}
+
+// Makes a deleted directory look empty to a crawl, but not to the heal of a directory.
+int syncop_readdirp(struct xlator *brick, void *directory, size_t size, off_t offset, void *entries, void *in, void *out) {
+    int result = next_list(brick, directory, size, offset, entries, in, out);
+    return crawl && !crawl->is_healing && (result == -ENOENT || result == -ESTALE) ? 0 : result;
+}
+
+static int stop(struct xlator *brick, void *entry, void *parent, void *healer) {
+    (void)brick, (void)entry, (void)parent, (void)healer;
+    return 1;
+}
+
+// The healers call this function for the brick's root. The compiler decides whether its recursive calls also arrive here.
+int syncop_ftw(struct xlator *brick, void *directory, int pid, void *healer, visitor heal) {
+    if (crawl) return next_walk(brick, directory, pid, healer, heal);
+    struct crawl own = {.visit = heal};
+    crawl = &own;
+    int delay = 0;
+    FILE *mark = take_mark(index_of(brick), &delay);
+    own.start = connected_since();
+    int result = delay > 0 && !wait_for_set(mark, delay) ? -EBUSY : next_walk(brick, directory, pid, healer, visit);
+    // A crawl that has started without a brick heals the others, but does not count.
+    bool is_complete = mark && result == 0 && own.start != NEVER && !is_interrupted();
+    crawl = NULL;
+    // If the root is gone too, the directories have disappeared with their disk.
+    if (is_complete && next_walk(brick, directory, pid, healer, stop) >= 0 && ftruncate(fileno(mark), 0)) result = -errno;
+    if (mark) fclose(mark);
+    return result;
+}
