@@ -1,4 +1,4 @@
-# `wait --for healed` returns only after a full heal has reached every file, also if clients delete files meanwhile, or if
+# `wait --for healed` returns only after a full heal has run to its end, also if clients delete files meanwhile, or if
 # the self-heal daemon or a brick restarts.
 . Tests/e2e/node.sh
 . Tests/e2e/cases
@@ -9,11 +9,13 @@ damaged() { # LAYOUT...
     local file
     create "$@" "$H"/{a,b,c}
     must volume set "$V" debug.delay-gen posix delay-gen.enable readdirp delay-gen.delay-percentage 100 \
-        delay-gen.delay-duration 100000
+        delay-gen.delay-duration "${DELAY:-100000}"
     start
     mkdir "$M"/{kept,gone}{1..20} && touch "$M"/file{1..20} && echo data | tee "$M"/kept{1..20}/file || fail "cannot write"
     is_settled() { equal "index entries" "" "$(find "$B"/?/.glusterfs/indices/{xattrop,dirty} -printf '%f\n' | grep "$GFID")"; }
     eventually 30 is_settled
+    is_connected() { [ "$(grep -c 'Connected, attached' "/var/log/glusterfs/glustershd-$V.log")" -ge 3 ]; }
+    eventually 30 is_connected
     for file in "$B"/c/kept*/file; do find "$B/c" -samefile "$file" -print0 | xargs -0 rm; done
     equal "files on the damaged brick" 0 "$(restored)"
 }
@@ -48,13 +50,30 @@ test_daemon_restarts() {
 }
 
 test_brick_goes_offline() {
-    damaged replica 3
-    must volume set "$V" delay-gen.delay-duration 300000; begin
+    DELAY=300000 damaged replica 3; begin
     must volume reset-brick "$V" "$H/c" start force
     eventually 60 have_crawls_ended
     prints "full heal of .*/a has not finished" cli volume heal "$V" info
     must volume reset-brick "$V" "$H/c" commit
     finish
+}
+
+test_brick_refuses_files() {
+    disk ext4 300M "$B/disk"; mkdir "$B"/{disk/c,c}; mount --bind "$B/disk/c" "$B/c" || fail mount
+    DELAY=1 damaged disperse 3 redundancy 1
+    chattr +i "$B"/c/kept* || fail chattr
+    must volume heal "$V" full
+    eventually 60 have_crawls_ended
+    refused "could not read or create some files" cli task run full-heal
+    prints "full heal of .* has not finished" cli volume heal "$V" info
+    chattr -i "$B"/c/kept* || fail chattr
+    finish
+    must task run full-heal
+}
+
+test_directory_without_gfid() {
+    mkdir -p "$B"/{a,b,c}/lost+found
+    DELAY=1 damaged disperse 3 redundancy 1; begin; finish
 }
 
 test_cancel() {
@@ -67,5 +86,5 @@ test_cancel() {
     omits full-heal cli volume heal "$V" info -o json
 }
 
-short && CASES=${CASES:-deletions|daemon}
+short && CASES=${CASES:-deletions|daemon|refuses}
 run_cases

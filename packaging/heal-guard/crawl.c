@@ -5,6 +5,7 @@
 //
 // The mark of a brick is the file named by GD2_FULL_HEALS and the brick's index. It holds a delay in seconds, and then the
 // indices of the brick's set. A crawl locks the mark, and empties it if the set was connected from start to end.
+// If it could not read or create a file, it appends "failed" instead.
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
@@ -34,6 +35,8 @@ struct connection {
     int index;
     // In nanoseconds. NEVER while the brick is disconnected.
     _Atomic long long since;
+    // When the heal of a dispersed set last failed to create a name on the brick.
+    _Atomic long long refused;
     struct connection *next;
 };
 #define NEVER LLONG_MAX
@@ -42,7 +45,7 @@ struct connection {
 // Each crawl has its own thread.
 static __thread struct crawl {
     visitor visit;
-    bool is_healing;
+    bool is_healing, has_failed;
     long long start;
     int count;
     struct connection *set[SET_MAX];
@@ -79,7 +82,7 @@ static struct connection *connection_to(int index) {
     while (found && found->index != index) found = found->next;
     if (!found) {
         if (!(found = malloc(sizeof *found))) abort();
-        *found = (struct connection){index, NEVER, all};
+        *found = (struct connection){index, NEVER, 0, all};
         all = found;
     }
     pthread_mutex_unlock(&lock);
@@ -94,6 +97,22 @@ int default_notify(struct xlator *xlator, int event, void *data, ...) {
     return next_notify(xlator, event, data);
 }
 
+// EC discards these errors, and leaves no pending entry (ec-heal.c, ec_create_name). Its heals run in other threads.
+#define WATCH(name, parameters, arguments)                                                                                     \
+    int name(struct xlator **bricks, unsigned char *on, int count, void *replies, unsigned char *done, LIST parameters) {      \
+        __typeof__(name) *next = dlsym(RTLD_NEXT, #name);                                                                      \
+        int result = next(bricks, on, count, replies, done, LIST arguments);                                                   \
+        for (int i = 0; i < count; i++)                                                                                        \
+            if (on[i] && !done[i]) connection_to(index_of(bricks[i]))->refused = now();                                        \
+        return result;                                                                                                         \
+    }
+#define LIST(...) __VA_ARGS__
+WATCH(cluster_mkdir, (void *frame, void *set, void *place, mode_t mode, mode_t mask, void *extra), (frame, set, place, mode, mask, extra))
+WATCH(cluster_mknod, (void *frame, void *set, void *place, mode_t mode, dev_t device, mode_t mask, void *extra),
+      (frame, set, place, mode, device, mask, extra))
+WATCH(cluster_symlink, (void *frame, void *set, void *target, void *place, mode_t mask, void *extra), (frame, set, target, place, mask, extra))
+WATCH(cluster_link, (void *frame, void *set, void *target, void *place, void *extra), (frame, set, target, place, extra))
+
 // Returns the time since which the whole set has been connected.
 static long long connected_since(void) {
     long long latest = 0;
@@ -104,13 +123,19 @@ static long long connected_since(void) {
 
 static bool is_interrupted(void) { return connected_since() > crawl->start; }
 
-// Skips a file that cannot be looked up, as AFR does. EBUSY means that self-heal has been turned off.
+// Returns 0 for an error that concerns only one file or directory. EBUSY means that self-heal has been turned off.
+static int skip(int result) {
+    if (result >= 0 || result == -ENOTCONN || result == -EBUSY) return result;
+    if (result != -ENOENT && result != -ESTALE) crawl->has_failed = true;
+    return 0;
+}
+
 static int visit(struct xlator *brick, void *entry, void *parent, void *healer) {
     if (is_interrupted()) return -ENOTCONN;
     crawl->is_healing = true;
     int result = crawl->visit(brick, entry, parent, healer);
     crawl->is_healing = false;
-    return result == -ENOTCONN || result == -EBUSY ? result : 0;
+    return skip(result);
 }
 
 // Locks the brick's mark, and reads its set. Returns NULL if the brick has none.
@@ -137,10 +162,10 @@ static bool wait_for_set(FILE *mark, int delay) {
     return true;
 }
 
-// Makes a deleted directory look empty to a crawl, but not to the heal of a directory.
+// Makes a deleted or unreadable directory look empty to a crawl, but not to the heal of a directory.
 int syncop_readdirp(struct xlator *brick, void *directory, size_t size, off_t offset, void *entries, void *in, void *out) {
     int result = next_list(brick, directory, size, offset, entries, in, out);
-    return crawl && !crawl->is_healing && (result == -ENOENT || result == -ESTALE) ? 0 : result;
+    return crawl && !crawl->is_healing ? skip(result) : result;
 }
 
 static int stop(struct xlator *brick, void *entry, void *parent, void *healer) {
@@ -148,20 +173,30 @@ static int stop(struct xlator *brick, void *entry, void *parent, void *healer) {
     return 1;
 }
 
-// The healers call this function for the brick's root. The compiler decides whether its recursive calls also arrive here.
-int syncop_ftw(struct xlator *brick, void *directory, int pid, void *healer, visitor heal) {
-    if (crawl) return next_walk(brick, directory, pid, healer, heal);
+// Its frame is large, and must stay out of the recursion.
+__attribute__((noinline)) static int walk_brick(struct xlator *brick, void *root, int pid, void *healer, visitor heal) {
     struct crawl own = {.visit = heal};
     crawl = &own;
     int delay = 0;
     FILE *mark = take_mark(index_of(brick), &delay);
     own.start = connected_since();
-    int result = delay > 0 && !wait_for_set(mark, delay) ? -EBUSY : next_walk(brick, directory, pid, healer, visit);
+    bool is_wanted = delay == 0 || wait_for_set(mark, delay);
+    long long began = now();
+    int result = is_wanted ? next_walk(brick, root, pid, healer, visit) : -EBUSY;
     // A crawl that has started without a brick heals the others, but does not count.
-    bool is_complete = mark && result == 0 && own.start != NEVER && !is_interrupted();
+    bool counts = mark && is_wanted && own.start != NEVER && !is_interrupted();
     crawl = NULL;
-    // If the root is gone too, the directories have disappeared with their disk.
-    if (is_complete && next_walk(brick, directory, pid, healer, stop) >= 0 && ftruncate(fileno(mark), 0)) result = -errno;
+    if (counts) {
+        for (int i = 0; i < own.count; i++) own.has_failed |= own.set[i]->refused > began;
+        // If the root is gone too, the directories have disappeared with their disk.
+        if (result || own.has_failed || next_walk(brick, root, pid, healer, stop) < 0) fputs(" failed", mark);
+        else if (ftruncate(fileno(mark), 0)) result = -errno;
+    }
     if (mark) fclose(mark);
     return result;
+}
+
+// The healers call this function for the brick's root. The compiler decides whether its recursive calls also arrive here.
+int syncop_ftw(struct xlator *brick, void *directory, int pid, void *healer, visitor heal) {
+    return (crawl ? next_walk : walk_brick)(brick, directory, pid, healer, heal);
 }

@@ -48,6 +48,12 @@ struct FullHealMarks: Sendable {
         return flock(descriptor, LOCK_EX | LOCK_NB) == 0 && lseek(descriptor, 0, SEEK_END) != 0
     }
 
+    /// Whether the last crawl could not read or create some files.
+    func hasFailed(_ brick: Brick, of volume: Volume) -> Bool {
+        let bytes = try? DurableFile.read(path(brick, volume), atMost: Self.bytesMax)
+        return String(decoding: bytes ?? [], as: UTF8.self).hasSuffix("failed")
+    }
+
     var isEmpty: Bool { directoryEntries(directory)?.isEmpty ?? true }
 
     /// Removes all marks except the unfinished ones of this node's bricks in `volumes`. Returns the

@@ -16,7 +16,13 @@ final class FullHeals: Sendable {
         ) { node in [ReconcilerRun { try await self.resume(on: node) }] }
     }
 
-    private let turns = Mutex(Turns<VolumeID>())
+    private struct Restarts {
+        var turns = Turns<VolumeID>()
+        var hasFailed = false
+    }
+
+    /// Has only volumes with an unfinished full heal.
+    private let restarts = Mutex<[VolumeID: Restarts]>([:])
     /// Keeps the task from removing a mark that a request has just replaced.
     private static let changing = Mutex(())
 
@@ -49,20 +55,34 @@ final class FullHeals: Sendable {
     /// Turning a volume's self-heal daemon off cancels its full heal.
     func resume(on node: any NodeTools) async throws(GD2Error) {
         guard try await !Self.withMarks(node, { $0.isEmpty }) else {
-            return turns.withLock { $0 = Turns() }
+            return restarts.withLock { $0 = [:] }
         }
         let volumes = await node.managedVolumes().filter(SelfHealDaemon.isOn)
         let marked = try await Self.withMarks(node) { $0.prune(keeping: volumes, of: node.peer) }
+        restarts.withLock { all in all = all.filter { id, _ in marked.contains { $0.id == id } } }
         for volume in marked where volume.head.state == .started { try await resume(volume, node) }
+        let failed = restarts.withLock { all in marked.first { all[$0.id]?.hasFailed == true } }
+        guard let failed else { return }
+        throw GD2Error(
+            .unavailable,
+            "the full heal of volume \(failed.name) could not read or create some files, and is "
+                + "being repeated; see \(node.directories.logs)/glustershd-"
+                + "\(failed.head.volfileName).log")
     }
 
     /// The crawl waits until clients have reconnected, because it also heals ``HeldWrites``.
     private func resume(_ volume: Volume, _ node: any NodeTools) async throws(GD2Error) {
         let local = volume.bricks(of: node.peer)
-        let interrupted = try await Self.withMarks(node) { marks in
-            local.filter { marks.isInterrupted($0, of: volume) }
+        let (interrupted, hasFailed) = try await Self.withMarks(node) { marks in
+            let found = local.filter { marks.isInterrupted($0, of: volume) }
+            return (found, found.contains { marks.hasFailed($0, of: volume) })
         }
-        guard !interrupted.isEmpty, turns.withLock({ $0.take(volume.id) }) else { return }
+        guard !interrupted.isEmpty else { return }
+        let isTurn = restarts.withLock { all in
+            if hasFailed { all[volume.id, default: Restarts()].hasFailed = true }
+            return all[volume.id, default: Restarts()].turns.take(volume.id)
+        }
+        guard isTurn else { return }
         try await Self.withMarks(node) { marks throws(FileError) in
             for brick in interrupted {
                 try marks.set(brick, of: volume, delay: HealLimits.reconnection)
@@ -71,7 +91,7 @@ final class FullHeals: Sendable {
         let others = Set(local.map(\.index)).subtracting(interrupted.map(\.index))
         // The request fails while the daemon or its brick is down. Only crawls need a back-off.
         if (try? await HealHandlers.call(.full, volume, sparing: others, node)) == nil {
-            _ = turns.withLock { $0.take(volume.id, isWrong: false) }
+            restarts.withLock { $0[volume.id]?.turns = Turns() }
         }
     }
 
