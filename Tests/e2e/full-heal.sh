@@ -51,7 +51,8 @@ test_daemon_restarts() {
 
 test_brick_goes_offline() {
     DELAY=300000 damaged replica 3; begin
-    must volume reset-brick "$V" "$H/c" start force
+    refused "full heal has not finished" cli --yes volume reset-brick "$V" "$H/a" start force
+    must volume reset-brick "$V" "$H/c" start force --discard-data
     eventually 60 have_crawls_ended
     prints "full heal of .*/a has not finished" cli volume heal "$V" info
     must volume reset-brick "$V" "$H/c" commit
@@ -66,6 +67,7 @@ test_brick_refuses_files() {
     eventually 60 have_crawls_ended
     refused "could not read or create some files" cli task run full-heal
     prints "full heal of .* has not finished" cli volume heal "$V" info
+    refused "full heal has not finished" cli --yes volume replace-brick "$V" "$H/a" "$H/d" force
     chattr -i "$B"/c/kept* || fail chattr
     finish
     must task run full-heal

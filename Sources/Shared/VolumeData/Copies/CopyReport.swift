@@ -16,6 +16,8 @@ package struct CopyReport: Hashable, Sendable, Codable {
     package var corruptedFiles: Int
     /// True if a brick that is being reset has lost its files, but not their handles.
     package var isWiped: Bool?
+    /// True until a requested full heal has crawled the brick.
+    package var hasFullHeal: Bool?
 
     package init(
         failure: String? = nil, isOnline: Bool = false, fill: Fill = .filled,

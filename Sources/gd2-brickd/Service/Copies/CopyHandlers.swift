@@ -14,12 +14,17 @@ enum CopyHandlers {
             let volume = try await volume(of: wanted, node)
             let online = await node.onlineBricks(of: volume)
             let deadline = ContinuousClock.now + HealLimits.examination
+            let marks = FullHealMarks(state: node.directories.state)
             var reports: [Int: CopyReport] = [:]
             for brick in volume.bricks(of: node.peer) where wanted.indices.contains(brick.index) {
                 var report =
                     await onDisk(of: brick.path) {
+                        // A crawl can add entries, so its mark is read before the index.
+                        let hasFullHeal = marks.isAwaited(brick, of: volume)
                         var reader = CopyReader(brick, of: volume, until: deadline)
-                        return reader.report()
+                        var report = reader.report()
+                        if hasFullHeal { report.hasFullHeal = true }
+                        return report
                     } ?? CopyReport(failure: "its disk is not responding")
                 report.isOnline = online.contains(brick.index)
                 reports[brick.index] = report

@@ -68,7 +68,7 @@ enum HealHandlers {
         let marks = FullHealMarks(state: node.directories.state)
         return await each(of: volume, node.peer) { brick, latest in
             // A crawl can add entries, so its mark is read before the index.
-            let hasFullHeal = SelfHealDaemon.isOn(volume) && marks.isUnfinished(brick, of: volume)
+            let hasFullHeal = marks.isAwaited(brick, of: volume)
             let isOnline = online.contains(brick.index)
             var found = count(of: brick, settledBefore: latest, isOnline: isOnline)
             if hasFullHeal { found?.hasFullHeal = true }

@@ -3,7 +3,7 @@ import GD2Error
 import GlusterModel
 import VolumeData
 
-/// Describes a verdict other than `safe` for the administrator.
+/// Describes for the administrator why the removal of a brick may lose files.
 struct CopyRisk {
     let isAccepted: Bool
     private let removal: BrickRemoval
@@ -23,7 +23,13 @@ struct CopyRisk {
         self.removal = removal
         places = leaving.compactMap { names[$0] }.joined(separator: ", ")
         switch verdict {
-        case .safe: return nil
+        case .safe:
+            guard Self.awaitsFullHeal(set, removal, reports) else { return nil }
+            cause = "a full heal has not finished, so the other bricks may be missing files"
+            remedy =
+                "wait for its end (glustercli wait volume \(volume) --for healed), or cancel it "
+                + "(see \"Heal\" in docs/operators/volumes.md)"
+            isAccepted = removal.acceptedLoss == .anything
         case .unknown(let bricks):
             cause =
                 "the brick may have the only current copy of some files, and "
@@ -48,6 +54,22 @@ struct CopyRisk {
                     + "glustercli volume bitrot \(volume) scrub status)"
                 : Self.healRemedy(for: set, of: removal.volume, reports)
             isAccepted = removal.acceptedLoss == .anything
+        }
+    }
+
+    /// The files that a crawl has not reached are in no index. A crawl cannot finish while a brick
+    /// is down, so it must not block that brick's repair.
+    private static func awaitsFullHeal(
+        _ set: [Brick], _ removal: BrickRemoval, _ reports: [Int: CopyReport]
+    ) -> Bool {
+        guard ![.stop, .resetCommit].contains(removal.kind),
+            set.contains(where: { reports[$0.index]?.hasFullHeal == true })
+        else { return false }
+        return set.contains { brick in
+            guard removal.bricks.contains(brick), !brick.isArbiter,
+                let report = reports[brick.index], report.failure == nil, report.fill == .filled
+            else { return false }
+            return report.isOnline || removal.volume.head.state != .started
         }
     }
 

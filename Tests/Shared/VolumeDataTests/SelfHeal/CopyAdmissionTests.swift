@@ -135,6 +135,19 @@ import Testing
         #expect(try await review(kind, [0: Self.new, 1: Self.accusing(0, 2), 2: Self.new]) == "")
     }
 
+    @Test(arguments: [BrickRemoval.Kind.replacement, .fewerCopies, .resetStart])
+    func aFullHealEndsFirstIfItCan(kind: BrickRemoval.Kind) async throws {
+        var crawled = Self.sound
+        crawled.hasFullHeal = true
+        let reports = [0: crawled, 1: Self.sound, 2: Self.sound]
+        let refusal = try await review(kind, reports, accepting: .unexamined)
+        #expect(refusal.hasPrefix("cannot ") && refusal.contains("a full heal has not finished"))
+        #expect(try await review(kind, reports, accepting: .anything).hasPrefix("files on h3:/b2"))
+        #expect(try await review(kind, [0: crawled, 1: Self.sound, 2: CopyReport()]) == "")
+        #expect(try await review(kind, [0: crawled, 1: Self.accusing(2), 2: Self.new]) == "")
+        #expect(try await review(.stop, reports, counts: [0: 0, 1: 0, 2: 0]) == "")
+    }
+
     @Test func aDeadBrickOfTwoNeedsAFlag() async throws {
         let two = SubvolumeLayout.replicate(copies: 2, arbiter: false)
         let reports = [0: Self.accusing(1)]

@@ -1,6 +1,7 @@
 import Glibc
 import GlusterModel
 import HostSystem
+import VolumeData
 
 /// The full heals that users have requested and that have not finished, as one file for each
 /// crawled brick. The self-heal daemon locks and empties these files
@@ -38,6 +39,11 @@ struct FullHealMarks: Sendable {
             return try DurableFile.read(path(brick, volume), atMost: Self.bytesMax)?.isEmpty
                 == false
         } catch { return true }
+    }
+
+    /// Whether the heal is unfinished, and has not been cancelled.
+    func isAwaited(_ brick: Brick, of volume: Volume) -> Bool {
+        SelfHealDaemon.isOn(volume) && isUnfinished(brick, of: volume)
     }
 
     /// Whether the heal is unfinished, and no crawl is working on it.
