@@ -52,7 +52,8 @@ test_daemon_restarts() {
 test_brick_goes_offline() {
     DELAY=300000 damaged replica 3; begin
     refused "full heal has not finished" cli --yes volume reset-brick "$V" "$H/a" start force
-    must volume reset-brick "$V" "$H/c" start force --discard-data
+    must --yes volume reset-brick "$V" "$H/c" start force --discard-data
+    refused "bring .*/c back online" cli --yes volume replace-brick "$V" "$H/c" "$H/d" force
     eventually 60 have_crawls_ended
     prints "full heal of .*/a has not finished" cli volume heal "$V" info
     must volume reset-brick "$V" "$H/c" commit

@@ -27,12 +27,17 @@ struct CopyAdmission: Admission {
         }
         var losses: [String] = []
         for set in removal.sets {
-            let risk = CopyRisk(
-                Self.verdict(on: set, removal, survey), set: set, removal: removal,
-                reports: survey.reports, core: core)
-            guard let risk else { continue }
-            guard risk.isAccepted else { throw risk.refusal }
-            losses.append(risk.loss)
+            // A crawl causes brief differences, so it comes first as the lasting cause.
+            let risks = [
+                CopyRisk(fullHealOf: set, removal: removal, reports: survey.reports, core: core),
+                CopyRisk(
+                    Self.verdict(on: set, removal, survey), set: set, removal: removal,
+                    reports: survey.reports, core: core),
+            ]
+            for case let risk? in risks {
+                guard risk.isAccepted else { throw risk.refusal }
+                losses.append(risk.loss)
+            }
         }
         return losses
     }

@@ -23,13 +23,7 @@ struct CopyRisk {
         self.removal = removal
         places = leaving.compactMap { names[$0] }.joined(separator: ", ")
         switch verdict {
-        case .safe:
-            guard Self.awaitsFullHeal(set, removal, reports) else { return nil }
-            cause = "a full heal has not finished, so the other bricks may be missing files"
-            remedy =
-                "wait for its end (glustercli wait volume \(volume) --for healed), or cancel it "
-                + "(see \"Heal\" in docs/operators/volumes.md)"
-            isAccepted = removal.acceptedLoss == .anything
+        case .safe: return nil
         case .unknown(let bricks):
             cause =
                 "the brick may have the only current copy of some files, and "
@@ -57,20 +51,29 @@ struct CopyRisk {
         }
     }
 
-    /// The files that a crawl has not reached are in no index. A crawl cannot finish while a brick
-    /// is down, so it must not block that brick's repair.
-    private static func awaitsFullHeal(
-        _ set: [Brick], _ removal: BrickRemoval, _ reports: [Int: CopyReport]
-    ) -> Bool {
-        guard ![.stop, .resetCommit].contains(removal.kind),
-            set.contains(where: { reports[$0.index]?.hasFullHeal == true })
-        else { return false }
-        return set.contains { brick in
-            guard removal.bricks.contains(brick), !brick.isArbiter,
-                let report = reports[brick.index], report.failure == nil, report.fill == .filled
-            else { return false }
-            return report.isOnline || removal.volume.head.state != .started
+    /// The files that a full heal has not reached are in no index, so no verdict covers them. The
+    /// crawl cannot finish while a brick is dead, and must not block that brick's repair.
+    init?(
+        fullHealOf set: [Brick], removal: BrickRemoval, reports: [Int: CopyReport],
+        core: any VolumeCore
+    ) {
+        let leaving = set.filter { brick in
+            guard let report = reports[brick.index], report.failure == nil else { return false }
+            return removal.bricks.contains(brick) && !brick.isArbiter && report.fill == .filled
         }
+        guard ![.stop, .resetCommit].contains(removal.kind), !leaving.isEmpty,
+            set.contains(where: { reports[$0.index]?.hasFullHeal == true })
+        else { return nil }
+        let down = set.filter { reports[$0.index]?.isOnline != true }.map { core.name(of: $0) }
+        var first = down.isEmpty ? "" : "bring \(down.joined(separator: ", ")) back online and "
+        if removal.volume.head.state != .started { first = "start the volume and " }
+        self.removal = removal
+        places = leaving.map { core.name(of: $0) }.joined(separator: ", ")
+        cause = "a full heal has not finished, so the other bricks may be missing files"
+        remedy =
+            "\(first)wait for its end (glustercli wait volume \(removal.volume.name) --for "
+            + "healed), or cancel it (see \"Heal\" in docs/operators/volumes.md)"
+        isAccepted = removal.acceptedLoss == .anything
     }
 
     /// A dispersed heal needs more bricks than data fragments (GlusterFS ec-heal.c,

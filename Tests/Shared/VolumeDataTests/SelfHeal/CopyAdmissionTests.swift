@@ -136,14 +136,16 @@ import Testing
     }
 
     @Test(arguments: [BrickRemoval.Kind.replacement, .fewerCopies, .resetStart])
-    func aFullHealEndsFirstIfItCan(kind: BrickRemoval.Kind) async throws {
+    func aBrickWithFilesStaysDuringAFullHeal(kind: BrickRemoval.Kind) async throws {
         var crawled = Self.sound
         crawled.hasFullHeal = true
         let reports = [0: crawled, 1: Self.sound, 2: Self.sound]
         let refusal = try await review(kind, reports, accepting: .unexamined)
         #expect(refusal.hasPrefix("cannot ") && refusal.contains("a full heal has not finished"))
         #expect(try await review(kind, reports, accepting: .anything).hasPrefix("files on h3:/b2"))
-        #expect(try await review(kind, [0: crawled, 1: Self.sound, 2: CopyReport()]) == "")
+        let crashed = try await review(kind, [0: crawled, 1: Self.sound, 2: CopyReport()])
+        #expect(crashed.contains("bring h3:/b2 back online and wait"))
+        #expect(try await review(kind, [0: crawled, 1: Self.sound]) == "")
         #expect(try await review(kind, [0: crawled, 1: Self.accusing(2), 2: Self.new]) == "")
         #expect(try await review(.stop, reports, counts: [0: 0, 1: 0, 2: 0]) == "")
     }
