@@ -1,5 +1,5 @@
-# `wait --for healed` returns only after a full heal has run to its end, also if clients delete files meanwhile, or if
-# the self-heal daemon or a brick restarts.
+# `wait --for healed` returns only after a full heal has run to its end, also if clients delete or move files meanwhile,
+# or if the self-heal daemon or a brick restarts.
 . Tests/e2e/node.sh
 . Tests/e2e/cases
 node_start
@@ -11,12 +11,13 @@ damaged() { # LAYOUT...
     must volume set "$V" debug.delay-gen posix delay-gen.enable readdirp delay-gen.delay-percentage 100 \
         delay-gen.delay-duration "${DELAY:-100000}"
     start
-    mkdir "$M"/{kept,gone}{1..20} && touch "$M"/file{1..20} && echo data | tee "$M"/kept{1..20}/file || fail "cannot write"
+    mkdir -p "$M"/{kept,gone}{1..20}"${BELOW:-}" && touch "$M"/file{1..20} || fail "cannot create files"
+    echo data | tee "$M"/kept{1..20}"${BELOW:-}"/file || fail "cannot write"
     is_settled() { equal "index entries" "" "$(find "$B"/?/.glusterfs/indices/{xattrop,dirty} -printf '%f\n' | grep "$GFID")"; }
     eventually 30 is_settled
     is_connected() { [ "$(grep -c 'Connected, attached' "/var/log/glusterfs/glustershd-$V.log")" -ge 3 ]; }
     eventually 30 is_connected
-    for file in "$B"/c/kept*/file; do find "$B/c" -samefile "$file" -print0 | xargs -0 rm; done
+    for file in "$B"/c/kept*"${BELOW:-}"/file; do find "$B/c" -samefile "$file" -print0 | xargs -0 rm; done
     equal "files on the damaged brick" 0 "$(restored)"
 }
 restored() { find "$B"/c/kept* -type f -size +0 | wc -l; }
@@ -42,6 +43,19 @@ survives_deletions() { # LAYOUT...
 }
 test_replica_with_deletions() { survives_deletions replica 3; }
 test_disperse_with_deletions() { survives_deletions disperse 3 redundancy 1; }
+
+# The crawl has already listed the directory into which the others move.
+survives_moves() { # LAYOUT...
+    local passed directory
+    BELOW=/inner damaged "$@"; begin
+    passed=$(find "$B"/c/kept* -type f | grep -o -m1 'kept[0-9]*/inner')
+    for directory in kept{1..20}; do
+        [ "$directory/inner" = "$passed" ] || mv "$M/$directory/inner" "$M/${passed%/*}/$directory" || fail "cannot move"
+    done
+    finish
+}
+test_replica_with_moves() { survives_moves replica 3; }
+test_disperse_with_moves() { survives_moves disperse 3 redundancy 1; }
 
 test_daemon_restarts() {
     damaged disperse 3 redundancy 1; begin
@@ -89,5 +103,5 @@ test_cancel() {
     omits full-heal cli volume heal "$V" info -o json
 }
 
-short && CASES=${CASES:-deletions|daemon|refuses}
+short && CASES=${CASES:-deletions|disperse_with_moves|daemon|refuses}
 run_cases

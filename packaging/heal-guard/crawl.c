@@ -12,6 +12,7 @@
 #include <limits.h>
 #include <pthread.h>
 #include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -28,6 +29,12 @@
 // The start of xlator_t (xlator.h).
 struct xlator {
     const char *name, *type;
+};
+// The start of loc_t (xlator.h), with the GFID in two halves. The root's GFID is left empty.
+struct place {
+    const char *path, *name;
+    void *inode, *parent;
+    uint64_t gfid[2];
 };
 typedef int (*visitor)(struct xlator *, void *, void *, void *);
 
@@ -49,6 +56,9 @@ static __thread struct crawl {
     long long start;
     int count;
     struct connection *set[SET_MAX];
+    // The directories whose entries have been healed. Half of a random GFID is enough to tell them apart.
+    uint64_t *seen;
+    size_t seen_count, seen_capacity;
 } *crawl;
 
 static int (*next_notify)(struct xlator *, int, void *, ...);
@@ -138,6 +148,40 @@ static int visit(struct xlator *brick, void *entry, void *parent, void *healer) 
     return skip(result);
 }
 
+static int visit_and_record(struct xlator *brick, void *entry, void *parent, void *healer) {
+    uint64_t directory = ((struct place *)parent)->gfid[1];
+    if (crawl->seen_count == crawl->seen_capacity) {
+        uint64_t *grown = reallocarray(crawl->seen, 2 * crawl->seen_capacity + 1, sizeof *grown);
+        if (!grown) return -ENOMEM;
+        crawl->seen = grown;
+        crawl->seen_capacity = 2 * crawl->seen_capacity + 1;
+    }
+    if (crawl->seen_count == 0 || crawl->seen[crawl->seen_count - 1] != directory) crawl->seen[crawl->seen_count++] = directory;
+    return visit(brick, entry, parent, healer);
+}
+
+static int compare(const void *left, const void *right) {
+    uint64_t a = *(const uint64_t *)left, b = *(const uint64_t *)right;
+    return (a > b) - (a < b);
+}
+
+static int visit_unseen(struct xlator *brick, void *entry, void *parent, void *healer) {
+    if (!bsearch(&((struct place *)parent)->gfid[1], crawl->seen, crawl->seen_count, sizeof *crawl->seen, compare))
+        return visit(brick, entry, parent, healer);
+    return is_interrupted() ? -ENOTCONN : 0;
+}
+
+// A walk misses a directory that a client moves into a part that it has passed. The second walk heals only such directories.
+static int walk_twice(struct xlator *brick, void *root, int pid, void *healer) {
+    int result = next_walk(brick, root, pid, healer, visit_and_record);
+    if (result == 0 && crawl->seen_count > 0) {
+        qsort(crawl->seen, crawl->seen_count, sizeof *crawl->seen, compare);
+        result = next_walk(brick, root, pid, healer, visit_unseen);
+    }
+    free(crawl->seen);
+    return result;
+}
+
 // Locks the brick's mark, and reads its set. Returns NULL if the brick has none.
 static FILE *take_mark(int index, int *delay) {
     const char *prefix = getenv("GD2_FULL_HEALS");
@@ -182,7 +226,7 @@ __attribute__((noinline)) static int walk_brick(struct xlator *brick, void *root
     own.start = connected_since();
     bool is_wanted = delay == 0 || wait_for_set(mark, delay);
     long long began = now();
-    int result = is_wanted ? next_walk(brick, root, pid, healer, visit) : -EBUSY;
+    int result = !is_wanted ? -EBUSY : mark ? walk_twice(brick, root, pid, healer) : next_walk(brick, root, pid, healer, visit);
     // A crawl that has started without a brick heals the others, but does not count.
     bool counts = mark && is_wanted && own.start != NEVER && !is_interrupted();
     crawl = NULL;
