@@ -4,6 +4,12 @@
 . Tests/e2e/cases
 node_start
 
+settled() {
+    is_settled() { equal "index entries" "" "$(find "$B"/?/.glusterfs/indices/{xattrop,dirty} -printf '%f\n' | grep "$GFID")"; }
+    eventually 30 is_settled
+    is_connected() { [ "$(grep -c 'Connected, attached' "/var/log/glusterfs/glustershd-$V.log")" -ge 3 ]; }
+    eventually 30 is_connected
+}
 # Brick c loses files without a trace in any index, so that only a full heal finds them. Listings are slow.
 damaged() { # LAYOUT...
     local file
@@ -13,10 +19,7 @@ damaged() { # LAYOUT...
     start
     mkdir -p "$M"/{kept,gone}{1..20}"${BELOW:-}" && touch "$M"/file{1..20} || fail "cannot create files"
     echo data | tee "$M"/kept{1..20}"${BELOW:-}"/file || fail "cannot write"
-    is_settled() { equal "index entries" "" "$(find "$B"/?/.glusterfs/indices/{xattrop,dirty} -printf '%f\n' | grep "$GFID")"; }
-    eventually 30 is_settled
-    is_connected() { [ "$(grep -c 'Connected, attached' "/var/log/glusterfs/glustershd-$V.log")" -ge 3 ]; }
-    eventually 30 is_connected
+    settled
     for file in "$B"/c/kept*"${BELOW:-}"/file; do find "$B/c" -samefile "$file" -print0 | xargs -0 rm; done
     equal "files on the damaged brick" 0 "$(restored)"
 }
@@ -26,13 +29,19 @@ begin() {
     has_begun() { [ -n "$(find "$B"/c/kept* -type f)" ]; }
     eventually 30 has_begun
 }
+has_healed() { cli task run heal; cli task run full-heal; cli wait volume "$V" --for healed --timeout 2; }
 finish() {
-    has_healed() { cli task run heal; cli task run full-heal; cli wait volume "$V" --for healed --timeout 2; }
     eventually 60 has_healed
     equal "files on the damaged brick" 20 "$(restored)"
 }
 have_crawls_ended() { [ "$(grep -c 'finished full sweep' "/var/log/glusterfs/glustershd-$V.log")" -ge 3 ]; }
 daemon() { pgrep -f "shd/$V .*process-name gd2-shd"; }
+cancel() {
+    must volume heal "$V" disable
+    has_stopped() { ! daemon; }
+    eventually 30 has_stopped
+    must task run full-heal
+}
 
 survives_deletions() { # LAYOUT...
     damaged "$@"; begin
@@ -56,6 +65,57 @@ survives_moves() { # LAYOUT...
 }
 test_replica_with_moves() { survives_moves replica 3; }
 test_disperse_with_moves() { survives_moves disperse 3 redundancy 1; }
+
+# A brick can deny that it has a file while a directory above it is renamed.
+test_disperse_with_renames() {
+    local renamer
+    fragments() { find "$B/$1/top" -type f -size +0 | wc -l; }
+    create disperse 3 redundancy 1 "$H"/{a,b,c}; start
+    mkdir -p "$M"/top/{1..10} && echo data | tee "$M"/top/{1..10}/{1..30} || fail "cannot write"
+    settled
+    find "$B/c/top" -type f -delete; find "$B"/c/.glusterfs/?? -type f -links 1 -delete
+    perl -e '($top, $other, $end) = @ARGV; rename $top, $other and rename $other, $top or die $! until -e $end' \
+        "$M"/{top,other} "$B/enough" &
+    renamer=$!
+    must volume heal "$V" full
+    wait_for $((120 * PATIENCE)) crawls have_crawls_ended
+    touch "$B/enough"; wait $renamer || fail "cannot rename"
+    have_crawls_ended || fail "the crawls do not end"
+    equal "fragments on the good bricks" "300 300" "$(fragments a) $(fragments b)"
+    ! cli wait volume "$V" --for healed --timeout 2 || equal "fragments after the heal" 300 "$(fragments c)"
+    cancel
+}
+
+test_disperse_drops_stale_names() {
+    names() { (cd "$B/$1" && find top | sort | xargs); }
+    create disperse 3 redundancy 1 "$H"/{a,b,c}; start
+    mkdir -p "$M"/top/{removed,moved,remade}/inner && touch "$M"/top/{deleted,renamed,replaced,linked} &&
+        ln "$M"/top/{linked,link} || fail "cannot write"
+    settled
+    must --yes volume reset-brick "$V" "$H/c" start force
+    (cd "$M/top" && rm -r removed remade deleted link && mkdir remade && mv moved moved2 && mv renamed renamed2 &&
+        echo data >new && mv new replaced) || fail "cannot change the files"
+    must volume reset-brick "$V" "$H/c" commit
+    has_caught_up() {
+        has_healed && equal "names on the brick that was offline" "$(names a)" "$(names c)" &&
+            equal "size of the replaced fragment" 512 "$(stat -c %s "$B/c/top/replaced")"
+    }
+    eventually 60 has_caught_up
+}
+
+reports_long_paths() { # LAYOUT...
+    local half
+    half=$(printf '/%0250d' {1..9})
+    BELOW=$half DELAY=1 damaged "$@"
+    mv "$M/kept2" "$M/kept1$half" || fail "cannot move"
+    must volume heal "$V" full
+    eventually 60 have_crawls_ended
+    refused "could not read or create some files" cli task run full-heal
+    mv "$M/kept1$half/kept2" "$M" || fail "cannot move back"
+    finish
+}
+test_replica_with_long_path() { reports_long_paths replica 3; }
+test_disperse_with_long_path() { reports_long_paths disperse 3 redundancy 1; }
 
 test_daemon_restarts() {
     damaged disperse 3 redundancy 1; begin
@@ -95,13 +155,10 @@ test_directory_without_gfid() {
 
 test_cancel() {
     damaged replica 3; begin
-    must volume heal "$V" disable
-    has_stopped() { ! daemon; }
-    eventually 30 has_stopped
-    must task run full-heal
+    cancel
     must volume heal "$V" enable
     omits full-heal cli volume heal "$V" info -o json
 }
 
-short && CASES=${CASES:-deletions|disperse_with_moves|daemon|refuses}
+short && CASES=${CASES:-deletions|disperse_with_moves|stale|daemon|refuses}
 run_cases

@@ -12,7 +12,6 @@
 #include <limits.h>
 #include <pthread.h>
 #include <stdbool.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -21,28 +20,21 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "guard.h"
+
 // GF_EVENT_CHILD_UP and GF_EVENT_CHILD_DOWN.
 #define CONNECTED 5
 #define DISCONNECTED 6
 #define SET_MAX 256
+#define ATTEMPTS 3
 
-// The start of xlator_t (xlator.h).
-struct xlator {
-    const char *name, *type;
-};
-// The start of loc_t (xlator.h), with the GFID in two halves. The root's GFID is left empty.
-struct place {
-    const char *path, *name;
-    void *inode, *parent;
-    uint64_t gfid[2];
-};
 typedef int (*visitor)(struct xlator *, void *, void *, void *);
 
 struct connection {
     int index;
     // In nanoseconds. NEVER while the brick is disconnected.
     _Atomic long long since;
-    // When the heal of a dispersed set last failed to create a name on the brick.
+    // When a heal last failed on the brick without leaving a pending entry.
     _Atomic long long refused;
     struct connection *next;
 };
@@ -64,11 +56,13 @@ static __thread struct crawl {
 static int (*next_notify)(struct xlator *, int, void *, ...);
 static int (*next_walk)(struct xlator *, void *, int, void *, visitor);
 static int (*next_list)(struct xlator *, void *, size_t, off_t, void *, void *, void *);
+static int (*next_lookup)(void *, unsigned char *, int, void *, unsigned char *, void *, void *, void *, void *);
 
 __attribute__((constructor)) static void load(void) {
     next_notify = dlsym(RTLD_NEXT, "default_notify");
     next_walk = dlsym(RTLD_NEXT, "syncop_ftw");
     next_list = dlsym(RTLD_NEXT, "syncop_readdirp");
+    next_lookup = dlsym(RTLD_NEXT, "cluster_lookup");
 }
 
 static long long now(void) {
@@ -107,13 +101,15 @@ int default_notify(struct xlator *xlator, int event, void *data, ...) {
     return next_notify(xlator, event, data);
 }
 
+void fail_crawls(const struct xlator *brick) { connection_to(index_of(brick))->refused = now(); }
+
 // EC discards these errors, and leaves no pending entry (ec-heal.c, ec_create_name). Its heals run in other threads.
 #define WATCH(name, parameters, arguments)                                                                                     \
     int name(struct xlator **bricks, unsigned char *on, int count, void *replies, unsigned char *done, LIST parameters) {      \
         __typeof__(name) *next = dlsym(RTLD_NEXT, #name);                                                                      \
         int result = next(bricks, on, count, replies, done, LIST arguments);                                                   \
         for (int i = 0; i < count; i++)                                                                                        \
-            if (on[i] && !done[i]) connection_to(index_of(bricks[i]))->refused = now();                                        \
+            if (on[i] && !done[i]) fail_crawls(bricks[i]);                                                                     \
         return result;                                                                                                         \
     }
 #define LIST(...) __VA_ARGS__
@@ -122,6 +118,15 @@ WATCH(cluster_mknod, (void *frame, void *set, void *place, mode_t mode, dev_t de
       (frame, set, place, mode, device, mask, extra))
 WATCH(cluster_symlink, (void *frame, void *set, void *target, void *place, mode_t mask, void *extra), (frame, set, target, place, mask, extra))
 WATCH(cluster_link, (void *frame, void *set, void *target, void *place, void *extra), (frame, set, target, place, extra))
+
+// Counts the lookups of EC's heals that have failed on some brick.
+static _Atomic unsigned misses;
+int cluster_lookup(void *bricks, unsigned char *on, int count, void *replies, unsigned char *done, void *frame, void *set, void *place,
+                   void *extra) {
+    int result = next_lookup(bricks, on, count, replies, done, frame, set, place, extra);
+    if (memcmp(on, done, count)) misses++;
+    return result;
+}
 
 // Returns the time since which the whole set has been connected.
 static long long connected_since(void) {
@@ -140,15 +145,23 @@ static int skip(int result) {
     return 0;
 }
 
+// EC silently skips a file if a directory above it is renamed at that moment.
 static int visit(struct xlator *brick, void *entry, void *parent, void *healer) {
-    if (is_interrupted()) return -ENOTCONN;
-    crawl->is_healing = true;
-    int result = crawl->visit(brick, entry, parent, healer);
-    crawl->is_healing = false;
-    return skip(result);
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        if (is_interrupted()) return -ENOTCONN;
+        unsigned before = misses;
+        crawl->is_healing = true;
+        int result = crawl->visit(brick, entry, parent, healer);
+        crawl->is_healing = false;
+        if (skip(result)) return result;
+        if ((result == 0 && misses == before) || !is_incomplete(brick, parent, entry)) return 0;
+    }
+    crawl->has_failed = true;
+    return 0;
 }
 
 static int visit_and_record(struct xlator *brick, void *entry, void *parent, void *healer) {
+    // The root has an empty GFID here.
     uint64_t directory = ((struct place *)parent)->gfid[1];
     if (crawl->seen_count == crawl->seen_capacity) {
         uint64_t *grown = reallocarray(crawl->seen, 2 * crawl->seen_capacity + 1, sizeof *grown);
