@@ -78,11 +78,12 @@ test_disperse_with_renames() {
         "$M"/{top,other} "$B/enough" &
     renamer=$!
     must volume heal "$V" full
-    wait_for $((120 * PATIENCE)) crawls have_crawls_ended
+    isolated eventually 120 have_crawls_ended || { kill $renamer; fail "the crawls do not end"; }
     touch "$B/enough"; wait $renamer || fail "cannot rename"
-    have_crawls_ended || fail "the crawls do not end"
     equal "fragments on the good bricks" "300 300" "$(fragments a) $(fragments b)"
-    ! cli wait volume "$V" --for healed --timeout 2 || equal "fragments after the heal" 300 "$(fragments c)"
+    # The renames can make a file's heal fail, but gd2 must then say so.
+    [ "$(fragments c)" = 300 ] || [ "$(cli wait volume "$V" --for healed --timeout 2 >&2; echo $?)" = 7 ] ||
+        equal "fragments after the heal" 300 "$(fragments c)"
     cancel
 }
 
@@ -90,7 +91,7 @@ test_disperse_drops_stale_names() {
     names() { (cd "$B/$1" && find top | sort | xargs); }
     create disperse 3 redundancy 1 "$H"/{a,b,c}; start
     mkdir -p "$M"/top/{removed,moved,remade}/inner && touch "$M"/top/{deleted,renamed,replaced,linked} &&
-        ln "$M"/top/{linked,link} || fail "cannot write"
+        ln "$M"/top/{linked,link} && ln -s target "$M/top/moved/symbolic" || fail "cannot write"
     settled
     must --yes volume reset-brick "$V" "$H/c" start force
     (cd "$M/top" && rm -r removed remade deleted link && mkdir remade && mv moved moved2 && mv renamed renamed2 &&

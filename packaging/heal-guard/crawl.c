@@ -71,8 +71,7 @@ static long long now(void) {
     return time.tv_sec * SECOND + time.tv_nsec;
 }
 
-// Returns N for the xlator VOLUME-client-N, and otherwise -1.
-static int index_of(const struct xlator *xlator) {
+int index_of(const struct xlator *xlator) {
     const char *dash = strrchr(xlator->name, '-');
     if (strcmp(xlator->type, "protocol/client") || !dash || dash - xlator->name < 7 || strncmp(dash - 7, "-client", 7)) return -1;
     return atoi(dash + 1);
@@ -117,14 +116,36 @@ WATCH(cluster_mkdir, (void *frame, void *set, void *place, mode_t mode, mode_t m
 WATCH(cluster_mknod, (void *frame, void *set, void *place, mode_t mode, dev_t device, mode_t mask, void *extra),
       (frame, set, place, mode, device, mask, extra))
 WATCH(cluster_symlink, (void *frame, void *set, void *target, void *place, mode_t mask, void *extra), (frame, set, target, place, mask, extra))
-WATCH(cluster_link, (void *frame, void *set, void *target, void *place, void *extra), (frame, set, target, place, extra))
 
 // Counts the lookups of EC's heals that have failed on some brick.
 static _Atomic unsigned misses;
+static __thread struct answer {
+    void *frame;
+    unsigned char *done;
+} last_lookup;
+
 int cluster_lookup(void *bricks, unsigned char *on, int count, void *replies, unsigned char *done, void *frame, void *set, void *place,
                    void *extra) {
     int result = next_lookup(bricks, on, count, replies, done, frame, set, place, extra);
     if (memcmp(on, done, count)) misses++;
+    last_lookup = (struct answer){frame, done};
+    return result;
+}
+
+// EC links a symbolic link whose GFID the brick still has, and takes the result of the lookup before it for that of the link
+// (ec_create_name). The link fails until the brick has purged the old copy of a renamed directory (posix_link, gfid2path).
+// Correcting the result keeps the directory pending.
+int cluster_link(struct xlator **bricks, unsigned char *on, int count, void *replies, unsigned char *done, void *frame, void *set,
+                 void *target, void *place, void *extra) {
+    // The heal can resume in another thread after the call.
+    struct answer lookup = last_lookup;
+    __typeof__(cluster_link) *next = dlsym(RTLD_NEXT, "cluster_link");
+    int result = next(bricks, on, count, replies, done, frame, set, target, place, extra);
+    for (int i = 0; i < count; i++) {
+        if (!on[i] || done[i]) continue;
+        fail_crawls(bricks[i]);
+        if (lookup.frame == frame) lookup.done[i] = 0;
+    }
     return result;
 }
 
@@ -145,7 +166,7 @@ static int skip(int result) {
     return 0;
 }
 
-// EC silently skips a file if a directory above it is renamed at that moment.
+// A heal silently skips a file if a directory above it is renamed at that moment. AFR gives no sign of that.
 static int visit(struct xlator *brick, void *entry, void *parent, void *healer) {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
         if (is_interrupted()) return -ENOTCONN;
@@ -154,7 +175,8 @@ static int visit(struct xlator *brick, void *entry, void *parent, void *healer) 
         int result = crawl->visit(brick, entry, parent, healer);
         crawl->is_healing = false;
         if (skip(result)) return result;
-        if ((result == 0 && misses == before) || !is_incomplete(brick, parent, entry)) return 0;
+        bool is_certain = result == 0 && misses == before && !strcmp(brick->parents->xlator->type, "cluster/disperse");
+        if (is_certain || !is_incomplete(brick, parent, entry)) return 0;
     }
     crawl->has_failed = true;
     return 0;

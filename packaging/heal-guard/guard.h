@@ -39,6 +39,8 @@ struct entry {
     char name[];
 };
 
+// Returns N for the xlator VOLUME-client-N, and otherwise -1, as for a thin arbiter.
+__attribute__((visibility("hidden"))) int index_of(const struct xlator *);
 // Makes the running crawls of the brick's set count as failed.
 __attribute__((visibility("hidden"))) void fail_crawls(const struct xlator *brick);
 // Whether the brick has the file, and another brick of its set does not.

@@ -47,7 +47,8 @@ bool is_incomplete(struct xlator *brick, const struct place *parent, const struc
     const uint64_t *gfid = entry->status.gfid;
     if (!gfid[0] && !gfid[1]) return false;
     for (struct link *other = brick->parents->xlator->children; other; other = other->next) {
-        if (other->xlator == brick || !is_gone(look_up_gfid(other->xlator, parent->inode->table, gfid))) continue;
+        if (other->xlator == brick || index_of(other->xlator) < 0) continue;
+        if (!is_gone(look_up_gfid(other->xlator, parent->inode->table, gfid))) continue;
         if (look_up_gfid(brick, parent->inode->table, gfid)) return false;
         WARN(other->xlator, "%s (GFID %s) is still missing on this brick", entry->name, uuid_utoa(gfid));
         return true;
@@ -65,7 +66,7 @@ static int lacks(struct xlator *brick, const struct place *name, const struct st
     struct status other;
     int result = look_up(brick, name->parent->table, *name, &other);
     if (result == 0) return memcmp(other.gfid, file->gfid, sizeof other.gfid) != 0;
-    if (result != -ENOENT) return result == -ENOTCONN ? -1 : 0;
+    if (!is_gone(result)) return result == -ENOTCONN ? -1 : 0;
     if (file->type != DIRECTORY && is_gone(look_up_gfid(brick, name->parent->table, file->gfid))) return 1;
     // A listing reads an open descriptor, and the heal holds the directory's lock (ec-heal.c, ec_heal_name).
     struct place directory = {.inode = name->parent, .gfid = {name->parent_gfid[0], name->parent_gfid[1]}};
@@ -102,12 +103,12 @@ static bool is_stale(struct xlator **bricks, const unsigned char *holders, int c
 CONFIRM(cluster_unlink)
 CONFIRM(cluster_rmdir)
 
-// After ENOENT, the healers and glfsheal skip the file and purge it from the index. They keep it after other errors.
+// After ENOENT or ESTALE, the healers and glfsheal skip the file and purge it from the index. They keep it after other errors.
 int syncop_gfid_to_path(void *table, struct xlator *brick, unsigned char *gfid, char **path) {
     __typeof__(syncop_gfid_to_path) *next = dlsym(RTLD_NEXT, "syncop_gfid_to_path");
     int result = next(table, brick, gfid, path);
-    if (result != -ENOENT || look_up_gfid(brick, table, gfid)) return result;
-    if ((result = next(table, brick, gfid, path)) != -ENOENT) return result;
+    if (!is_gone(result) || look_up_gfid(brick, table, gfid)) return result;
+    if (!is_gone(result = next(table, brick, gfid, path))) return result;
     WARN(brick, "cannot heal <gfid:%s>: its path is longer than 4,096 bytes, or is changing", uuid_utoa(gfid));
     fail_crawls(brick);
     return -ENAMETOOLONG;
