@@ -28,6 +28,24 @@ test_recent_write_is_listed() {
     eventually 3 prints ^/file gluster volume heal "$V" info
 }
 
+# Only the self-heal daemon, which is off, may heal the file.
+missed_write() { degraded_write; must volume set "$V" disperse.background-heals 0; remount; }
+is_counted_after_return() {
+    must volume reset-brick "$V" "$H/c" commit
+    is_online() { equal "connected bricks" 3 "$(cli volume heal "$V" info summary -o json | jq '[.[] | select(.status == "Connected")] | length')"; }
+    eventually 30 is_online
+    exits 7 "" cli wait volume "$V" --for healed --timeout $((2 * PATIENCE))
+    prints /file cli volume heal "$V" info
+}
+test_recent_write_after_return() { missed_write; is_counted_after_return; }
+test_running_write_after_return() {
+    missed_write
+    while [ ! -e "$B/enough" ]; do echo more || exit; sleep 0.1; done >>"$M/file" &
+    local writer=$!
+    is_counted_after_return
+    touch "$B/enough"; wait $writer || fail "a write has failed"
+}
+
 test_offline_brick() {
     unhealed replica 3 "$H"/{a,b,c}; kill_brick c
     eventually 5 prints "Number of entries: -" gluster volume heal "$V" info

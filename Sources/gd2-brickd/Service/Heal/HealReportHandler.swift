@@ -12,18 +12,6 @@ import VolumeData
 enum HealReportHandler {
     static let handler = NodeHandler(HealCalls.report) { request, node throws(GD2Error) in
         let volume = try await node.knownVolume(request.volume)
-        guard let helpers = GlusterInstallation.find()?.helpers else {
-            throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
-        }
-        return try await run("\(helpers)/glfsheal", request, on: volume, node)
-    }
-
-    private static let running = Mutex(0)
-
-    /// Monitoring polls for this report, so glfsheal must not outlive its request.
-    private static func run(
-        _ program: String, _ request: HealReportRequest, on volume: Volume, _ node: any NodeTools
-    ) async throws(GD2Error) -> String {
         let count = running.withLock { (count: inout Int) -> Int in
             count += 1
             return count
@@ -32,8 +20,30 @@ enum HealReportHandler {
         guard count <= HealLimits.reportsAtOnce else {
             throw GD2Error(.unavailable, "too many heal reports are running; try again")
         }
-        let run = try await node.runOutside(
-            program, arguments(of: request, on: volume), within: HealLimits.reportTime)
+        return try await report(request, on: volume, node)
+    }
+
+    private static let running = Mutex(0)
+
+    /// Monitoring polls for this report, so glfsheal must not outlive its request. Without the heal
+    /// guard, glfsheal would remove the entry of a file whose directory is being renamed.
+    static func report(_ request: HealReportRequest, on volume: Volume, _ node: any NodeTools)
+        async throws(GD2Error) -> String
+    {
+        guard let helpers = GlusterInstallation.find()?.helpers else {
+            throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
+        }
+        let command = PreloadLibrary.heal.wrapping(
+            ["\(helpers)/glfsheal"] + arguments(of: request, on: volume))
+        let run: ClientRun
+        do {
+            run = try await node.runOutside(
+                command[0], Array(command.dropFirst()), within: HealLimits.reportTime)
+        } catch {
+            guard error.code == .timedOut else { throw error }
+            let seconds = HealLimits.reportTime.components.seconds
+            throw GD2Error(.timedOut, "glfsheal timed out after \(seconds) s")
+        }
         guard run.status == 0 else {
             throw GD2Error(
                 .conflict,

@@ -2,6 +2,7 @@ import Feature
 import Formats
 import GD2Error
 import GlusterModel
+import RESTAPI
 import VolumeData
 
 /// Counts the pending entries of a dispersed volume with glfsheal, which can tell them apart from
@@ -16,12 +17,8 @@ enum WrittenFilesHandler {
             throw GD2Error(.unavailable, "cannot read the heal index of a brick")
         }
         guard noted.values.contains(where: { $0 > 0 }) else { return [] }
-        let run = try await node.runClient(
-            "glfsheal", ["\(volume.head.volfileName)", "info-summary"], of: volume)
-        guard let run, run.status == 0 else {
-            throw GD2Error(.unavailable, run?.transcript ?? "glfsheal timed out")
-        }
-        let counts = counts(in: run.output)
+        let request = HealReportRequest(volume: id, view: .summary, isXML: false)
+        let counts = counts(in: try await HealReportHandler.report(request, on: volume, node))
         guard counts.count == volume.topology.bricks.count else {
             throw GD2Error(.unavailable, "glfsheal did not report on every brick")
         }

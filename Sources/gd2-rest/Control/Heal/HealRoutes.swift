@@ -12,7 +12,7 @@ enum HealRoutes {
     static let all: [FeatureRoute] = [
         API.selfHealInfoSummary.read { call, core in
             let volume = try await healed(call, core)
-            var bricks = await info(of: volume, core)
+            var bricks = await confirmedInfo(of: volume, core).bricks
             // Finding split brains examines files, so do it only if entries are pending.
             let isWaiting = bricks.contains { $0.pendingEntries > 0 }
             let judge = isWaiting ? await HealSurvey.judge(volume, bricks, core) : nil
@@ -28,8 +28,8 @@ enum HealRoutes {
         },
         API.selfHealInfo.read { call, core in
             let volume = try await healed(call, core)
-            let bricks = await info(of: volume, core)
-            let judge = await HealSurvey.judge(volume, bricks, turns: 1, core)
+            let (bricks, hasRecent) = await confirmedInfo(of: volume, core)
+            let judge = await HealSurvey.judge(volume, bricks, turns: 1, recent: hasRecent, core)
             return zip(volume.topology.bricks.map(\.index), bricks).map { index, brick in
                 var brick = brick
                 brick.entries = judge.notes[index].map { _ in judge.entries(of: index) }
@@ -61,6 +61,28 @@ enum HealRoutes {
         let bricks = volume.topology.bricks
         let answers = await core.query(HealCalls.pending, volume.id, on: Set(bricks.map(\.peer)))
         return info(of: volume, answers, core)
+    }
+
+    /// Like ``info(of:_:)``, but does not report a dispersed volume as healed before its recently
+    /// written files have been checked. `hasRecent` is true if the counts are those of such files.
+    static func confirmedInfo(of volume: Volume, _ core: any VolumeCore) async -> (
+        bricks: [BrickHealInfo], hasRecent: Bool
+    ) {
+        let peers = Set(volume.topology.bricks.map(\.peer))
+        let answers = await core.query(HealCalls.pending, volume.id, on: peers)
+        var bricks = info(of: volume, answers, core)
+        guard bricks.allSatisfy({ $0.isConnected && $0.pendingEntries == 0 }) else {
+            return (bricks, false)
+        }
+        let listed = volume.topology.bricks.map { brick in
+            (try? answers[brick.peer]?.get())?[brick.index]?.withRecent ?? 0
+        }
+        let counts = await WrittenFiles.pending(among: listed, in: volume, core)
+        for (position, count) in zip(bricks.indices, counts) {
+            bricks[position].pendingEntries = count
+            bricks[position].totalEntries = count
+        }
+        return (bricks, counts.contains { $0 > 0 })
     }
 
     private static func report(_ call: RouteCall, _ core: any VolumeCore) async throws -> HealReport

@@ -9,7 +9,8 @@ enum HealSurvey {
     private static let turnsMax = 10
 
     static func judge(
-        _ volume: Volume, _ bricks: [BrickHealInfo], turns: Int = turnsMax, _ core: any VolumeCore
+        _ volume: Volume, _ bricks: [BrickHealInfo], turns: Int = turnsMax, recent: Bool = false,
+        _ core: any VolumeCore
     ) async -> HealAnalyzer {
         var notes: [Int: PendingHeals] = [:]
         var after = ""
@@ -18,7 +19,7 @@ enum HealSurvey {
         for _ in 0..<turns {
             let answers = await core.query(
                 HealCalls.notes,
-                HealListing(volume: volume.id, after: after, includesRecent: isDegraded),
+                HealListing(volume: volume.id, after: after, includesRecent: recent || isDegraded),
                 on: Set(volume.topology.bricks.map(\.peer)))
             let found = answers.values.reduce(into: [Int: PendingHeals]()) { all, answer in
                 all.merge((try? answer.get()) ?? [:]) { first, _ in first }

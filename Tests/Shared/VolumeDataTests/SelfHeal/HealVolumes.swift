@@ -33,6 +33,10 @@ final class HealVolumes: QuietCore, QuietNode {
     let fullHeals = Mutex<[PeerID]>([])
     let fullHealSources = Mutex<Set<Int>>([])
     let daemonResponse = Mutex<[String: String]>([:])
+    /// The number of recently written files on each brick.
+    let recent = Mutex<Int?>(nil)
+    /// glfsheal's counts, by node number. glfsheal fails on the other nodes.
+    let written = Mutex<[UInt64: [Int]]>([:])
     let taskEvents = Mutex<[String]>([])
 
     init(
@@ -113,11 +117,17 @@ final class HealVolumes: QuietCore, QuietNode {
                 $0[$1] = answer.map { .success($0) } ?? .failure(GD2Error(.conflict, "upgrade it"))
             }
         }
+        if call.name == HealCalls.written.name {
+            return peers.reduce(into: [:]) { answers, peer in
+                let answer = written.withLock { $0[peer.low] }.flatMap { $0 as? Answer }
+                answers[peer] = answer.map { .success($0) } ?? .failure(GD2Error(.timedOut, "slow"))
+            }
+        }
         var answers: [PeerID: Result<Answer, GD2Error>] = [:]
         for peer in peers {
             let bricks = volume.bricks(of: peer).map(\.index)
             let known = counts.filter { bricks.contains($0.key) }.mapValues {
-                HealCount(entries: $0, isOnline: true)
+                HealCount(entries: $0, isOnline: true, withRecent: recent.withLock { $0 })
             }
             if let answer = known as? Answer, !known.isEmpty {
                 answers[peer] = .success(answer)

@@ -94,6 +94,23 @@ import Testing
         #expect(info.map(\.status) == ["Connected", "it does not answer", "Connected"])
     }
 
+    @Test(
+        arguments: [
+            (0, [:], [0, 0, 0]), (5, [1: [0, 0, 0]], [0, 0, 0]), (5, [1: [2, 2, 0]], [2, 2, 0]),
+            (5, [1: [], 2: [0, 1, 1]], [0, 1, 1]), (5, [1: [], 2: [], 3: []], [0, 0, 0]),
+            (5, [1: []], [5, 5, 5]),
+        ] as [(Int, [UInt64: [Int]], [Int])])
+    func recentWritesCountUnlessGlfshealClearsThem(
+        recent: Int, written: [UInt64: [Int]], pending: [Int]
+    ) async throws {
+        let core = try HealVolumes(.disperse(bricks: 3, redundancy: 1), counts: [0: 0, 1: 0, 2: 0])
+        core.recent.withLock { $0 = recent }
+        core.written.withLock { $0 = written }
+        let (bricks, hasRecent) = await HealRoutes.confirmedInfo(of: core.volume, core)
+        #expect(bricks.map(\.pendingEntries) == pending && bricks.map(\.totalEntries) == pending)
+        #expect(hasRecent == (pending != [0, 0, 0]))
+    }
+
     @Test func healNeedsCopiesAndARunningDaemon() async throws {
         let dispersed = try HealVolumes(.disperse(bricks: 3, redundancy: 1))
         let cases = try [
