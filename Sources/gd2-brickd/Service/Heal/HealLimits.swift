@@ -21,6 +21,8 @@ enum HealLimits {
     /// A response is limited to 4 MiB, and escaping can lengthen names.
     static let reportBytes = 1 << 20
     static let reportsAtOnce = 4
+    /// How long an unfinished full heal is remembered for a brick that is not in the store.
+    static let unknownMarkSeconds = 30 * 86_400
     static let readingPolls = 20
     static let readingPoll = Duration.milliseconds(25)
     /// After this time without a write, an index entry for a dispersed file means a pending heal.

@@ -32,16 +32,34 @@ import Testing
         }
     }
 
-    @Test func pruningKeepsOnlyUnfinishedMarksOfLocalBricks() throws {
+    @Test func pruningRemovesFinishedAndCancelledMarks() throws {
+        try TemporaryFolder.with { state in
+            let marks = FullHealMarks(state: state)
+            let node = try HealVolumes(bricks: 6)
+            var volume = node.volume
+            for index in [0, 3] { try marks.set(volume.topology.bricks[index], of: volume) }
+            #expect(truncate(marks.prefix(of: volume) + "3", 0) == 0)
+            #expect(marks.prune([volume], of: node.peer).map(\.id) == [volume.id])
+            #expect(try DurableFile.names(in: state + "/full-heals") == ["\(volume.id).0"])
+            volume.options["cluster.self-heal-daemon"] = "off"
+            #expect(marks.prune([volume], of: node.peer).isEmpty)
+            #expect(marks.isEmpty)
+        }
+    }
+
+    @Test func aMarkOutlastsAStoreThatDoesNotHaveItsBrick() throws {
         try TemporaryFolder.with { state in
             let marks = FullHealMarks(state: state)
             let node = try HealVolumes(bricks: 6)
             let volume = node.volume
-            for index in [0, 1, 3] { try marks.set(volume.topology.bricks[index], of: volume) }
-            #expect(truncate(marks.prefix(of: volume) + "3", 0) == 0)
-            #expect(marks.prune(keeping: [volume], of: node.peer).map(\.id) == [volume.id])
-            #expect(try DurableFile.names(in: state + "/full-heals") == ["\(volume.id).0"])
-            #expect(marks.prune(keeping: [], of: node.peer).isEmpty)
+            try marks.set(volume.topology.bricks[3], of: volume)
+            for older in [[], [try HealVolumes(bricks: 3).volume]] {
+                #expect(marks.prune(older, of: node.peer).isEmpty)
+                #expect(marks.prune([volume], of: node.peer).map(\.id) == [volume.id])
+            }
+            let later = time(nil) + 2 * HealLimits.unknownMarkSeconds
+            #expect(marks.prune([volume], of: node.peer, now: later).map(\.id) == [volume.id])
+            #expect(marks.prune([], of: node.peer, now: later).isEmpty)
             #expect(marks.isEmpty)
         }
     }

@@ -1,3 +1,4 @@
+import CoreFoundation
 import Glibc
 import GlusterModel
 import HostSystem
@@ -62,19 +63,25 @@ struct FullHealMarks: Sendable {
 
     var isEmpty: Bool { directoryEntries(directory)?.isEmpty ?? true }
 
-    /// Removes all marks except the unfinished ones of this node's bricks in `volumes`. Returns the
-    /// volumes that still have marks.
-    func prune(keeping volumes: [Volume], of peer: PeerID) -> [Volume] {
-        var unused = Set((directoryEntries(directory) ?? []).map { "\(directory)/\($0)" })
+    /// Removes the marks of finished and cancelled heals, and returns the volumes that still have
+    /// marks. A mark of an unknown brick stays for ``HealLimits/unknownMarkSeconds``, because a
+    /// restored store may not have that brick yet.
+    func prune(_ volumes: [Volume], of peer: PeerID, now: Int = time(nil)) -> [Volume] {
+        var unknown = Set((directoryEntries(directory) ?? []).map { "\(directory)/\($0)" })
         var marked: [Volume] = []
         for volume in volumes {
-            let kept = volume.bricks(of: peer).filter {
-                unused.contains(path($0, volume)) && isUnfinished($0, of: volume)
-            }
-            unused.subtract(kept.map { path($0, volume) })
-            if !kept.isEmpty { marked.append(volume) }
+            let found = volume.bricks(of: peer).filter { unknown.remove(path($0, volume)) != nil }
+            let ended = found.filter { !isAwaited($0, of: volume) }
+            for brick in ended { remove(brick, of: volume) }
+            if ended.count < found.count { marked.append(volume) }
         }
-        for path in unused { logged("unlink", path, unlink(path)) }
+        for path in unknown {
+            var status = stat()
+            guard lstat(path, &status) == 0,
+                status.st_size == 0 || now - status.st_mtim.tv_sec > HealLimits.unknownMarkSeconds
+            else { continue }
+            logged("unlink", path, unlink(path))
+        }
         return marked
     }
 }

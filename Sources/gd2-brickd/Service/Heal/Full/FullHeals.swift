@@ -57,8 +57,8 @@ final class FullHeals: Sendable {
         guard try await !Self.withMarks(node, { $0.isEmpty }) else {
             return restarts.withLock { $0 = [:] }
         }
-        let volumes = await node.managedVolumes().filter(SelfHealDaemon.isOn)
-        let marked = try await Self.withMarks(node) { $0.prune(keeping: volumes, of: node.peer) }
+        let volumes = await node.managedVolumes()
+        let marked = try await Self.withMarks(node) { $0.prune(volumes, of: node.peer) }
         restarts.withLock { all in all = all.filter { id, _ in marked.contains { $0.id == id } } }
         for volume in marked where volume.head.state == .started { try await resume(volume, node) }
         let failed = restarts.withLock { all in marked.first { all[$0.id]?.hasFailed == true } }
