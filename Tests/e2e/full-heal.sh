@@ -35,6 +35,7 @@ finish() {
     equal "files on the damaged brick" 20 "$(restored)"
 }
 have_crawls_ended() { [ "$(grep -c 'finished full sweep' "/var/log/glusterfs/glustershd-$V.log")" -ge 3 ]; }
+names() { (cd "$B/$1" && find top* | sort | xargs); }
 daemon() { pgrep -f "shd/$V .*process-name gd2-shd"; }
 cancel() {
     must volume heal "$V" disable
@@ -88,10 +89,10 @@ test_disperse_with_renames() {
 }
 
 test_disperse_drops_stale_names() {
-    names() { (cd "$B/$1" && find top | sort | xargs); }
     create disperse 3 redundancy 1 "$H"/{a,b,c}; start
     mkdir -p "$M"/top/{removed,moved,remade}/inner && touch "$M"/top/{deleted,renamed,replaced,linked} &&
-        ln "$M"/top/{linked,link} && ln -s target "$M/top/moved/symbolic" || fail "cannot write"
+        ln "$M"/top/{linked,link} && ln -s target "$M/top/moved/symbolic" && ln -s target "$M/top/moved/twice" &&
+        ln "$M"/top/{moved/,}twice || fail "cannot write"
     settled
     must --yes volume reset-brick "$V" "$H/c" start force
     (cd "$M/top" && rm -r removed remade deleted link && mkdir remade && mv moved moved2 && mv renamed renamed2 &&
@@ -103,6 +104,23 @@ test_disperse_drops_stale_names() {
     }
     eventually 60 has_caught_up
 }
+
+# Brick c loses all names of one file and of a symbolic link, and one name of another file.
+restores_hard_links() { # LAYOUT...
+    local name
+    create "$@" "$H"/{a,b,c}; start
+    mkdir -p "$M"/top/{1,2} && echo data | tee "$M"/top/1/{all,one} && ln -s target "$M/top/1/symbolic" || fail "cannot write"
+    for name in all one symbolic; do ln "$M"/top/{1/,2/other-}$name && ln "$M"/{top/1/,top-}$name || fail "cannot link"; done
+    settled
+    for name in all symbolic; do find "$B/c" -samefile "$B/c/top/1/$name" -print0 | xargs -0 rm; done
+    rm "$B/c/top/2/other-one"
+    must volume heal "$V" full
+    eventually 60 has_healed
+    equal "names on the damaged brick" "$(names a)" "$(names c)"
+    equal "sizes" "$(stat -c %s "$B"/a/top-*)" "$(stat -c %s "$B"/c/top-*)"
+}
+test_replica_with_hard_links() { restores_hard_links replica 3; }
+test_disperse_with_hard_links() { restores_hard_links disperse 3 redundancy 1; }
 
 reports_long_paths() { # LAYOUT...
     local half
@@ -149,6 +167,20 @@ test_brick_refuses_files() {
     must task run full-heal
 }
 
+test_replica_refuses_a_link() {
+    disk ext4 300M "$B/disk"; mkdir "$B"/{disk/c,c}; mount --bind "$B/disk/c" "$B/c" || fail mount
+    create replica 3 "$H"/{a,b,c}; start
+    mkdir -p "$M"/top/{1,2} && touch "$M/top/1/file" && ln "$M"/top/{1/file,2/link} || fail "cannot write"
+    settled
+    rm "$B/c/top/2/link" && chattr +i "$B/c/top/2" || fail chattr
+    must volume heal "$V" full
+    eventually 60 have_crawls_ended
+    refused "could not read or create some files" cli task run full-heal
+    chattr -i "$B/c/top/2" || fail chattr
+    eventually 60 has_healed
+    equal "names on the damaged brick" "$(names a)" "$(names c)"
+}
+
 test_directory_without_gfid() {
     mkdir -p "$B"/{a,b,c}/lost+found
     DELAY=1 damaged disperse 3 redundancy 1; begin; finish
@@ -161,5 +193,19 @@ test_cancel() {
     omits full-heal cli volume heal "$V" info -o json
 }
 
-short && CASES=${CASES:-deletions|disperse_with_moves|stale|daemon|refuses}
+# The restored store does not have the volume until it is attached.
+test_store_is_restored() {
+    local snapshot
+    snapshot=$(cli cluster snapshot save -o json | jq -er .name) || fail "cannot save the store"
+    DELAY=900000 damaged replica 3; begin; umount "$M"
+    cli cluster snapshot restore "$snapshot" --yes || [ $? = 7 ] || fail "cannot restore the store"
+    eventually 60 takes_changes; settle
+    eventually 20 exits 1 "STORE_BEHIND volume $V" cli doctor
+    must task run full-heal
+    must volume attach "$V"
+    must volume set "$V" delay-gen.delay-duration 100000
+    finish
+}
+
+short && CASES=${CASES:-deletions|disperse_with_(moves|hard)|stale|daemon|refuses_files}
 run_cases

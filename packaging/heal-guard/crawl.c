@@ -28,6 +28,15 @@
 #define SET_MAX 256
 #define ATTEMPTS 3
 
+IMPORTED void *dict_new(void);
+IMPORTED void dict_unref(void *);
+IMPORTED int dict_set_int32(void *, const char *key, int32_t);
+// The setters for GFIDs differ between 10.3 and 11.1.
+IMPORTED int dict_set_dynptr(void *, const char *key, void *value, size_t);
+IMPORTED void *__gf_malloc(size_t, uint32_t type, const char *type_name);
+IMPORTED int gf_asprintf(char **, const char *format, ...);
+IMPORTED void __gf_free(void *);
+
 typedef int (*visitor)(struct xlator *, void *, void *, void *);
 
 struct connection {
@@ -45,6 +54,9 @@ struct connection {
 static __thread struct crawl {
     visitor visit;
     bool is_healing, has_failed;
+    // The entry that is being healed, and its directory.
+    const struct entry *entry;
+    const struct place *parent;
     long long start;
     int count;
     struct connection *set[SET_MAX];
@@ -133,14 +145,21 @@ int cluster_lookup(void *bricks, unsigned char *on, int count, void *replies, un
 }
 
 // EC links a symbolic link whose GFID the brick still has, and takes the result of the lookup before it for that of the link
-// (ec_create_name). The link fails until the brick has purged the old copy of a renamed directory (posix_link, gfid2path).
-// Correcting the result keeps the directory pending.
+// (ec_create_name). A brick refuses the link if the file has had that name before (posix_link, gfid2path). A heal's mknod
+// makes the same link without that check (posix_mknod). If it fails too, correcting the result keeps the directory pending.
 int cluster_link(struct xlator **bricks, unsigned char *on, int count, void *replies, unsigned char *done, void *frame, void *set,
-                 void *target, void *place, void *extra) {
+                 struct place *target, void *place, void *extra) {
+    (void)extra;
     // The heal can resume in another thread after the call.
     struct answer lookup = last_lookup;
-    __typeof__(cluster_link) *next = dlsym(RTLD_NEXT, "cluster_link");
-    int result = next(bricks, on, count, replies, done, frame, set, target, place, extra);
+    void *request = dict_new();
+    int result = 0;
+    memset(done, 0, count);
+    void *gfid = request ? __gf_malloc(sizeof target->gfid, 0, "gd2") : NULL;
+    if (gfid && !dict_set_dynptr(request, "gfid-req", memcpy(gfid, target->gfid, sizeof target->gfid), sizeof target->gfid) &&
+        !dict_set_int32(request, "glusterfs-internal-fop", 1))
+        result = cluster_mknod(bricks, on, count, replies, done, frame, set, place, S_IFLNK | 0777, 0, 0, request);
+    if (request) dict_unref(request);
     for (int i = 0; i < count; i++) {
         if (!on[i] || done[i]) continue;
         fail_crawls(bricks[i]);
@@ -166,8 +185,22 @@ static int skip(int result) {
     return 0;
 }
 
+// EC heals the last name of this path (xlator.c, loc_copy), but a brick returns the same path for all hard links of a file.
+int name_crawled_entry(char **path) {
+    if (!crawl || !crawl->is_healing || !path) return 0;
+    const char *slash = strrchr(*path, '/');
+    if (slash && !strcmp(slash + 1, crawl->entry->name)) return 0;
+    char *named;
+    if (gf_asprintf(&named, "<gfid:%s>/%s", uuid_utoa(crawl->parent->gfid), crawl->entry->name) < 0) return -ENOMEM;
+    __gf_free(*path);
+    *path = named;
+    return 0;
+}
+
 // A heal silently skips a file if a directory above it is renamed at that moment. AFR gives no sign of that.
 static int visit(struct xlator *brick, void *entry, void *parent, void *healer) {
+    crawl->entry = entry;
+    crawl->parent = parent;
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
         if (is_interrupted()) return -ENOTCONN;
         unsigned before = misses;

@@ -2,6 +2,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+// Imports are weak, because programs without libglusterfs inherit LD_PRELOAD.
+#define IMPORTED __attribute__((weak))
+IMPORTED char *uuid_utoa(const void *gfid);
+
 // The start of xlator_t (xlator.h).
 struct xlator {
     const char *name, *type;
@@ -26,7 +30,9 @@ struct place {
 
 // struct iatt (iatt.h).
 struct status {
-    uint64_t unused[16], gfid[2];
+    uint64_t unused[5];
+    uint32_t links, owner;
+    uint64_t more[10], gfid[2];
     uint32_t type, mode;
 };
 #define DIRECTORY 2
@@ -45,3 +51,5 @@ __attribute__((visibility("hidden"))) int index_of(const struct xlator *);
 __attribute__((visibility("hidden"))) void fail_crawls(const struct xlator *brick);
 // Whether the brick has the file, and another brick of its set does not.
 __attribute__((visibility("hidden"))) bool is_incomplete(struct xlator *brick, const struct place *parent, const struct entry *);
+// In a crawl, makes the path end in the name that is being healed.
+__attribute__((visibility("hidden"))) int name_crawled_entry(char **path);

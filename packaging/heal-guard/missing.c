@@ -15,11 +15,8 @@
 #define HEALER -6
 #define WARNING 5
 
-// These are weak, because programs without libglusterfs inherit LD_PRELOAD.
-#define IMPORTED __attribute__((weak))
 IMPORTED struct inode *inode_new(void *table);
 IMPORTED struct inode *inode_unref(struct inode *);
-IMPORTED char *uuid_utoa(const void *gfid);
 IMPORTED int syncop_lookup(struct xlator *, struct place *, struct status *, struct status *parent, void *in, void *out);
 IMPORTED int syncop_dir_scan(struct xlator *, struct place *, int pid, const void *data,
                              int (*)(struct xlator *, struct entry *, struct place *, const void *));
@@ -43,13 +40,21 @@ static int look_up_gfid(struct xlator *brick, void *table, const void *gfid) {
     return look_up(brick, table, place, &status);
 }
 
+// The GFID of a file with hard links does not prove that a brick has this name for it.
+static int look_up_entry(struct xlator *brick, const struct place *parent, const struct entry *entry) {
+    int result = look_up_gfid(brick, parent->inode->table, entry->status.gfid);
+    if (result || entry->status.type == DIRECTORY || entry->status.links < 2) return result;
+    struct status status;
+    return look_up(brick, parent->inode->table, (struct place){.name = entry->name, .parent = parent->inode}, &status);
+}
+
 bool is_incomplete(struct xlator *brick, const struct place *parent, const struct entry *entry) {
     const uint64_t *gfid = entry->status.gfid;
     if (!gfid[0] && !gfid[1]) return false;
     for (struct link *other = brick->parents->xlator->children; other; other = other->next) {
         if (other->xlator == brick || index_of(other->xlator) < 0) continue;
-        if (!is_gone(look_up_gfid(other->xlator, parent->inode->table, gfid))) continue;
-        if (look_up_gfid(brick, parent->inode->table, gfid)) return false;
+        if (!is_gone(look_up_entry(other->xlator, parent, entry))) continue;
+        if (look_up_entry(brick, parent, entry)) return false;
         WARN(other->xlator, "%s (GFID %s) is still missing on this brick", entry->name, uuid_utoa(gfid));
         return true;
     }
@@ -107,8 +112,11 @@ CONFIRM(cluster_rmdir)
 int syncop_gfid_to_path(void *table, struct xlator *brick, unsigned char *gfid, char **path) {
     __typeof__(syncop_gfid_to_path) *next = dlsym(RTLD_NEXT, "syncop_gfid_to_path");
     int result = next(table, brick, gfid, path);
-    if (!is_gone(result) || look_up_gfid(brick, table, gfid)) return result;
-    if (!is_gone(result = next(table, brick, gfid, path))) return result;
+    if (is_gone(result)) {
+        if (look_up_gfid(brick, table, gfid)) return result;
+        result = next(table, brick, gfid, path);
+    }
+    if (!is_gone(result)) return result ? result : name_crawled_entry(path);
     WARN(brick, "cannot heal <gfid:%s>: its path is longer than 4,096 bytes, or is changing", uuid_utoa(gfid));
     fail_crawls(brick);
     return -ENAMETOOLONG;
