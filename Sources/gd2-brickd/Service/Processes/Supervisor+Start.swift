@@ -87,6 +87,12 @@ extension Supervisor {
     func preparePlace(of brick: Brick, _ volume: Volume, _ role: ProcessRole) throws {
         let place = host.place(of: brick)
         if let problem = place.problem(volume.id) { throw GD2Error(.unavailable, problem) }
+        // A reset can finish after `announce` has skipped the directory. It sets this mark before
+        // it removes the problem, so the checks must be in this order.
+        guard !place.isEmptyReplacement(of: volume.id) else {
+            throw GD2Error(
+                .unavailable, "the brick has just been reset, and is not marked for healing yet")
+        }
         if let epoch = cluster.identity?.epoch,
             place.isAhead(
                 of: cluster.volumes[volume.id] ?? volume, in: epoch,

@@ -24,6 +24,8 @@ final class FakeHost: ProcessHost {
         var serving: [Int: BrickPath?] = [:]
         var refusal: String?
         var unmarked: Set<BrickPath> = []
+        var resetting: Set<BrickPath> = []
+        var unannounced: Set<BrickPath> = []
     }
 
     private let state = Mutex(State())
@@ -46,6 +48,21 @@ final class FakeHost: ProcessHost {
     }
     func refuseLaunches(_ why: String?) { state.withLock { $0.refusal = why } }
     func removeMark(of path: BrickPath) { state.withLock { _ = $0.unmarked.insert(path) } }
+
+    /// The reset finishes just after the next check of the directory has failed.
+    func beginReset(of path: BrickPath) { state.withLock { _ = $0.resetting.insert(path) } }
+    func isUnannounced(_ path: BrickPath) -> Bool {
+        state.withLock { $0.unannounced.contains(path) }
+    }
+    func problem(of path: BrickPath) -> String? {
+        state.withLock { state in
+            guard state.resetting.remove(path) != nil else {
+                return state.unmarked.contains(path) ? "it is no brick" : nil
+            }
+            state.unannounced.insert(path)
+            return "it is being reset"
+        }
+    }
 
     /// A process that an earlier gd2-brickd started.
     func addRunning(_ socket: String, port: Int, isGlusterds: Bool = false) -> Int32 {
@@ -128,20 +145,24 @@ final class FakeHost: ProcessHost {
     func removeSocket(_ path: String) {}
     func takeOver(_ brick: GlusterdBrick, socket: String) async throws(GD2Error) {}
     func place(of brick: Brick) -> any BrickPlace {
-        FakePlace(isMarked: !state.withLock { $0.unmarked.contains(brick.path) })
+        FakePlace(
+            host: self, path: brick.path,
+            isMarked: !state.withLock { $0.unmarked.contains(brick.path) })
     }
     func announce(
         _ brick: Brick, of volume: Volume, host: String, number: Int
-    ) async throws(GD2Error) {}
+    ) async throws(GD2Error) { state.withLock { _ = $0.unannounced.remove(brick.path) } }
 }
 
 struct FakePort: ReservedPort { let port: Int }
 
 struct FakePlace: BrickPlace {
+    let host: FakeHost
+    let path: BrickPath
     let isMarked: Bool
     let device = "8:1"
-    func problem(_ volume: VolumeID) -> String? { isMarked ? nil : "it is no brick" }
-    func isEmptyReplacement(of volume: VolumeID) -> Bool { false }
+    func problem(_ volume: VolumeID) -> String? { host.problem(of: path) }
+    func isEmptyReplacement(of volume: VolumeID) -> Bool { host.isUnannounced(path) }
     func isMarked(_ volume: VolumeID) -> Bool { isMarked }
     func settle() {}
     var openChangelog: OpenChangelog? { nil }

@@ -376,4 +376,15 @@ import Volgen
             #expect(host.launches.isEmpty)
         }
     }
+
+    @Test func brickThatIsResetDuringItsStartIsAnnouncedFirst() async throws {
+        let path = try BrickPath(validating: "/bricks/gv0-0")
+        host.beginReset(of: path)
+        let supervisor = supervisor([])
+        try await with(supervisor) { [host] in
+            await supervisor.update(state([try volume("gv0", on: [own, other])]))
+            try await expect("the brick starts") { !host.running("gluster-brick").isEmpty }
+            #expect(!host.isUnannounced(path))
+        }
+    }
 }
