@@ -40,7 +40,7 @@ is_counted_after_return() {
 test_recent_write_after_return() { missed_write; is_counted_after_return; }
 test_running_write_after_return() {
     missed_write
-    while [ ! -e "$B/enough" ]; do echo more || exit; sleep 0.1; done >>"$M/file" &
+    while [ ! -e "$B/enough" ]; do echo more || exit; sleep "$WRITE_PAUSE"; done >>"$M/file" &
     local writer=$!
     is_counted_after_return
     touch "$B/enough"; wait $writer || fail "a write has failed"
