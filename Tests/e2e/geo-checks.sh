@@ -278,6 +278,22 @@ test_migration_to_offline_set() {
     eventually 120 is_same
 }
 
+# Brick a has the active worker. Its changelog records the heal of each symbolic link as a mknod.
+test_healed_symbolic_links() {
+    volumes disperse 3 redundancy 1 "$H"/{a,b,c}
+    paused_with_changes
+    ln -s 1 "$M/new/kept" && ln -s 2 "$M/new/deleted" || fail "cannot create the links"
+    must wait volume "$V" --for healed --timeout $((30 * PATIENCE))
+    must volume reset-brick "$V" "$H/a" start force --yes
+    mv "$M"/{new,renamed} || fail "cannot rename"
+    must volume reset-brick "$V" "$H/a" commit
+    must wait volume "$V" --for healed --timeout $((30 * PATIENCE))
+    rm "$M/renamed/deleted"; write later
+    geo resume || fail "cannot resume"
+    has_links() { equal links "renamed/kept 1" "$(find "$B/copy/brick" -name .glusterfs -prune -o -type l -printf '%P %l')"; }
+    eventually 60 is_copied later; eventually 10 has_links
+}
+
 test_reset_sync_time() {
     volumes "$H/a"
     geo create || fail "cannot create the session"

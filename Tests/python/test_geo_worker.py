@@ -61,6 +61,17 @@ class MigrationTests(unittest.TestCase):
             without_migrations([{"op": "UNLINK", "gfid": "1", "entry": "migrated"}])
 
 
+class HealedLinkTests(unittest.TestCase):
+    def test_the_mknod_of_a_symbolic_link_gets_a_target_unless_the_link_is_gone(self):
+        link = {"op": "MKNOD", "gfid": "kept", "entry": "a", "mode": 0o120777}
+        others = [{**link, "mode": 0o100644}, {"op": "UNLINK", "gfid": "gone", "entry": "b"}]
+        status = mock.Mock(st_uid=7, st_gid=8, st_mode=0o120777)
+        primary = mock.Mock(lstat={".gfid/kept": status, ".gfid/gone": errno.ENOENT}.get)
+        with mock.patch.dict(sys.modules, primary=primary), mock.patch("os.readlink", {".gfid/kept": "target"}.get):
+            found = WORKAROUNDS["with_healed_links"]([link, {**link, "gfid": "gone"}, *others])
+        self.assertEqual(found, [{**link, "op": "LINK", "link": "target", "stat": {"uid": 7, "gid": 8, "mode": 0o120777}}, *others])
+
+
 class BatchTests(unittest.TestCase):
     def setUp(self):
         root = tempfile.TemporaryDirectory()

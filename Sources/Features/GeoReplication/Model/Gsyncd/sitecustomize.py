@@ -109,6 +109,25 @@ def without_migrations(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return kept[::-1]
 
 
+def with_healed_links(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Turns each MKNOD of a symbolic link into a LINK, or drops it if the link has been deleted.
+
+    The heal guard links with a mknod (heal-guard/crawl.c). That record has no target, so it fails at a secondary that
+    does not have the link yet (resource.py, entry_ops).
+    """
+    kept = []
+    for entry in entries:
+        if entry["op"] == "MKNOD" and stat.S_ISLNK(entry["mode"]):
+            path = f".gfid/{entry['gfid']}"
+            status = sys.modules["primary"].lstat(path)
+            if isinstance(status, int):
+                continue
+            attributes = {"uid": status.st_uid, "gid": status.st_gid, "mode": status.st_mode}
+            entry = {**entry, "op": "LINK", "link": os.readlink(path), "stat": attributes}
+        kept.append(entry)
+    return kept
+
+
 def has_all_sets() -> bool:
     """Whether every set of the volume that is the working directory is online.
 
@@ -219,7 +238,7 @@ def patch_resource(module: Any) -> None:
 
     def connect_with_attributes(ssh: Any) -> None:
         connect(ssh)
-        ssh.server.entry_ops = lambda entries: ssh.server("entry_ops", without_migrations(entries))
+        ssh.server.entry_ops = lambda entries: ssh.server("entry_ops", without_migrations(with_healed_links(entries)))
         ssh.prefixes, ssh.count_reconnections = (), list
         try:
             ssh.server.accepts_attributes()
