@@ -17,6 +17,11 @@ degraded_write() {
     unhealed disperse 3 redundancy 1 "$H"/{a,b,c}
     touch "$M/file"; stop_brick c; echo new >"$M/file"
 }
+start_writer() { # FILE...
+    while [ ! -e "$B/enough" ]; do echo more; sleep "$WRITE_PAUSE"; done | tee -a "${@/#/$M/}" >/dev/null &
+    WRITER=$!
+}
+stop_writer() { touch "$B/enough"; wait "$WRITER" || fail "a write has failed"; }
 
 test_recent_write_is_counted() {
     degraded_write
@@ -38,12 +43,34 @@ is_counted_after_return() {
     prints /file cli volume heal "$V" info
 }
 test_recent_write_after_return() { missed_write; is_counted_after_return; }
-test_running_write_after_return() {
-    missed_write
-    while [ ! -e "$B/enough" ]; do echo more || exit; sleep "$WRITE_PAUSE"; done >>"$M/file" &
-    local writer=$!
-    is_counted_after_return
-    touch "$B/enough"; wait $writer || fail "a write has failed"
+test_running_write_after_return() { missed_write; start_writer file; is_counted_after_return; stop_writer; }
+
+# glfsheal reads each brick's index at least twice, which here takes longer than one request may.
+test_slow_check_of_a_healthy_volume() {
+    create disperse 3 redundancy 1 "$H"/{a,b,c}
+    must volume set "$V" debug.delay-gen index delay-gen.enable readdir delay-gen.delay-percentage 100 delay-gen.delay-duration 2000000
+    start; start_writer file
+    eventually 10 prints "$GFID" ls "$B/a/.glusterfs/indices/xattrop"
+    must wait volume "$V" --for healed --timeout $((30 * PATIENCE))
+    stop_writer
+}
+
+# The first set has a pending heal, and the second set only a write in progress.
+test_healthy_write_is_not_listed() {
+    unhealed disperse 3 redundancy 1 "$H"/{a,b,c,d,e,f}
+    must volume set "$V" disperse.background-heals 0
+    touch "$M"/file{1..30}
+    has_no_entries() { equal "index entries" "" "$(find "$B"/?/.glusterfs/indices/xattrop -printf '%f\n' | grep "$GFID")"; }
+    eventually 30 has_no_entries; stop_brick c
+    local missed healthy
+    missed=$(find "$B/a" -maxdepth 1 -name 'file*' -printf %f -quit) healthy=$(find "$B/d" -maxdepth 1 -name 'file*' -printf %f -quit)
+    echo new >"$M/$missed"; remount
+    must volume reset-brick "$V" "$H/c" commit
+    start_writer "$missed" "$healthy"
+    eventually 10 prints "$GFID" ls "$B/d/.glusterfs/indices/xattrop"
+    listed() { equal entries "/$missed" "$(cli volume heal "$V" info | grep -o '/file[0-9]\+' | sort -u | xargs)"; }
+    eventually 10 listed
+    stop_writer
 }
 
 test_offline_brick() {

@@ -18,6 +18,10 @@ enum HealLimits {
     static let directoriesAtOnce = 16
     /// glfsheal is killed if its report takes longer. gd2-rest's timeout is longer.
     static let reportTime = Duration.seconds(8)
+    /// The deadline of a glfsheal that checks recent writes for ``SharedChecks``.
+    static let checkTime = Duration.seconds(300)
+    /// The longest pause between two requests that share a check. `glustercli wait` pauses for 1 s.
+    static let checkPause = Duration.seconds(5)
     /// A response is limited to 4 MiB, and escaping can lengthen names.
     static let reportBytes = 1 << 20
     static let reportsAtOnce = 4

@@ -17,12 +17,24 @@ enum WrittenFilesHandler {
             throw GD2Error(.unavailable, "cannot read the heal index of a brick")
         }
         guard noted.values.contains(where: { $0 > 0 }) else { return [] }
-        let request = HealReportRequest(volume: id, view: .summary, isXML: false)
-        let counts = counts(in: try await HealReportHandler.report(request, on: volume, node))
+        let counts = try await checks.counts(of: id) { await check(volume, node) }
         guard counts.count == volume.topology.bricks.count else {
             throw GD2Error(.unavailable, "glfsheal did not report on every brick")
         }
         return counts
+    }
+
+    private static let checks = SharedChecks()
+
+    /// glfsheal locks one file after another, once for each brick (GlusterFS heal/src/glfs-heal.c).
+    private static func check(_ volume: Volume, _ node: any NodeTools) async -> SharedChecks.Outcome
+    {
+        let request = HealReportRequest(volume: volume.id, view: .summary, isXML: false)
+        do {
+            let summary = try await HealReportHandler.report(
+                request, on: volume, within: HealLimits.checkTime, node)
+            return .success(counts(in: summary))
+        } catch { return .failure(error) }
     }
 
     /// glfsheal prints "-" for a brick that it cannot reach, which counts as one entry.

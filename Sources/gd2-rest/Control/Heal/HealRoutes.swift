@@ -32,7 +32,11 @@ enum HealRoutes {
             let judge = await HealSurvey.judge(volume, bricks, turns: 1, recent: hasRecent, core)
             return zip(volume.topology.bricks.map(\.index), bricks).map { index, brick in
                 var brick = brick
-                brick.entries = judge.notes[index].map { _ in judge.entries(of: index) }
+                // The survey also lists healthy files that are being written.
+                let isHealed = hasRecent && brick.pendingEntries == 0
+                brick.entries = judge.notes[index].map { _ in
+                    isHealed ? [] : judge.entries(of: index)
+                }
                 return brick
             }
         },
