@@ -172,9 +172,9 @@ bench: setup build
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/e2e/run Tests/bench/failover/stalls.sh Tests/bench/failover/heal.sh
 	BIN=$(CURDIR)/.build/release VERBOSE=1 PROFILES=links Tests/e2e/run Tests/bench/failover/stalls.sh
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/hosts/run Tests/bench/failover/reboot.sh
-	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/hosts/run Tests/bench/gateway.sh
 	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/$(if $(KUBERNETES),kubernetes,e2e)/run Tests/bench/claims.sh
 	BIN=$(CURDIR)/.build/release VERBOSE=1 LIMIT=7200 Tests/e2e/run Tests/bench/backups.sh
+	BIN=$(CURDIR)/.build/release VERBOSE=1 Tests/hosts/run Tests/bench/gateway.sh
 
 NODES ?= 1000
 SCALE ?= nodes catch-up external-restore volumes side-by-side bricks roles web
