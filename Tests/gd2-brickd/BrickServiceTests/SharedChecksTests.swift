@@ -9,51 +9,39 @@ import Testing
 @Suite final class SharedChecksTests: Sendable {
     private let clock = ManualClock(skipping: [HealLimits.readingPoll])
     private let checks: SharedChecks
-    private let volume = VolumeID(high: 1, low: 1)
     private let started = Mutex(0)
-    private let gate = AsyncStream.makeStream(of: Void.self)
+    private let canFinish = Mutex(false)
 
     init() { checks = SharedChecks(clock: clock.service) }
 
-    /// Returns the number of the check that answered. The first check waits for the gate.
+    /// Returns the number of the check that answered.
     private func request() async -> Int? {
-        let counts = try? await checks.counts(of: volume) {
-            let number = self.started.withLock { count in
+        let counts = try? await checks.counts(of: VolumeID(high: 1, low: 1)) {
+            let number = started.withLock { count in
                 count += 1
                 return count
             }
-            if number == 1 { for await _ in self.gate.stream {} }
-            return .success([number])
+            return { self.canFinish.withLock { $0 } ? .success([number]) : nil }
         }
         return counts?.first
     }
 
-    private func poll() async throws -> Int? {
-        var answer: Int?
-        try await until {
-            answer = await self.request()
-            return answer != nil
-        }
-        return answer
-    }
-
-    @Test func repeatedRequestsWaitForOneSlowCheck() async throws {
+    @Test func repeatedRequestsWaitForOneSlowCheck() async {
         for _ in 0..<3 {
             #expect(await request() == nil)
             clock.advance(by: HealLimits.checkPause / 2)
         }
-        gate.continuation.finish()
-        #expect(try await poll() == 1)
-        #expect(try await poll() == 2)
+        canFinish.withLock { $0 = true }
+        #expect(await request() == 1)
+        #expect(await request() == 2)
     }
 
-    @Test func anAbandonedCheckAnswersNoRequest() async throws {
+    @Test func anAbandonedCheckAnswersNoRequest() async {
         #expect(await request() == nil)
-        try await until { self.started.withLock { $0 } == 1 }
         clock.advance(by: HealLimits.checkPause * 2)
         #expect(await request() == nil)
         #expect(started.withLock { $0 } == 1)
-        gate.continuation.finish()
-        #expect(try await poll() == 2)
+        canFinish.withLock { $0 = true }
+        #expect(await request() == 2)
     }
 }

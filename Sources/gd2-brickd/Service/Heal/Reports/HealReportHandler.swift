@@ -20,29 +20,36 @@ enum HealReportHandler {
         guard count <= HealLimits.reportsAtOnce else {
             throw GD2Error(.unavailable, "too many heal reports are running; try again")
         }
-        // Monitoring polls for this report, so glfsheal must not outlive its request.
-        return try await report(request, on: volume, within: HealLimits.reportTime, node)
+        return try await report(request, on: volume, node)
     }
 
     private static let running = Mutex(0)
 
     /// Without the heal guard, glfsheal would remove the entry of a file whose directory is being
     /// renamed.
-    static func report(
-        _ request: HealReportRequest, on volume: Volume, within limit: Duration,
-        _ node: any NodeTools
-    ) async throws(GD2Error) -> String {
+    static func command(for request: HealReportRequest, on volume: Volume) throws(GD2Error)
+        -> [String]
+    {
         guard let helpers = GlusterInstallation.find()?.helpers else {
             throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
         }
-        let command = PreloadLibrary.heal.wrapping(
+        return PreloadLibrary.heal.wrapping(
             ["\(helpers)/glfsheal"] + arguments(of: request, on: volume))
+    }
+
+    /// Monitoring polls for this report, so glfsheal must not outlive its request.
+    private static func report(
+        _ request: HealReportRequest, on volume: Volume, _ node: any NodeTools
+    ) async throws(GD2Error) -> String {
+        let command = try command(for: request, on: volume)
         let run: ClientRun
         do {
-            run = try await node.runOutside(command[0], Array(command.dropFirst()), within: limit)
+            run = try await node.runOutside(
+                command[0], Array(command.dropFirst()), within: HealLimits.reportTime)
         } catch {
             guard error.code == .timedOut else { throw error }
-            throw GD2Error(.timedOut, "glfsheal timed out after \(limit.components.seconds) s")
+            let seconds = HealLimits.reportTime.components.seconds
+            throw GD2Error(.timedOut, "glfsheal timed out after \(seconds) s")
         }
         guard run.status == 0 else {
             throw GD2Error(

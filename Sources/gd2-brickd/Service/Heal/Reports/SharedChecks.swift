@@ -7,12 +7,21 @@ import Synchronization
 /// follows closely on another waits for the same check.
 final class SharedChecks: Sendable {
     typealias Outcome = Result<[Int], GD2Error>
+    /// Returns nil while the check is running. It is not called again after it has an outcome.
+    typealias Probe = @Sendable () -> Outcome?
 
     private final class Run: Sendable {
-        let outcome = Mutex<Outcome?>(nil)
+        let state = Mutex<(probe: Probe?, outcome: Outcome?)>((nil, nil))
         let lastAwaited: Mutex<Duration>
 
         init(now: Duration) { lastAwaited = Mutex(now) }
+
+        func outcome() -> Outcome? {
+            state.withLock { state in
+                if state.outcome == nil { state.outcome = state.probe?() }
+                return state.outcome
+            }
+        }
 
         /// Requests pause while a brick is down, so an abandoned run may have missed an outage.
         func isAbandoned(at now: Duration) -> Bool {
@@ -25,17 +34,15 @@ final class SharedChecks: Sendable {
 
     init(clock: ServiceClock = .system) { self.clock = clock }
 
-    /// Throws after ``HealLimits/reportTime``, and leaves the check running. `check` must have its
-    /// own deadline.
-    func counts(of volume: VolumeID, _ check: @escaping @Sendable () async -> Outcome)
-        async throws(GD2Error) -> [Int]
-    {
+    /// Throws after ``HealLimits/reportTime``, and leaves the check running. The check must have
+    /// its own deadline.
+    func counts(of volume: VolumeID, start: () async -> Probe) async throws(GD2Error) -> [Int] {
         let end = clock.now() + HealLimits.reportTime
         var joined: Run?
         repeat {
-            joined = joined ?? join(volume, check)
+            if joined == nil { joined = await join(volume, start) }
             joined?.lastAwaited.withLock { $0 = clock.now() }
-            if let outcome = joined?.outcome.withLock({ $0 }) {
+            if let outcome = joined?.outcome() {
                 runs.withLock { if $0[volume] === joined { $0[volume] = nil } }
                 return try outcome.get()
             }
@@ -45,21 +52,19 @@ final class SharedChecks: Sendable {
     }
 
     /// Returns nil while an abandoned check is running.
-    private func join(_ volume: VolumeID, _ check: @escaping @Sendable () async -> Outcome) -> Run?
-    {
+    private func join(_ volume: VolumeID, _ start: () async -> Probe) async -> Run? {
         let now = clock.now()
-        return runs.withLock { runs in
-            runs = runs.filter { _, run in
-                !run.isAbandoned(at: now) || run.outcome.withLock { $0 == nil }
-            }
-            if let run = runs[volume] { return run.isAbandoned(at: now) ? nil : run }
-            let run = Run(now: now)
-            runs[volume] = run
-            Task {
-                let outcome = await check()
-                run.outcome.withLock { $0 = outcome }
-            }
-            return run
+        let new = Run(now: now)
+        let run = runs.withLock { (runs: inout [VolumeID: Run]) -> Run in
+            runs = runs.filter { !$1.isAbandoned(at: now) || $1.outcome() == nil }
+            if let run = runs[volume] { return run }
+            runs[volume] = new
+            return new
         }
+        if run === new {
+            let probe = await start()
+            run.state.withLock { $0.probe = probe }
+        }
+        return run.isAbandoned(at: now) ? nil : run
     }
 }

@@ -1,7 +1,9 @@
 import Feature
 import Formats
+import FoundationEssentials
 import GD2Error
 import GlusterModel
+import Processes
 import RESTAPI
 import VolumeData
 
@@ -17,7 +19,11 @@ enum WrittenFilesHandler {
             throw GD2Error(.unavailable, "cannot read the heal index of a brick")
         }
         guard noted.values.contains(where: { $0 > 0 }) else { return [] }
-        let counts = try await checks.counts(of: id) { await check(volume, node) }
+        let counts = try await checks.counts(of: id) {
+            do throws(GD2Error) { return try await startCheck(volume, node) } catch {
+                return { .failure(error) }
+            }
+        }
         guard counts.count == volume.topology.bricks.count else {
             throw GD2Error(.unavailable, "glfsheal did not report on every brick")
         }
@@ -27,14 +33,31 @@ enum WrittenFilesHandler {
     private static let checks = SharedChecks()
 
     /// glfsheal locks one file after another, once for each brick (GlusterFS heal/src/glfs-heal.c).
-    private static func check(_ volume: Volume, _ node: any NodeTools) async -> SharedChecks.Outcome
+    private static func startCheck(_ volume: Volume, _ node: any NodeTools) async throws(GD2Error)
+        -> SharedChecks.Probe
     {
         let request = HealReportRequest(volume: volume.id, view: .summary, isXML: false)
+        let command = try HealReportHandler.command(for: request, on: volume)
+        let prefix = "\(node.directories.run)/gd2-client-\(UUID().uuidString.lowercased())"
+        let program: CapturedProgram
         do {
-            let summary = try await HealReportHandler.report(
-                request, on: volume, within: HealLimits.checkTime, node)
-            return .success(counts(in: summary))
-        } catch { return .failure(error) }
+            program = try CapturedProgram(command, deadline: HealLimits.checkTime, prefix: prefix)
+        } catch { throw GD2Error(.unavailable, "\(error)") }
+        do {
+            try await node.startOutside(CapturedProgram.shell, program.arguments, title: "glfsheal")
+        } catch {
+            program.removeFiles()
+            throw error
+        }
+        let end = ContinuousClock.now + HealLimits.checkTime
+        return {
+            let outcome = program.outcome()
+            guard outcome != nil || ContinuousClock.now > end else { return nil }
+            program.removeFiles()
+            if let outcome, outcome.status == 0 { return .success(counts(in: outcome.output)) }
+            let cause = outcome.map { "failed with status \($0.status): \($0.output.suffix(500))" }
+            return .failure(GD2Error(.conflict, "glfsheal \(cause ?? "did not finish")"))
+        }
     }
 
     /// glfsheal prints "-" for a brick that it cannot reach, which counts as one entry.
