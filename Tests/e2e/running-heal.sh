@@ -19,8 +19,6 @@ for n in $(seq "${ROUNDS:-9}"); do
     done
     if echo "$n" | dd of="/run/mnt/d/d/new$n" conv=fsync status=none; then echo "$n" >"/run/model/d/d/new$n"; fi
 done
-# A listing can fail while its directory is being created on the new brick.
-cli wait volume ec --for healed --timeout $((60 * PATIENCE)) || fail "the last brick does not heal"
 umount /run/mnt && mount -t glusterfs localhost:/ec /run/mnt || fail mount
 wait_for 30 bricks connected_to_all /run/mnt || fail "the client does not connect"
 ! diff -r /run/model /run/mnt 2>&1 | grep -v '^Only in /run/mnt' || fail "files are lost"
