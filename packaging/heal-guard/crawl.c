@@ -107,6 +107,11 @@ static struct connection *connection_to(int index) {
 // A client xlator passes its events to its parent through this function (client.c, client_notify_dispatch).
 int default_notify(struct xlator *xlator, int event, void *data, ...) {
     int index = event == CONNECTED || event == DISCONNECTED ? index_of(xlator) : -1;
+    // Clients can write past this brick from now on, so what glfsheal has found so far is outdated.
+    if (index >= 0 && event == DISCONNECTED && connection_to(index)->since != NEVER && getenv("GD2_EXIT_AT_OUTAGE")) {
+        dprintf(STDERR_FILENO, "%s has disconnected\n", xlator->name);
+        _exit(1);
+    }
     if (index >= 0 && event == DISCONNECTED) connection_to(index)->since = NEVER;
     if (index >= 0 && event == CONNECTED && connection_to(index)->since == NEVER) connection_to(index)->since = now();
     return next_notify(xlator, event, data);

@@ -27,14 +27,14 @@ enum HealReportHandler {
 
     /// Without the heal guard, glfsheal would remove the entry of a file whose directory is being
     /// renamed.
-    static func command(for request: HealReportRequest, on volume: Volume) throws(GD2Error)
-        -> [String]
-    {
+    static func command(
+        for request: HealReportRequest, on volume: Volume, setting variables: [String] = []
+    ) throws(GD2Error) -> [String] {
         guard let helpers = GlusterInstallation.find()?.helpers else {
             throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
         }
         return PreloadLibrary.heal.wrapping(
-            ["\(helpers)/glfsheal"] + arguments(of: request, on: volume))
+            ["\(helpers)/glfsheal"] + arguments(of: request, on: volume), setting: variables)
     }
 
     /// Monitoring polls for this report, so glfsheal must not outlive its request.

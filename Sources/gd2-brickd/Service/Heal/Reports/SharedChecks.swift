@@ -23,7 +23,7 @@ final class SharedChecks: Sendable {
             }
         }
 
-        /// Requests pause while a brick is down, so an abandoned run may have missed an outage.
+        /// An abandoned run may have ended long ago, and missed later writes.
         func isAbandoned(at now: Duration) -> Bool {
             now - lastAwaited.withLock { $0 } > HealLimits.checkPause
         }

@@ -33,11 +33,13 @@ enum WrittenFilesHandler {
     private static let checks = SharedChecks()
 
     /// glfsheal locks one file after another, once for each brick (GlusterFS heal/src/glfs-heal.c).
+    /// It never returns to a set, so the heal guard ends it when a brick disconnects.
     private static func startCheck(_ volume: Volume, _ node: any NodeTools) async throws(GD2Error)
         -> SharedChecks.Probe
     {
         let request = HealReportRequest(volume: volume.id, view: .summary, isXML: false)
-        let command = try HealReportHandler.command(for: request, on: volume)
+        let command = try HealReportHandler.command(
+            for: request, on: volume, setting: ["GD2_EXIT_AT_OUTAGE=1"])
         let prefix = "\(node.directories.run)/gd2-client-\(UUID().uuidString.lowercased())"
         let program: CapturedProgram
         do {
@@ -55,8 +57,12 @@ enum WrittenFilesHandler {
             guard outcome != nil || ContinuousClock.now > end else { return nil }
             program.removeFiles()
             if let outcome, outcome.status == 0 { return .success(counts(in: outcome.output)) }
-            let cause = outcome.map { "failed with status \($0.status): \($0.output.suffix(500))" }
-            return .failure(GD2Error(.conflict, "glfsheal \(cause ?? "did not finish")"))
+            let cause = outcome.map {
+                let reason = $0.errors.isEmpty ? $0.output : $0.errors
+                return "failed with status \($0.status): \(reason.suffix(500))"
+            }
+            return .failure(
+                GD2Error(.conflict, "glfsheal \(cause ?? "did not finish"); try again"))
         }
     }
 
