@@ -33,6 +33,8 @@ struct WaitCommand: AsyncParsableCommand {
         completion: .list(Set(WaitCondition.all.map(\.name)).sorted())) var state: String
 
     private static let pause = Duration.seconds(1)
+    /// A healthy gd2-rest can take this long, because it waits 10 s for a node.
+    private static let slowResponse = Duration.seconds(15)
 
     func run() async throws {
         try await running {
@@ -41,12 +43,17 @@ struct WaitCommand: AsyncParsableCommand {
             let subject = name.map { "\(condition.kind) \($0)" } ?? "the cluster"
             let end = ContinuousClock.now + .seconds(common.timeout)
             var client = try common.client
+            var earlier: String?
             while let blocker = try await blocker(condition, client) {
+                // The timeout can cut the last request short, which says nothing about the state.
+                let isCutShort = .now >= end && client.timeout < Self.slowResponse
+                let reason = isCutShort ? earlier ?? blocker : blocker
+                earlier = blocker
                 guard .now + Self.pause < end else {
                     throw GD2Error(
                         .timedOut,
                         "\(subject) is still not \(condition.name) after \(common.timeout) s: "
-                            + "\(blocker)"
+                            + reason
                     )
                 }
                 client.timeout = end - .now
