@@ -46,12 +46,32 @@ test_recent_write_after_return() { missed_write; is_counted_after_return; }
 test_running_write_after_return() { missed_write; start_writer file; is_counted_after_return; stop_writer; }
 
 # glfsheal reads each brick's index at least twice, which here takes longer than one request may.
-test_slow_check_of_a_healthy_volume() {
-    create disperse 3 redundancy 1 "$H"/{a,b,c}
+slow_check() { # BRICK...
+    create disperse 3 redundancy 1 "$@"
     must volume set "$V" debug.delay-gen index delay-gen.enable readdir delay-gen.delay-percentage 100 delay-gen.delay-duration 2000000
-    start; start_writer file
+    start; start_writer file{1..12}
     eventually 10 prints "$GFID" ls "$B/a/.glusterfs/indices/xattrop"
+}
+test_slow_check_of_a_healthy_volume() {
+    slow_check "$H"/{a,b,c}
     must wait volume "$V" --for healed --timeout $((30 * PATIENCE))
+    prints "may be healthy" cli volume heal "$V" info summary
+    stop_writer
+}
+
+test_timeout_during_a_slow_check() {
+    slow_check "$H"/{a,b,c,d,e,f}
+    exits 7 "after 20 s: .* to check" cli wait volume "$V" --for healed --timeout 20
+    stop_writer
+}
+
+# glfsheal has finished the first set when one of its bricks crashes and returns.
+test_outage_during_a_slow_check() {
+    slow_check "$H"/{a,b,c,d,e,f}
+    cli volume heal "$V" info summary &
+    eventually 30 prints "$B/c" sh -c 'cat /run/gluster/gd2-client-*.out'
+    kill -9 "$(pgrep -f -- "--brick-name $B/a ")"
+    eventually 10 prints "$V-client-0 has disconnected" sh -c 'cat /run/gluster/gd2-client-*.err'
     stop_writer
 }
 

@@ -81,10 +81,12 @@ enum HealRoutes {
         let listed = volume.topology.bricks.map { brick in
             (try? answers[brick.peer]?.get())?[brick.index]?.withRecent ?? 0
         }
-        let counts = await WrittenFiles.pending(among: listed, in: volume, core)
+        let checked = await WrittenFiles.pending(among: listed, in: volume, core)
+        let counts = checked ?? listed
         for (position, count) in zip(bricks.indices, counts) {
             bricks[position].pendingEntries = count
             bricks[position].totalEntries = count
+            if checked == nil, count > 0 { bricks[position].isUnchecked = true }
         }
         return (bricks, counts.contains { $0 > 0 })
     }

@@ -8,15 +8,15 @@ import VolumeData
 /// volume as healed. glfsheal checks each one under the file's lock (GlusterFS ec-heal.c,
 /// `ec_get_heal_info`).
 enum WrittenFiles {
-    /// Returns how many of the `listed` entries of each brick need healing. If glfsheal fails, all
-    /// of them count.
+    /// Returns how many of the `listed` entries of each brick need healing, or nil if glfsheal has
+    /// not answered.
     static func pending(among listed: [Int], in volume: Volume, _ core: any VolumeCore) async
-        -> [Int]
+        -> [Int]?
     {
         let peers = zip(volume.topology.bricks, listed).filter { $1 > 0 }.map(\.0.peer)
         for peer in Set(peers).sorted() {
             let answer = await core.query(HealCalls.written, volume.id, on: [peer])[peer]
-            guard case .success(let counts) = answer else { return listed }
+            guard case .success(let counts) = answer else { return nil }
             // One report covers all bricks. A node has none if its indices are empty by now.
             if !counts.isEmpty { return counts }
         }

@@ -109,6 +109,7 @@ import Testing
         let (bricks, hasRecent) = await HealRoutes.confirmedInfo(of: core.volume, core)
         #expect(bricks.map(\.pendingEntries) == pending && bricks.map(\.totalEntries) == pending)
         #expect(hasRecent == (pending != [0, 0, 0]))
+        #expect(bricks.map { $0.isUnchecked == true } == pending.map { $0 == 5 })
     }
 
     @Test func healNeedsCopiesAndARunningDaemon() async throws {

@@ -1,6 +1,6 @@
 /// The entries on one brick that need healing.
 ///
-/// Follows GlusterD2, which has no `unfilled` or `full-heal`.
+/// Follows GlusterD2, which has no `unfilled`, `full-heal` or `unchecked`.
 public struct BrickHealInfo: Hashable, Sendable, Codable {
     /// ID of the brick's peer.
     public var hostID: String
@@ -21,6 +21,9 @@ public struct BrickHealInfo: Hashable, Sendable, Codable {
     public var isUnfilled: Bool?
     /// True until a requested full heal has crawled this brick.
     public var hasFullHeal: Bool?
+    /// True if the counts include every recently written file, because checking them took too long
+    /// or failed.
+    public var isUnchecked: Bool?
     /// Name of the peer. Present if the volume was created with names rather than addresses.
     public var nodeName: String?
 
@@ -58,6 +61,7 @@ public struct BrickHealInfo: Hashable, Sendable, Codable {
         case hostID = "host-id"
         case isUnfilled = "unfilled"
         case hasFullHeal = "full-heal"
+        case isUnchecked = "unchecked"
         case totalEntries = "total-entries"
         case pendingEntries = "entries-in-heal-pending"
     }

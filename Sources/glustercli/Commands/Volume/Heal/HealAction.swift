@@ -72,7 +72,9 @@ extension HealAction {
             let request = try API.selfHealInfoSummary(name).query("set-of", brick)
             return ReportOperation(reading: request) { bricks in
                 let pending = bricks.filter { $0.pendingEntries != 0 }.map(\.name)
-                return Report(bricks, names: pending, table: shown(bricks)[keyPath: text])
+                return Report(
+                    bricks, names: pending, table: shown(bricks)[keyPath: text],
+                    notes: bricks.uncheckedNotes(on: name))
             }
         }
         func list(_ request: APIRequest<[BrickHealInfo]>, _ text: KeyPath<[BrickHealInfo], String>)
@@ -83,7 +85,8 @@ extension HealAction {
                 Report(
                     bricks, names: bricks.flatMap { $0.entries ?? [] }.map(\.text),
                     table: shown(bricks)[keyPath: text],
-                    notes: bricks.notes(on: name) + [bricks.fullHealNote].compactMap(\.self))
+                    notes: bricks.notes(on: name) + bricks.uncheckedNotes(on: name)
+                        + [bricks.fullHealNote].compactMap(\.self))
             }
         }
         func heal(_ what: String, _ request: APIRequest<SplitBrainInfo>, list: String)

@@ -59,6 +59,14 @@ extension [BrickHealInfo] {
         first { $0.hasFullHeal == true }.map { "the full heal of \($0.shownName) has not finished" }
     }
 
+    func uncheckedNotes(on volume: String) -> [String] {
+        guard contains(where: { $0.isUnchecked == true }) else { return [] }
+        return [
+            "these files were written recently, and may be healthy; to check them, run glustercli "
+                + "wait volume \(volume) --for healed --timeout 10m"
+        ]
+    }
+
     /// Returns one note for each distinct reason that files cannot heal, with the next step.
     func notes(on volume: String) -> [String] {
         let entries = Set(flatMap { $0.entries ?? [] })
