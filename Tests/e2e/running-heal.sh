@@ -21,4 +21,12 @@ for n in $(seq "${ROUNDS:-9}"); do
 done
 umount /run/mnt && mount -t glusterfs localhost:/ec /run/mnt || fail mount
 wait_for 30 bricks connected_to_all /run/mnt || fail "the client does not connect"
-! diff -r /run/model /run/mnt 2>&1 | grep -v '^Only in /run/mnt' || fail "files are lost"
+# A listing fails if the heal creates its directory on the new brick after opendir. EC does not try another brick, because
+# it keeps the first error (ec-common.c, ec_dispatch_one_retry). Only that error repeats the comparison.
+compare() {
+    diff -r /run/model /run/mnt 2>&1 | grep -v '^Only in /run/mnt' >/run/differences
+    ! grep -v '/d: File descriptor in bad state$' /run/differences || fail "files are lost"
+    [ ! -s /run/differences ]
+}
+repeats=0
+until compare; do [ $((++repeats)) -le 30 ] || fail "listings keep failing: $(</run/differences)"; done
