@@ -37,6 +37,8 @@ final class HealVolumes: QuietCore, QuietNode {
     let recent = Mutex<Int?>(nil)
     /// glfsheal's counts, by node number. glfsheal fails on the other nodes.
     let written = Mutex<[UInt64: [Int]]>([:])
+    /// How many further queries time out before glfsheal has finished.
+    let slowAnswers = Mutex(0)
     let taskEvents = Mutex<[String]>([])
 
     init(
@@ -120,7 +122,12 @@ final class HealVolumes: QuietCore, QuietNode {
         if call.name == HealCalls.written.name {
             return peers.reduce(into: [:]) { answers, peer in
                 let answer = written.withLock { $0[peer.low] }.flatMap { $0 as? Answer }
-                answers[peer] = answer.map { .success($0) } ?? .failure(GD2Error(.timedOut, "slow"))
+                answers[peer] =
+                    answer.map { .success($0) } ?? .failure(GD2Error(.conflict, "fails"))
+                slowAnswers.withLock { left in
+                    if left > 0 { answers[peer] = .failure(GD2Error(.timedOut, "slow")) }
+                    left -= 1
+                }
             }
         }
         var answers: [PeerID: Result<Answer, GD2Error>] = [:]

@@ -112,6 +112,17 @@ import Testing
         #expect(bricks.map { $0.isUnchecked == true } == pending.map { $0 == 5 })
     }
 
+    @Test(arguments: [([0, 0, 0], true), ([0, 1, 0], false)])
+    func aPlannedStopWaitsForTheReportOfOneNode(counts: [Int], isAllowed: Bool) async throws {
+        let core = try HealVolumes(.disperse(bricks: 3, redundancy: 1), counts: [0: 0, 1: 0, 2: 0])
+        core.written.withLock { $0 = [1: [], 2: counts] }
+        core.slowAnswers.withLock { $0 = 3 }
+        let removal = BrickRemoval(.stop, of: [core.volume.topology.bricks[0]], from: core.volume)
+        var refusal = ""
+        do { try await WrittenFiles.check(removal, core) } catch { refusal = error.message }
+        #expect(isAllowed ? refusal.isEmpty : refusal.contains("still need to heal"))
+    }
+
     @Test func healNeedsCopiesAndARunningDaemon() async throws {
         let dispersed = try HealVolumes(.disperse(bricks: 3, redundancy: 1))
         let cases = try [

@@ -48,7 +48,10 @@ final class SharedChecks: Sendable {
             }
             do { try await clock.sleep(HealLimits.readingPoll) } catch { break }
         } while clock.now() < end
-        throw GD2Error(.timedOut, "glfsheal is still checking recently written files; try again")
+        throw GD2Error(
+            .timedOut,
+            "glfsheal is still checking recently written files; pause the clients' writes, and "
+                + "try again")
     }
 
     /// Returns nil while an abandoned check is running.

@@ -1,7 +1,7 @@
 import Feature
 import Formats
-import FoundationEssentials
 import GD2Error
+import Glibc
 import GlusterModel
 import Processes
 import RESTAPI
@@ -40,7 +40,9 @@ enum WrittenFilesHandler {
         let request = HealReportRequest(volume: volume.id, view: .summary, isXML: false)
         let command = try HealReportHandler.command(
             for: request, on: volume, setting: ["GD2_EXIT_AT_OUTAGE=1"])
-        let prefix = "\(node.directories.run)/gd2-client-\(UUID().uuidString.lowercased())"
+        let prefix = "\(node.directories.run)/gd2-client-\(volume.id)"
+        // A restart of gd2-brickd leaves the files of a running check.
+        for suffix in [".out", ".err"] { unlink(prefix + suffix) }
         let program: CapturedProgram
         do {
             program = try CapturedProgram(command, deadline: HealLimits.checkTime, prefix: prefix)
