@@ -110,6 +110,10 @@ struct GeoWorker: ManagedDaemon {
         // success.
         settings["access-mount"] = "true"
         settings["secondary-access-mount"] = "true"
+        // md-cache answers the lookup of a deleted name while the file has another (md-cache.c,
+        // `mdc_lookup`). sitecustomize.py would then take the deletion for a migration.
+        settings["gluster-params"] =
+            "aux-gfid-mount acl xlator-option=*-md-cache.md-cache-timeout=0"
         // With these settings, the worker becomes active once it gets a lock under that mount, and
         // the lock is uncontended. Without them, it is active only if the set reports its node's ID
         // (primary.py, `should_crawl`).
