@@ -294,6 +294,24 @@ test_healed_symbolic_links() {
     eventually 60 is_copied later; eventually 10 has_links
 }
 
+test_unusual_names() {
+    create_names() { # DIRECTORY
+        local name
+        for name in $'caf\xe9' $'Icon\r' $'tab\t' $'two\nlines ' %41 é; do
+            mkdir -p "$M/$1/$name" && echo text >"$M/$1/$name/$name" && ln "$M/$1/$name/$name" "$M/$1/hard$name" &&
+                ln -s "$name" "$M/$1/soft$name" || fail "cannot create $name"
+        done
+    }
+    listing() { (cd "$1" && find old new -printf '%p %y %l\0' -type f -printf '%p %s\0') | tr '\0\n' '\n|' | cat -vT | sort; }
+    is_same() { diff <(listing "$B/a") <(listing "$B/copy/brick"); }
+    volumes "$H/a"; create_names old; write old-marker; session
+    eventually 90 is_copied old-marker
+    create_names new
+    eventually 60 is_same
+    mv "$M"/old/{hardcaf,moved}$'\xe9' && rm -r "$M/new/caf"$'\xe9' "$M"/new/hard{I,t,%,é}* || fail "cannot rename or delete"
+    eventually 60 is_same
+}
+
 test_reset_sync_time() {
     volumes "$H/a"
     geo create || fail "cannot create the session"

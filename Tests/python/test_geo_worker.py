@@ -72,6 +72,20 @@ class HealedLinkTests(unittest.TestCase):
         self.assertEqual(found, [{**link, "op": "LINK", "link": "target", "stat": {"uid": 7, "gid": 8, "mode": 0o120777}}, *others])
 
 
+class NameTests(unittest.TestCase):
+    def test_a_name_keeps_its_bytes_on_its_way_through_a_changelog(self):
+        primary, resource = mock.Mock(), mock.Mock(entry_pack_reg=lambda name: name.encode())
+        with mock.patch.dict(sys.modules, primary=primary, libcxattr=mock.Mock()):
+            WORKAROUNDS["patch_names"](resource)
+        names = [b"a" + bytes([byte]) for byte in range(1, 256)] + [b"%41", "é\u3000".encode()]
+        with tempfile.NamedTemporaryFile() as file:
+            with primary.open(file.name, "w") as changelog:
+                for name in names:
+                    changelog.write(os.fsdecode(name).replace("%", "%25").replace(" ", "%20").replace("\n", "%0A") + "\n")
+            lines = primary.open(file.name, "r").readlines()
+        self.assertEqual([resource.entry_pack_reg(primary.unescape_space_newline(line.strip())) for line in lines], names)
+
+
 class BatchTests(unittest.TestCase):
     def setUp(self):
         root = tempfile.TemporaryDirectory()

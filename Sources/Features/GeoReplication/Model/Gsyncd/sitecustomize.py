@@ -2,6 +2,7 @@
 import configparser
 import contextlib
 import errno
+import io
 import logging
 import os
 import re
@@ -10,9 +11,11 @@ import subprocess
 import sys
 import threading
 import time
+from importlib import import_module
 from importlib.machinery import PathFinder, SourceFileLoader
 from pathlib import Path
 from typing import Any, Callable
+from urllib.parse import unquote_to_bytes
 
 # gsyncdconfig.py calls readfp, which Python 3.12 removed.
 if not hasattr(configparser.RawConfigParser, "readfp"):
@@ -443,6 +446,40 @@ def patch_history() -> None:
     library.history_scan = lambda: scan_or_exit(scan)
 
 
+def open_changelog(path: str, mode: str) -> Any:
+    """Reads a changelog with every unusual byte escaped, or writes one with the bytes of the names.
+
+    A changelog escapes only spaces, newlines and % (gf-changelog-journal-handler.c). gsyncd fails on a name that is not
+    UTF-8, splits a line at a carriage return, and strips white space from its end (primary.py, process_change).
+    """
+    if mode != "r":
+        return open(path, mode, encoding=sys.getfilesystemencoding(), errors="surrogateescape")
+    return io.StringIO(re.sub(rb"[^\n -~]", lambda byte: b"%%%02X" % ord(byte[0]), Path(path).read_bytes()).decode())
+
+
+class Name(str):
+    """gsyncd encodes names as strict UTF-8 before it passes them to GlusterFS (py2py3.py)."""
+
+    def encode(self, encoding: str = "", errors: str = "") -> bytes:
+        return os.fsencode(str(self))
+
+
+def with_any_names(function: Callable[..., Any]) -> Callable[..., Any]:
+    return lambda *arguments: function(*(Name(each) if isinstance(each, str) else each for each in arguments))
+
+
+def patch_names(module: Any) -> None:
+    primary: Any = sys.modules["primary"]
+    primary.open = open_changelog
+    primary.unescape_space_newline = lambda text: os.fsdecode(unquote_to_bytes(text))
+    for owner, names in (
+        (module, ("entry_pack_reg", "entry_pack_reg_stat", "entry_pack_mkdir", "entry_pack_symlink")),
+        (import_module("libcxattr"), ("gr_query_xattr", "gr_lsetxattr", "gr_lremovexattr")),
+    ):
+        for name in names:
+            setattr(owner, name, with_any_names(getattr(owner, name)))
+
+
 class ResourceLoader(SourceFileLoader):
     """Patches gsyncd's resource.py when it is imported."""
 
@@ -460,6 +497,7 @@ class ResourceLoader(SourceFileLoader):
         patch_batches(module)
         patch_crawl(module)
         patch_history()
+        patch_names(module)
 
 
 sys.meta_path.insert(0, ResourceLoader)
