@@ -11,7 +11,7 @@ enum SurveyLimits {
     /// the task that follows the heal.
     static let nameTime = Duration.seconds(2)
     static let watchedNameTime = Duration.seconds(8)
-    /// How often a planned stop waits another 8 s for glfsheal. glustercli gives up after 120 s.
+    /// How often a planned stop waits another 8 s for glfsheal. glustercli times out after 120 s.
     static let writtenFilesRepeats = 10
     /// The number of volumes with new bricks that are examined in one run.
     static let fillsAtOnce = 16
