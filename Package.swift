@@ -353,7 +353,7 @@ let package = Package(
         service(
             "LinkService", at: "gd2-links/Service",
             ["CLinks", "Daemon", "GlusterRPC", "Networks", "Processes", "Volgen"]),
-        service("VolumeData", at: "Shared/VolumeData", ["Feature"]),
+        service("VolumeData", at: "Shared/VolumeData", ["Feature", "HostSystem"]),
 
         // 5 programs
         program("gd2-brickd", ["BrickService"]),

@@ -1,6 +1,7 @@
 package import Feature
 package import Formats
 package import GlusterModel
+import HostSystem
 package import Volgen
 
 /// Each replicated or dispersed volume has one self-heal daemon on every node that hosts its
@@ -11,8 +12,9 @@ package struct SelfHealDaemon: ManagedDaemon {
     package let logName = "glustershd"
     package let scope = DaemonScope.volume
     package let needsConfirmedTopology = true
-    /// Replaces the daemons of older versions, which run without packaging/heal-guard.
-    package let variant = "crawl-guarded"
+    /// Replaces a daemon that runs without packaging/heal-guard, because an older version started
+    /// it or because the library was missing then.
+    package var variant: String { PreloadLibrary.heal.path == nil ? "" : "crawl-guarded" }
 
     package init() {}
 
