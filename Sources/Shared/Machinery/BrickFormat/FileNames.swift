@@ -61,6 +61,9 @@ public struct FileNames {
 
     /// A failure is only logged.
     public func setAttribute(_ name: String, to value: [UInt8], ofDirectory id: String) {
+        guard isDirectory(id) else { return }
+        // The handle comes first, because a decoded path is wrong if a name is not UTF-8.
+        if xattrs(of: id).logging(expecting: [ELOOP]).set(name, to: value) { return }
         var names = self
         guard let path = names.directory(id).map({ "\(root)/..\($0)" }) else { return }
         Xattrs(path).logging().set(name, to: value)
@@ -71,7 +74,7 @@ public struct FileNames {
         public let code: Int32
     }
 
-    private func handle(of id: String) -> String {
+    public func handle(of id: String) -> String {
         "\(root)/\(id.prefix(2))/\(id.dropFirst(2).prefix(2))/\(id)"
     }
 
@@ -105,11 +108,13 @@ public struct FileNames {
         let count = logged(
             "readlink", link, readlink(link, &buffer, buffer.count), expecting: [EINVAL])
         guard count > 0 else { return nil }
-        let parts = String(decoding: buffer.prefix(count), as: UTF8.self).split(separator: "/")
+        // In a string, a combining mark would hide the slash before it.
+        let parts = buffer.prefix(count).split(separator: UInt8(ascii: "/"))
+            .map { String(decoding: $0, as: UTF8.self) }
         // A file that is a symbolic link itself has its own target here.
         guard parts.count == 6, parts[0] == "..", parts[1] == "..", parts[4].utf8.count == 36
         else { return nil }
-        return (String(parts[4]), String(parts[5]))
+        return (parts[4], parts[5])
     }
 
     /// Returns a file's name, or one of them if it has several hard links.
@@ -118,7 +123,9 @@ public struct FileNames {
         guard let value = names.min(by: { $0.key < $1.key })?.value, value.count > 37 else {
             return nil
         }
-        let text = String(decoding: value, as: UTF8.self)
-        return (String(text.prefix(36)), String(text.dropFirst(37)))
+        return (
+            String(decoding: value.prefix(36), as: UTF8.self),
+            String(decoding: value.dropFirst(37), as: UTF8.self)
+        )
     }
 }

@@ -15,9 +15,13 @@ extension DirectoryMetadata {
     /// Returns nil if the directory is missing or unreadable.
     static func read(_ id: String, on brick: BrickPath) -> DirectoryMetadata? {
         var (names, status) = (FileNames(brick), stat())
-        guard names.isDirectory(id), let path = names.path(of: id),
-            lstat("\(brick)\(path)", &status) == 0
-        else { return nil }
+        guard names.isDirectory(id) else { return nil }
+        // The path is wrong if a name is not UTF-8, and the handle fails for a deep directory.
+        if stat(names.handle(of: id), &status) != 0 {
+            guard let path = names.path(of: id), lstat("\(brick)\(path)", &status) == 0 else {
+                return nil
+            }
+        }
         var all = names.attributes("", of: id)
         guard all["trusted.gfid"] != nil else { return nil }
         let times = all.removeValue(forKey: timesAttribute) ?? []

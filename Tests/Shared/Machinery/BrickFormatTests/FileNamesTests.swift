@@ -1,5 +1,6 @@
 import BrickFormat
 import FoundationEssentials
+import Glibc
 import GlusterModel
 import TemporaryFolder
 import Testing
@@ -26,6 +27,29 @@ import Testing
             #expect(names.path(of: ids[1]) == "/top/üb er" && names.path(of: ids[0]) == "/top")
             #expect(names.path(of: root) == "/" && names.path(of: ids[2]) == nil)
             #expect(names.path(of: "d" + ids[0].dropFirst()) == nil)
+        }
+    }
+
+    /// The names are Latin-1's ü, and a combining acute accent.
+    @Test(arguments: [[0xFC], [0xCC, 0x81]] as [[UInt8]])
+    func setsAnAttributeOfADirectoryWithAnUnusualName(_ name: [UInt8]) throws {
+        try TemporaryFolder.with(onDisk: true) { directory in
+            let id = "00000000-0000-4000-8000-000000000002"
+            let place = "\(directory)/.glusterfs/00/00"
+            func named(below parent: String) -> [CChar] {
+                (Array(parent.utf8) + name + [0]).map { CChar(truncatingIfNeeded: $0) }
+            }
+            try FileManager.default.createDirectory(
+                atPath: place, withIntermediateDirectories: true)
+            try #require(mkdir(named(below: "\(directory)/"), 0o700) == 0)
+            defer { rmdir(named(below: "\(directory)/")) }
+            try #require(symlink("../../..", "\(place)/\(FileNames.rootID)") == 0)
+            let target = named(below: "../../00/00/\(FileNames.rootID)/")
+            try #require(symlink(target, "\(place)/\(id)") == 0)
+            var names = FileNames(try BrickPath(validating: directory))
+            names.setAttribute("user.mark", to: [1], ofDirectory: id)
+            let value = try names.attribute("user.mark", of: id)
+            #expect(value == [1])
         }
     }
 }
