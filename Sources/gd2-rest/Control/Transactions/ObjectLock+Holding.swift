@@ -22,7 +22,7 @@ extension ObjectLock {
         _ object: String, _ runner: TransactionRunner, for operation: String,
         waiting: Duration = .zero, _ body: () async throws -> Value
     ) async throws -> Value {
-        let lock = try await lock(object, runner, operation, until: .now + waiting)
+        let (lock, attempt) = try await lock(object, runner, operation, until: .now + waiting)
         let result: Result<Value, any Error>
         do {
             _ = try await runner.mirror.wait(
@@ -32,14 +32,18 @@ extension ObjectLock {
             }
             result = .success(value)
         } catch { result = .failure(error) }
-        await release(lock, runner.store)
+        // A cancelled task, such as a request at its time limit, cannot call the store.
+        if await !release(lock, runner.store) {
+            runner.abandon(
+                AbandonedLock(lock: lock, object: object, transaction: attempt, release: []))
+        }
         return try result.get()
     }
 
     private static func lock(
         _ object: String, _ runner: TransactionRunner, _ operation: String,
         until end: ContinuousClock.Instant
-    ) async throws -> ObjectLock {
+    ) async throws -> (ObjectLock, attempt: TransactionID) {
         while true {
             do {
                 return try await lock(object, runner, operation)
@@ -51,7 +55,7 @@ extension ObjectLock {
 
     private static func lock(
         _ object: String, _ runner: TransactionRunner, _ operation: String
-    ) async throws -> ObjectLock {
+    ) async throws -> (ObjectLock, attempt: TransactionID) {
         let session = try await runner.session.require()
         var generator = SystemRandomNumberGenerator()
         let attempt = TransactionID(using: &generator)
@@ -62,22 +66,23 @@ extension ObjectLock {
                 spec, session: session,
                 identity: try await runner.mirror.identity(of: runner.store),
                 store: runner.store)
-            if let lock { return lock }
-        } catch StoreError.timedOut {
+            if let lock { return (lock, attempt) }
+        } catch let error where error as? StoreError == .timedOut || Task.isCancelled {
             runner.abandon(
                 AbandonedLock(lock: nil, object: object, transaction: attempt, release: []))
-            throw StoreError.timedOut
+            throw error
         }
         throw GD2Error(.conflict, "cannot lock \(object): another change is in progress; try again")
     }
 
-    /// Retries, because an unreleased lock would remain until this gd2-rest exits.
-    private static func release(_ lock: ObjectLock, _ store: any KeyValueStore) async {
+    /// Returns false if the lock may still be held.
+    private static func release(_ lock: ObjectLock, _ store: any KeyValueStore) async -> Bool {
         for _ in 0..<Limits.storeTries {
             let released = try? await store.txn(
                 if: [lock.condition], then: [.delete(key: lock.key)])
-            if released != nil { return }
+            if released != nil { return true }
             try? await Task.sleep(for: .milliseconds(Limits.stepRetryMs))
         }
+        return false
     }
 }

@@ -65,6 +65,7 @@ final class CutStore: KeyValueStore {
         if conditions: [Compare], then operations: [StoreAPI.Operation]
     ) async throws -> TxnResult {
         try check()
+        try Task.checkCancellation()
         let result = try await store.txn(if: conditions, then: operations)
         if result.succeeded { writes.withLock { $0.append((conditions, operations)) } }
         let isLost = unanswered.withLock { key in

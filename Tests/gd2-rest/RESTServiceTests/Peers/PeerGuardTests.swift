@@ -64,6 +64,22 @@ import Testing
         }
     }
 
+    @Test func lockIsReleasedIfTheRequestIsCancelled() async throws {
+        try await SharedCluster.with { cluster, group in
+            let node = try Coordinator(
+                1, cluster.store, cluster.nodes, directory: cluster.directory)
+            group.addTask { try await node.run() }
+            _ = try await node.session.require()
+            #expect(try await eventually { node.mirror.view.freshness == .current })
+            try await Task.immediate {
+                try await PeerGuard.holding(node.runner, for: "maintenance") {
+                    withUnsafeCurrentTask { $0?.cancel() }
+                }
+            }.value
+            #expect(try await eventually { try await cluster.count(cluster.keys.locks) == 0 })
+        }
+    }
+
     @Test func aRemovalWaitsForNoOther() async throws {
         try await RESTFixture.with { rest in
             try await rest.addPeer("n2")
