@@ -11,8 +11,9 @@ enum SurveyLimits {
     /// the task that follows the heal.
     static let nameTime = Duration.seconds(2)
     static let watchedNameTime = Duration.seconds(8)
-    /// How often a planned stop waits another 8 s for glfsheal. glustercli times out after 120 s.
-    static let writtenFilesRepeats = 10
+    /// How often a planned stop waits another 8 s for glfsheal. The rest of the change must also
+    /// fit into the 60 s of a request.
+    static let writtenFilesRepeats = 4
     /// The number of volumes with new bricks that are examined in one run.
     static let fillsAtOnce = 16
     /// How many runs must find the same number of pending entries before a full heal starts.

@@ -87,9 +87,7 @@ struct Maintenance {
             throw GD2Error(
                 .conflict, "a brick of volume \(volume.name) is restarting; try again shortly")
         }
-        let found =
-            [await voterProblem(peer)].compactMap(\.self)
-            + (await volumes.gather { await problems(of: $0, peer, state) }).sorted()
+        let found = await problems(of: volumes, peer, state)
         guard found.isEmpty else {
             throw GD2Error(
                 .conflict,
@@ -102,6 +100,25 @@ struct Maintenance {
             guard error.code == .internal else { throw error }
         }
         return (peer, volumes)
+    }
+
+    /// The check of a dispersed volume can wait for glfsheal. It comes first, so that the other
+    /// results are current when the bricks stop.
+    private func problems(of volumes: [Volume], _ peer: Peer, _ state: ClusterState) async
+        -> [String]
+    {
+        let dispersed = volumes.filter {
+            if case .disperse = $0.topology.layout { true } else { false }
+        }
+        let early = await dispersed.gather { await problems(of: $0, peer, state) }
+        let checked = Set(dispersed.map(\.id))
+        let late = await volumes.gather { volume in
+            if checked.contains(volume.id) {
+                return await quorumProblems(of: volume, peer, state)
+            }
+            return await problems(of: volume, peer, state)
+        }
+        return [await voterProblem(peer)].compactMap(\.self) + Set(early + late).sorted()
     }
 
     /// The store must stay writable when the node goes down.
@@ -125,13 +142,25 @@ struct Maintenance {
 
     private func problems(of volume: Volume, _ peer: Peer, _ state: ClusterState) async -> [String]
     {
+        let short = await quorumProblems(of: volume, peer, state)
+        guard short.isEmpty, !volume.bricks(of: peer.id).isEmpty else { return short }
+        do {
+            try await peers.admissions.review(
+                .brickRemoval(BrickRemoval(.stop, of: volume.bricks(of: peer.id), from: volume)))
+            return []
+        } catch { return [error.message] }
+    }
+
+    private func quorumProblems(of volume: Volume, _ peer: Peer, _ state: ClusterState) async
+        -> [String]
+    {
         let states = await peers.nodes.patient.states(of: volume, state)
         let sets = volume.topology.subvolumes.filter { $0.contains { $0.peer == peer.id } }
         guard !sets.isEmpty else { return [] }
         guard let needed = WriteQuorum(of: volume)?.bricks else {
             return ["the node has the only copy of some files in volume \(volume.name)"]
         }
-        let short = sets.compactMap { set -> String? in
+        return sets.compactMap { set -> String? in
             let left = set.count { brick in
                 brick.peer != peer.id && states.isOnline(brick)
                     && state.peers[brick.peer]?.isInMaintenance != true
@@ -145,12 +174,6 @@ struct Maintenance {
                 + "[\(bricks)] would have \(left.counted("brick")) online, but writes require "
                 + "\(needed)\(unknown))"
         }
-        guard short.isEmpty else { return short }
-        do {
-            try await peers.admissions.review(
-                .brickRemoval(BrickRemoval(.stop, of: volume.bricks(of: peer.id), from: volume)))
-            return []
-        } catch { return [error.message] }
     }
 
     // MARK: Waiting

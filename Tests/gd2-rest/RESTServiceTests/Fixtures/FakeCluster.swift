@@ -216,6 +216,7 @@ actor FakeCluster: ClusterCalls {
     // MARK: Other nodes
 
     private var answers: [PeerID: Result<[UInt8], GD2Error>] = [:]
+    private var whenAsked: [String: @Sendable () async -> Void] = [:]
     private var unreachable: Set<PeerID> = []
     /// The nodes that received a request to set the root layout of their bricks.
     private(set) var rootLayouts: Set<PeerID> = []
@@ -224,6 +225,10 @@ actor FakeCluster: ClusterCalls {
     /// Sets the JSON that every reachable node returns for this query.
     func set(reply: String, to query: String) { replies[query] = reply }
     func set(failure: GD2Error, of peer: PeerID) { answers[peer] = .failure(failure) }
+    /// Sets what runs before a node answers this query.
+    func set(whenAsked query: String, _ body: @escaping @Sendable () async -> Void) {
+        whenAsked[query] = body
+    }
     /// Calls to this node hang until the caller cancels them.
     func setSilent(_ peer: PeerID) { unreachable.insert(peer) }
 
@@ -248,6 +253,7 @@ actor FakeCluster: ClusterCalls {
             let request = try? Gd2_Brick_V1_AskRequest(serializedBytes: message),
             let json = replies[request.question]
         {
+            await whenAsked[request.question]?()
             let reply = Gd2_Brick_V1_AskReply.with { $0.answer = Data(json.utf8) }
             do { return try reply.serializedBytes() } catch {
                 throw GD2Error(.internal, "\(error)")

@@ -1,4 +1,5 @@
 import BrickAPI
+import Feature
 import GlusterModel
 import HTTPTypes
 import StoreAPI
@@ -6,6 +7,7 @@ import StoreMirror
 import StoreTesting
 import SwiftProtobuf
 import Testing
+import VolumeData
 
 @testable import RESTControl
 
@@ -35,6 +37,20 @@ import Testing
             #expect(planned.status == 200 && plan.contains("would be stopped"), "\(plan)")
             let out = try await rest.send(.post, "/v1/peers/n9/maintenance/exit")
             #expect(out.status == 409)
+        }
+    }
+
+    @Test func aBrickThatFailsDuringTheCheckOfRecentWritesIsNoticed() async throws {
+        try await SetOfThree.with(layout: .disperse(bricks: 3, redundancy: 1)) { rest in
+            try await rest.write(schema: 3)
+            await rest.cluster.set(reply: "[0,0,0]", to: HealCalls.written.name)
+            let path = "/v1/peers/n8/maintenance/enter?dry-run=true"
+            #expect(try await rest.send(.post, path).status == 200)
+            await rest.cluster.set(whenAsked: HealCalls.written.name) {
+                try? await Self.say(9, .offline, rest)
+            }
+            let text = String(decoding: try await rest.send(.post, path).body, as: UTF8.self)
+            #expect(text.contains("would have 1 brick online, but writes require 2"), "\(text)")
         }
     }
 
