@@ -160,3 +160,9 @@ class FailureTests(unittest.TestCase):
         failures = [({"op": op, "gfid": "1", "entry": name}, errno.ENOENT) for op, name in entries]
         with mock.patch("os.getxattr", getxattr):
             self.assertEqual(WORKAROUNDS["lasting_failures"](failures), failures[1:])
+
+    def test_a_deleted_name_that_the_newer_file_has_is_no_failure(self):
+        deletion = {"op": "UNLINK", "gfid": "1", "entry": "name"}
+        failures = [(deletion, errno.EEXIST, {"gfid_mismatch": True, "secondary_gfid": gfid}) for gfid in "23"]
+        with mock.patch("os.getxattr", return_value=b"2\0"):
+            self.assertEqual(WORKAROUNDS["lasting_failures"](failures), failures[1:])

@@ -178,12 +178,18 @@ def without_heal_directory(paths: set[str], volume_id: str) -> set[str]:
 
 
 def lasting_failures(failures: list[Any]) -> list[Any]:
-    """Drops the failures to create a name that the primary no longer has.
+    """Drops the failures that only show that another set's worker was faster (resource.py, entry_ops).
 
-    Another set's worker may have deleted the directory already. The file's later rename or link creates it (resource.py,
-    entry_ops).
+    That worker may have deleted the directory of a name that the primary no longer has. The file's later rename or link
+    creates it. Or it may have given a deleted name to the file that now has it at the primary.
     """
-    return [failure for failure in failures if failure[0]["op"] not in ("CREATE", "MKNOD", "LINK") or has_name(failure[0])]
+    def is_lasting(failure: Any) -> bool:
+        entry = failure[0]
+        if entry["op"] == "UNLINK" and failure[2]["gfid_mismatch"]:
+            return not has_name({**entry, "gfid": failure[2]["secondary_gfid"]})
+        return entry["op"] not in ("CREATE", "MKNOD", "LINK") or has_name(entry)
+
+    return list(filter(is_lasting, failures))
 
 
 def process_batch(crawler: Any, process: Callable[[], None], position: int, lstat: Callable[[str], Any]) -> None:
