@@ -28,6 +28,7 @@ package struct Gsyncd {
         ]
     }
 
+    /// The sites exchange names as text, so both must use UTF-8, whatever their locales are.
     private static let installation = """
         put() {
             printf %s "$2" | cmp -s - "$0/$1" && return
@@ -35,6 +36,6 @@ package struct Gsyncd {
                 sync "$new" && mv "$new" "$0/$1"
         }
         mkdir -p -m 755 "$0" && put sitecustomize.py "$1" && put login.py "$2" || exit 1
-        shift 2; export PYTHONPATH="$0"; exec "$@"
+        shift 2; export PYTHONPATH="$0" PYTHONUTF8=1; exec "$@"
         """
 }

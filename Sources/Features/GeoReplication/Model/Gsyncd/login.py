@@ -74,7 +74,7 @@ def main() -> None:
         volume = next((word.rpartition("::")[2] for word in command if "::" in word), "")
         if is_promoted(volume):
             sys.exit(f"cannot replicate to volume {volume}: a failover has made it the primary; run a failback first")
-    os.execve(sys.argv[1], sys.argv[1:2], {**os.environ, "PYTHONPATH": os.path.dirname(__file__)})
+    os.execve(sys.argv[1], sys.argv[1:2], {**os.environ, "PYTHONPATH": os.path.dirname(__file__), "PYTHONUTF8": "1"})
 
 
 main()
