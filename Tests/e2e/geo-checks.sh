@@ -27,9 +27,11 @@ session() {
     geo start || fail "cannot start the session"
 }
 is_copied() { intact "$B/copy/brick/$1"; }
+workers() { cli geo-replication status "$V" -o json | jq -e ".[0].workers | $1"; } # FILTER
+has_crawled() { workers 'all(.worker_status == "Passive" or .crawl_status == "Changelog Crawl")'; }
 paused_with_changes() {
     write old; session
-    eventually 90 is_copied old
+    eventually 90 is_copied old; eventually 90 has_crawled
     geo pause || fail "cannot pause"
     has_no_worker() { ! pgrep -f "gsyncd.py worker $V"; }
     eventually 30 has_no_worker
@@ -266,16 +268,46 @@ test_migration_to_offline_set() {
     for name in "$M"/moved/*; do echo more >>"$name"; done
     local before; before=$(stored)
     must volume rebalance "$V" start force
-    is_balanced() { cli volume rebalance "$V" status -o json | jq -e '.state == "completed"'; }
-    eventually 90 is_balanced
+    eventually 90 has_state rebalance completed
     [ -n "$(comm -23 <(echo "$before") <(stored))" ] || fail "no file left the first set"
     must volume reset-brick "$V" "$H/b" start force
     geo resume || fail "cannot resume"
     # The worker either waits for the set, or has skipped the files.
     has_tried() { grep -E 'may be on a set|ENOTCONN|Batch Completed.*history' /var/log/glusterfs/geo-replication/"$V"_*/gsyncd.log; }
-    eventually 120 has_tried
+    (eventually 120 has_tried) || { tail -n 30 /var/log/glusterfs/geo-replication/"$V"_*/gsyncd.log; exit 1; }
     must volume reset-brick "$V" "$H/b" stop
     eventually 120 is_same
+}
+
+# Only set a has been crawled, so a file that moved there from set b would never be copied.
+test_migration_during_first_crawl() {
+    volumes "$H"/{a,b}
+    mkdir "$M/moved" && for name in "$M"/moved/{1..40}; do echo old >"$name" && mv "$name" "$name.new" || fail "cannot write"; done
+    geo create || fail "cannot create the session"
+    must volume set "$V" changelog.rollover-time 3
+    local worker
+    geo start &
+    stop_worker() { worker=$(pgrep -f "gsyncd.py worker $V .*$B/b") && kill -STOP "$worker"; }
+    wait_for 30 "the worker of b" stop_worker && wait $! || fail "cannot start the session"
+    eventually 90 workers '.[0].crawl_status == "Changelog Crawl"'
+    refused "the first copy" cli volume rebalance "$V" start force
+    refused "the first copy" cli volume remove-brick "$V" "$H/b" start
+    kill -CONT "$worker"
+    eventually 90 has_crawled
+    must volume rebalance "$V" start force
+    eventually 90 has_state rebalance completed
+    eventually 90 diff -r "$M/moved" "$M-copy/moved"
+}
+
+test_first_start_during_migration() {
+    create "$H"/{a,b}
+    must volume set "$V" debug.delay-gen posix delay-gen.enable readdirp delay-gen.delay-percentage 100 delay-gen.delay-duration 9000000
+    start; secondary; write old
+    geo create || fail "cannot create the session"
+    must volume rebalance "$V" start force
+    refused "files are moving" geo start
+    must volume rebalance "$V" stop
+    geo start || fail "cannot start the session"
 }
 
 # Brick a has the active worker. Its changelog records the heal of each symbolic link as a mknod.
@@ -304,7 +336,10 @@ test_unusual_names() {
     }
     listing() { (cd "$1" && find old new -printf '%p %y %l\0' -type f -printf '%p %s\0') | tr '\0\n' '\n|' | cat -vT | sort; }
     is_same() { diff <(listing "$B/a") <(listing "$B/copy/brick"); }
-    volumes "$H/a"; create_names old; write old-marker; session
+    volumes "$H/a"; create_names old; write old-marker
+    # The secondary's locale is not UTF-8.
+    sed -i '$s/command="exec /command="LC_ALL=C PYTHONUTF8=0 exec /' /root/.ssh/authorized_keys
+    session; prints PYTHONUTF8 cat /root/.ssh/authorized_keys
     eventually 90 is_copied old-marker
     create_names new
     eventually 60 is_same

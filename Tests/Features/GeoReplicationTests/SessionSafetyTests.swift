@@ -219,4 +219,23 @@ import Testing
         #expect(try await SessionHealth.examine(core).map(\.code) == ["RECORD_UNREADABLE"])
         #expect(try await SessionHealth.examine(core).first?.gap != nil)
     }
+
+    @Test(
+        arguments: [
+            (4, [2, 3], true), (4, [3], false), (3, [2, 3], true), (2, [2, 3], false),
+            (nil, [0, 1, 2, 3], false),
+        ] as [(Int?, [Int], Bool)])
+    func onlyAnOriginalSetWithoutASyncTimeIsInTheFirstCrawl(
+        _ firstIndexEnd: Int?, _ uncrawled: [Int], _ expected: Bool
+    ) throws {
+        var session = GeoVolumes.session()
+        session.firstIndexEnd = firstIndexEnd
+        let worker = GeorepWorker(host: "", peerID: "", brick: "", status: "Active")
+        let lines = (0..<4).map { index in
+            var line = GeoCalls.WorkerLine(remote: session.volumeID, brick: index, worker: worker)
+            line.isUncrawled = uncrawled.contains(index)
+            return line
+        }
+        #expect(session.isInFirstCrawl(of: try GeoVolumes.volume().topology, lines) == expected)
+    }
 }

@@ -75,6 +75,8 @@ package enum GeoCalls {
         /// current time. It is nil from older versions.
         package var emptiedAt: Int?
         package var copiedUntil: Int?
+        /// True if the brick has no sync time yet.
+        package var isUncrawled: Bool?
 
         package init(remote: String, brick: Int, worker: GeorepWorker) {
             (self.remote, self.brick, self.worker) = (remote, brick, worker)

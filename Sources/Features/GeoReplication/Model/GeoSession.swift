@@ -20,6 +20,8 @@ package struct GeoSession: Hashable, Sendable, Codable {
     package var isDiverged: Bool?
     /// When the unfinished resync was requested, in seconds since 1970.
     package var resyncSeconds: Int?
+    /// The bricks with a lower index existed at the first start. Older versions do not record this.
+    package var firstIndexEnd: Int?
 
     package init(user: String, volume: String, volumeID: String, hosts: [String]) {
         (self.user, self.volume, self.volumeID, self.hosts) = (user, volume, volumeID, hosts)
@@ -42,6 +44,17 @@ package struct GeoSession: Hashable, Sendable, Codable {
         if text.lowercased() == volumeID || text == volume { return true }
         guard let address = try? RemoteAddress(text) else { return false }
         return address.user == user && address.volume == volume && hosts.contains(address.host)
+    }
+
+    /// Whether the first crawl of a set is known to be unfinished. Sets that were added later begin
+    /// empty, and must not delay the rebalance that fills them.
+    package func isInFirstCrawl(of topology: Topology, _ lines: [GeoCalls.WorkerLine]) -> Bool {
+        let uncrawled = lines.filter { $0.remote == volumeID && $0.isUncrawled == true }
+        let indices = Set(uncrawled.map(\.brick))
+        return topology.subvolumes.contains { set in
+            set.contains { $0.index < firstIndexEnd ?? 0 }
+                && set.allSatisfy { indices.contains($0.index) }
+        }
     }
 
     /// The daemon kind of this session's worker on `brick`.

@@ -37,14 +37,15 @@ enum WorkerReport {
                 }
                 var line = GeoCalls.WorkerLine(
                     remote: session.volumeID, brick: brick.index, worker: worker)
+                let name = "trusted.glusterfs.\(volume.id).\(session.volumeID).stime"
+                let position = Xattrs("\(brick.path)").read(name, atMost: 8) ?? []
+                line.isUncrawled = position.allSatisfy { $0 == 0 }
                 if volume.leaving.contains(brick.index) {
                     line.emptiedAt = await removalEnd(of: volume, node)
                     line.copiedUntil = copiedUntil(worker, on: brick)
                 } else {
-                    let position = "trusted.glusterfs.\(volume.id).\(session.volumeID).stime"
                     line.copiedUntil = ChangelogBacklog(brick.path).start(
-                        after: Xattrs("\(brick.path)").read(position, atMost: 8) ?? [],
-                        now: Int(Date.now.timeIntervalSince1970))
+                        after: position, now: Int(Date.now.timeIntervalSince1970))
                 }
                 lines.append(line)
             }

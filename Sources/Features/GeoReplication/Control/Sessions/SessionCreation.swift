@@ -62,6 +62,7 @@ struct SessionCreation {
         if let old, old.volumeID == found.id {
             (session.state, session.options, session.active) = (old.state, old.options, old.active)
             (session.isDiverged, session.resyncSeconds) = (old.isDiverged, old.resyncSeconds)
+            session.firstIndexEnd = old.firstIndexEnd
             // The session continues, so it must keep its sync time.
             isEmpty = false
         } else if spec.isFailback == true {

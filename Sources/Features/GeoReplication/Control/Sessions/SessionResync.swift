@@ -112,19 +112,25 @@ enum SessionResync {
                 "\(refusal): brick \(core.name(of: brick)) is offline or has not healed yet; "
                     + "see glustercli volume status \(volume.name), then try again")
         }
-        // A file that moves to a brick that was already crawled would be missed.
-        if let task = volume.head.tasks?[MigrationCalls.task], !task.isStopped {
-            let running = await core.query(
-                MigrationCalls.isRunning, volume.id, on: task.peers(of: volume.topology))
-            try core.requireAll(running, or: refusal)
-            if running.values.contains(where: { (try? $0.get()) == true }) {
-                throw GD2Error(
-                    .conflict,
-                    "\(refusal): files are moving between the bricks of volume \(volume.name); "
-                        + "wait for the rebalance or brick removal to finish, then try again")
-            }
-        }
+        try await requireNoMigration(in: volume, or: refusal, core)
         return change
+    }
+
+    /// A crawl would miss a file that moves to a brick that was already crawled.
+    static func requireNoMigration(in volume: Volume, or refusal: String, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        guard let task = volume.head.tasks?[MigrationCalls.task], !task.isStopped,
+            !core.hasFinished(task)
+        else { return }
+        let running = await core.query(
+            MigrationCalls.isRunning, volume.id, on: task.peers(of: volume.topology))
+        try core.requireAll(running, or: refusal)
+        guard running.values.contains(where: { (try? $0.get()) == true }) else { return }
+        throw GD2Error(
+            .conflict,
+            "\(refusal): files are moving between the bricks of volume \(volume.name); "
+                + "wait for the rebalance or brick removal to finish, then try again")
     }
 
     private static func plan(for change: SessionChange) -> DryRunInfo {

@@ -85,13 +85,27 @@ enum SessionRoutes {
             plan: { _, call, core in
                 let change = try await SessionChange(call, core)
                 try check(change.session, call.volume)
+                try await requireSafeCrawl(change, core)
                 return DryRunInfo(changes: [change.pending("would \(verb)")])
             },
             answer: { _, call, core in
-                try await SessionChange(call, core).change(for: call) { session throws(GD2Error) in
+                let change = try await SessionChange(call, core)
+                try check(change.session, call.volume)
+                try await requireSafeCrawl(change, core)
+                let indexEnd = (change.volume.topology.bricks.map(\.index).max() ?? -1) + 1
+                return try await change.change(for: call) { session throws(GD2Error) in
                     try check(session, call.volume)
+                    if session.state == .created { session.firstIndexEnd = indexEnd }
                     session.state = state
                 }.report()
             })
+    }
+
+    private static func requireSafeCrawl(_ change: SessionChange, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        guard change.session.state == .created else { return }
+        let refusal = "cannot start geo-replication to \(change.session.remote)"
+        try await SessionResync.requireNoMigration(in: change.volume, or: refusal, core)
     }
 }
