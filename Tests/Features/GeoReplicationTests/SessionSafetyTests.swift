@@ -237,5 +237,7 @@ import Testing
             return line
         }
         #expect(session.isInFirstCrawl(of: try GeoVolumes.volume().topology, lines) == expected)
+        let ofOneNode = lines.filter { $0.brick % 2 == 0 }
+        #expect(session.isInFirstCrawl(of: try GeoVolumes.volume().topology, ofOneNode) == expected)
     }
 }

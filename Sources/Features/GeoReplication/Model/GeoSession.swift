@@ -49,11 +49,13 @@ package struct GeoSession: Hashable, Sendable, Codable {
     /// Whether the first crawl of a set is known to be unfinished. Sets that were added later begin
     /// empty, and must not delay the rebalance that fills them.
     package func isInFirstCrawl(of topology: Topology, _ lines: [GeoCalls.WorkerLine]) -> Bool {
-        let uncrawled = lines.filter { $0.remote == volumeID && $0.isUncrawled == true }
-        let indices = Set(uncrawled.map(\.brick))
-        return topology.subvolumes.contains { set in
-            set.contains { $0.index < firstIndexEnd ?? 0 }
-                && set.allSatisfy { indices.contains($0.index) }
+        topology.subvolumes.contains { set in
+            // The node of a replica may be down, so the other replicas decide.
+            let known = lines.filter { line in
+                line.remote == volumeID && set.contains { $0.index == line.brick }
+            }
+            return set.contains { $0.index < firstIndexEnd ?? 0 } && !known.isEmpty
+                && known.allSatisfy { $0.isUncrawled == true }
         }
     }
 
