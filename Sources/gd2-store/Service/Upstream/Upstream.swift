@@ -21,6 +21,7 @@ final class Upstream: Service, StoreRoute {
     let peers: PeerDirectory
     let store: StoreState
     private let now: Now
+    private let searchClock: ServiceClock
     private let log: Logger
     let state: Mutex<RouteState>
     /// Whether this node runs a member at all.
@@ -28,13 +29,15 @@ final class Upstream: Service, StoreRoute {
 
     init(
         _ ends: RouteConnections, peers: PeerDirectory, store: StoreState, log: Logger,
-        now: @escaping Now = { .now }, runsMember: @escaping @Sendable () async -> Bool
+        now: @escaping Now = { .now }, searchClock: ServiceClock = .system,
+        runsMember: @escaping @Sendable () async -> Bool
     ) {
         self.ends = ends
         self.peers = peers
         self.store = store
         self.log = log
         self.now = now
+        self.searchClock = searchClock
         self.runsMember = runsMember
         state = Mutex(RouteState(route: ends.direct[0].route, client: ends.direct[0].client))
     }
@@ -255,7 +258,8 @@ final class Upstream: Service, StoreRoute {
             let limit = limit ?? pace.slowVoter
             // Every candidate gets its attempt, even if all earlier ones hang.
             let delay = min(pace.nextVoter, limit / max(1, candidates.count))
-            return await StaggeredSearch(delay: delay, limit: limit).first(of: candidates, attempt)
+            return await StaggeredSearch(delay: delay, limit: limit, clock: searchClock)
+                .first(of: candidates, attempt)
         }
         return await withTaskGroup(of: Found?.self) { group in
             for candidate in candidates { group.addTask { await attempt(candidate) } }

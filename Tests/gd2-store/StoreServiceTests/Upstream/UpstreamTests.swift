@@ -95,7 +95,9 @@ import Testing
                     read: { client, _ in try await ends.read(client) },
                     probe: { peer in ends.probed.withLock { $0 = peer } }),
                 peers: PeerDirectory(own: identity.peer, cluster: identity.cluster, voters: known),
-                store: state, log: TestNode.log, now: { time.now }, runsMember: { true })
+                store: state, log: TestNode.log, now: { time.now },
+                // With the system clock, a search would expire on a busy machine.
+                searchClock: ManualClock().service, runsMember: { true })
         }
     }
 
