@@ -1,5 +1,4 @@
 import Feature
-import FeatureAPI
 import FeatureModel
 import FoundationEssentials
 import GD2Error
@@ -165,7 +164,7 @@ enum RebalanceRoutes {
     static func requireSafeMigration(of volume: Volume, _ core: any VolumeCore)
         async throws(GD2Error)
     {
-        try await requireNoCrawl(of: volume, core)
+        try GeoCrawls.requireNoResync(of: volume)
         async let outage = Outage(of: volume, core)
         let peers = Set(volume.topology.bricks.map(\.peer))
         let versions = await core.query(OpVersionCalls.version, true, on: peers)
@@ -179,34 +178,8 @@ enum RebalanceRoutes {
                     + "upgrade to 11.1 or later first")
         }
         try await outage.requireAllSets(of: volume, core)
+        try await GeoCrawls.requireNoFirstCrawl(of: volume, core)
         try await NewBrickAdmission.requireNoNewBrick(in: volume, core)
-    }
-
-    /// A crawl would miss a file that moves to a brick that was already crawled.
-    private static func requireNoCrawl(of volume: Volume, _ core: any VolumeCore)
-        async throws(GD2Error)
-    {
-        func refusal(_ crawl: String, _ session: GeoSession) -> GD2Error {
-            let step = session.state == .started ? "wait for it" : "let the session finish it"
-            return GD2Error(
-                .conflict,
-                "cannot migrate files of volume \(volume.name): the \(crawl) \(session.remote) "
-                    + "has not finished; \(step) (glustercli geo-replication status "
-                    + "\(volume.name)), or delete the session")
-        }
-        let sessions = GeoSessions(of: volume).all
-        if let session = sessions.first(where: { $0.resyncSeconds != nil }) {
-            throw refusal("resync of", session)
-        }
-        // A session that needs a resync begins again with all files.
-        let begun = sessions.filter { $0.firstIndexEnd != nil && !$0.needsResync }
-        guard !begun.isEmpty else { return }
-        let answers = await core.query(
-            GeoCalls.workers, volume.id, on: Set(volume.topology.bricks.map(\.peer)))
-        let lines = answers.values.flatMap { (try? $0.get()) ?? [] }
-        if let session = begun.first(where: { $0.isInFirstCrawl(of: volume.topology, lines) }) {
-            throw refusal("first copy to", session)
-        }
     }
 
     private static let parallelReaddir = "performance.parallel-readdir"

@@ -100,6 +100,21 @@ private struct Core: QuietCore {
         }
     }
 
+    /// This node fails the query for its geo-replication workers.
+    @Test(arguments: [2, nil])
+    func aSetThatDoesNotAnswerMayBeInItsFirstCrawl(firstIndexEnd: Int?) async throws {
+        var (core, sessions) = (try Core(), GeoSessions())
+        sessions.all = [GeoSession(user: "root", volume: "copy", volumeID: "1", hosts: ["far"])]
+        sessions.all[0].firstIndexEnd = firstIndexEnd
+        let task = try sessions.task(for: core.known, now: .now)
+        core.known.head.tasks = [GeoSessions.kind: task]
+        var message = ""
+        do {
+            try await GeoCrawls.requireNoFirstCrawl(of: core.known, core)
+        } catch { message = error.message }
+        #expect(message.contains("finished its first copy: h1: down") == (firstIndexEnd != nil))
+    }
+
     /// Status 1 is running, 2 is stopped, 3 is completed and 4 is failed.
     @Test(arguments: [
         (["status": "1"], true, "still being migrated"),
