@@ -166,3 +166,14 @@ class FailureTests(unittest.TestCase):
         failures = [(deletion, errno.EEXIST, {"gfid_mismatch": True, "secondary_gfid": gfid}) for gfid in "23"]
         with mock.patch("os.getxattr", return_value=b"2\0"):
             self.assertEqual(WORKAROUNDS["lasting_failures"](failures), failures[1:])
+
+
+class SyncTimeTests(unittest.TestCase):
+    def test_a_passive_worker_gets_only_a_time_that_covers_every_set(self):
+        readings = [((0, 1), True), ((5, 0), True), ((5, 0), False), ((9, 0), False), ((9, 0), True)]
+        read = WORKAROUNDS["only_from_all_sets"](lambda position: position)
+        found = []
+        for position, has_all_sets in readings:
+            with mock.patch.dict(read.__globals__, has_all_sets=mock.Mock(return_value=has_all_sets)):
+                found.append(read(position))
+        self.assertEqual(found, [errno.ENODATA, (5, 0), (5, 0), errno.ENODATA, (9, 0)])

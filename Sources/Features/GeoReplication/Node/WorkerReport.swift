@@ -38,8 +38,10 @@ enum WorkerReport {
                 var line = GeoCalls.WorkerLine(
                     remote: session.volumeID, brick: brick.index, worker: worker)
                 let name = "trusted.glusterfs.\(volume.id).\(session.volumeID).stime"
-                let position = Xattrs("\(brick.path)").read(name, atMost: 8) ?? []
-                line.isUncrawled = position.allSatisfy { $0 == 0 }
+                var position = Xattrs("\(brick.path)").read(name, atMost: 8) ?? []
+                // A reset and `UNCRAWLED` in sitecustomize.py both have zero seconds.
+                if position.prefix(4).allSatisfy({ $0 == 0 }) { position = [] }
+                line.isUncrawled = position.isEmpty
                 if volume.leaving.contains(brick.index) {
                     line.emptiedAt = await removalEnd(of: volume, node)
                     line.copiedUntil = copiedUntil(worker, on: brick)

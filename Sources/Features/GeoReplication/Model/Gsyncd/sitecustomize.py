@@ -7,6 +7,7 @@ import logging
 import os
 import re
 import stat
+import struct
 import subprocess
 import sys
 import threading
@@ -414,6 +415,50 @@ def patch_crawl(module: Any) -> None:
     xsync.crawl = crawl_or_resync
 
 
+# The sync time of a brick that has none yet. A zero would make each restart of the first crawl begin at the top.
+UNCRAWLED = (0, 1)
+
+
+def mark_uncrawled(brick: str, name: str) -> None:
+    if name not in os.listxattr(brick):
+        os.setxattr(brick, name, struct.pack("!II", *UNCRAWLED))
+
+
+def only_from_all_sets(read: Callable[..., Any]) -> Callable[..., Any]:
+    """Makes the query for the volume's sync time return ENODATA, unless every set has contributed a time."""
+    accepted = None
+
+    def read_checked(*arguments: Any) -> Any:
+        nonlocal accepted
+        position = read(*arguments)
+        # The sets of an idle volume need no check.
+        if position == UNCRAWLED or (position != accepted and not has_all_sets()):
+            return errno.ENODATA
+        accepted = position
+        return position
+
+    return read_checked
+
+
+def patch_sync_times(module: Any) -> None:
+    """Keeps a set from inheriting another set's sync time.
+
+    A passive worker copies the earliest sync time of all sets to its brick (primary.py, crawlwrap), but DHT ignores a
+    set that has none or is offline (dht-common.c, dht_getxattr_cbk). After a takeover, that worker would skip the files
+    that its set has not copied yet.
+    """
+    crawlers = sys.modules["primary"].GPrimaryCommon
+    connect, read = module.SSH.connect_remote, crawlers.get_data_stime
+
+    def mark_and_connect(ssh: Any) -> None:
+        mark_uncrawled(module.rconf.args.local_path, module.gconf.get("stime-xattr-prefix") + ".stime")
+        connect(ssh)
+
+    module.SSH.connect_remote = mark_and_connect
+    module.Server.stime_mnt = classmethod(only_from_all_sets(module.Server.stime_mnt.__func__))
+    crawlers.get_data_stime = lambda crawler: None if (position := read(crawler)) == UNCRAWLED else position
+
+
 def is_reading_history() -> bool:
     for thread in Path("/proc/self/task").iterdir():
         with contextlib.suppress(OSError):
@@ -502,6 +547,7 @@ class ResourceLoader(SourceFileLoader):
         patch_resource(module)
         patch_batches(module)
         patch_crawl(module)
+        patch_sync_times(module)
         patch_history()
         patch_names(module)
 
