@@ -1,47 +1,5 @@
 # Geo-replication neither overwrites another volume nor skips files. One node is both sites.
-. Tests/e2e/node.sh
-. Tests/e2e/cases
-export REST_FLAGS="--set convergence-seconds=40"
-node_start
-
-on() { "${@:2}"; }
-. Tests/e2e/sites
-site 1
-small_disk 1 /run/bricks
-
-geo() { cli geo-replication "$1" "$V" "localhost::$V-copy" "${@:2}"; }
-gluster_geo() { gluster volume geo-replication "$V" "localhost::$V-copy" "$@"; }
-secondary_without_key() {
-    mkdir -p "$M-copy" "$B/copy"
-    V=$V-copy create "$H/copy/brick"
-    V=$V-copy M=$M-copy start
-}
-secondary() {
-    secondary_without_key
-    must geo-replication accept "$V-copy" "$(cli geo-replication key "$V" -o name)"
-}
-volumes() { create "$@"; start; secondary; }
-session() {
-    geo create || fail "cannot create the session"
-    must volume set "$V" changelog.rollover-time 3
-    geo start || fail "cannot start the session"
-}
-is_copied() { intact "$B/copy/brick/$1"; }
-workers() { cli geo-replication status "$V" -o json | jq -e ".[0].workers | $1"; } # FILTER
-has_crawled() { workers 'all(.worker_status == "Passive" or .crawl_status == "Changelog Crawl")'; }
-paused_with_changes() {
-    write old; session
-    eventually 90 is_copied old; eventually 90 has_crawled
-    geo pause || fail "cannot pause"
-    has_no_worker() { ! pgrep -f "gsyncd.py worker $V"; }
-    eventually 30 has_no_worker
-    write new
-}
-clean_up() {
-    geo delete --yes
-    umount -l "$M" "$M-copy"
-    for volume in "$V" "$V-copy"; do cli volume stop "$volume" --yes; done
-}
+. Tests/e2e/geo-site
 
 test_secondary_has_files() {
     volumes "$H/a"
@@ -277,37 +235,6 @@ test_migration_to_offline_set() {
     (eventually 120 has_tried) || { tail -n 30 /var/log/glusterfs/geo-replication/"$V"_*/gsyncd.log; exit 1; }
     must volume reset-brick "$V" "$H/b" stop
     eventually 120 is_same
-}
-
-# Only set a has been crawled, so a file that moved there from set b would never be copied.
-test_migration_during_first_crawl() {
-    volumes "$H"/{a,b}
-    mkdir "$M/moved" && for name in "$M"/moved/{1..40}; do echo old >"$name" && mv "$name" "$name.new" || fail "cannot write"; done
-    geo create || fail "cannot create the session"
-    must volume set "$V" changelog.rollover-time 3
-    local worker
-    geo start &
-    stop_worker() { worker=$(pgrep -f "gsyncd.py worker $V .*$B/b") && kill -STOP "$worker"; }
-    wait_for 30 "the worker of b" stop_worker && wait $! || fail "cannot start the session"
-    eventually 90 workers '.[0].crawl_status == "Changelog Crawl"'
-    refused "the first copy" cli volume rebalance "$V" start force
-    refused "the first copy" cli volume remove-brick "$V" "$H/b" start
-    kill -CONT "$worker"
-    eventually 90 has_crawled
-    must volume rebalance "$V" start force
-    eventually 90 has_state rebalance completed
-    eventually 90 diff -r "$M/moved" "$M-copy/moved"
-}
-
-test_first_start_during_migration() {
-    create "$H"/{a,b}
-    must volume set "$V" debug.delay-gen posix delay-gen.enable readdirp delay-gen.delay-percentage 100 delay-gen.delay-duration 9000000
-    start; secondary; write old
-    geo create || fail "cannot create the session"
-    must volume rebalance "$V" start force
-    refused "files are moving" geo start
-    must volume rebalance "$V" stop
-    geo start || fail "cannot start the session"
 }
 
 # Brick a has the active worker. Its changelog records the heal of each symbolic link as a mknod.

@@ -240,4 +240,41 @@ import Testing
         let ofOneNode = lines.filter { $0.brick % 2 == 0 }
         #expect(session.isInFirstCrawl(of: try GeoVolumes.volume().topology, ofOneNode) == expected)
     }
+
+    /// Bricks 2 and 3 have no sync time.
+    private func lines(isFromOlderNode: Bool = false) -> [GeoCalls.WorkerLine] {
+        (0..<4).map { index in
+            var worker = GeorepWorker(host: "", peerID: "", brick: "", status: "Active")
+            worker.lastSynced = index < 2 ? 100 : 0
+            var line = GeoCalls.WorkerLine(
+                remote: GeoVolumes.remoteID, brick: index, worker: worker)
+            if !isFromOlderNode { line.isUncrawled = index >= 2 }
+            return line
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func anAddedSetCountsIfItLeavesOrTheSessionIsPaused(isFromOlderNode: Bool) throws {
+        let (topology, lines) = (
+            try GeoVolumes.volume().topology, lines(isFromOlderNode: isFromOlderNode)
+        )
+        var session = GeoVolumes.session()
+        session.firstIndexEnd = 2
+        #expect(!session.isInFirstCrawl(of: topology, lines, leaving: [0, 1]))
+        #expect(session.isInFirstCrawl(of: topology, lines, leaving: [2, 3]))
+        session.state = .paused
+        #expect(session.isInFirstCrawl(of: topology, lines))
+    }
+
+    @Test(arguments: [2, 4])
+    func deletingASessionResetsOnlyAnUnfinishedCrawl(firstIndexEnd: Int) async throws {
+        var session = GeoVolumes.session()
+        session.firstIndexEnd = firstIndexEnd
+        let (core, lines) = (try GeoVolumes([session]), lines())
+        core.state.withLock { $0.workers = lines }
+        let call = RouteCall(caller: "test", parameters: ["volume": "gv0", "remote": "copy"])
+        try await SessionChange(call, core).delete(for: call)
+        #expect(GeoSessions(of: core.current.volume).all.isEmpty)
+        #expect(core.current.queries.contains(Self.reset) == (firstIndexEnd == 4))
+    }
 }

@@ -46,16 +46,22 @@ package struct GeoSession: Hashable, Sendable, Codable {
         return address.user == user && address.volume == volume && hosts.contains(address.host)
     }
 
-    /// Whether the first crawl of a set is known to be unfinished. Sets that were added later begin
-    /// empty, and must not delay the rebalance that fills them.
-    package func isInFirstCrawl(of topology: Topology, _ lines: [GeoCalls.WorkerLine]) -> Bool {
-        topology.subvolumes.contains { set in
+    /// Whether a set's first crawl is known to be unfinished. A set that was added to a running
+    /// session begins empty, and must not delay the rebalance that fills it.
+    package func isInFirstCrawl(
+        of topology: Topology, _ lines: [GeoCalls.WorkerLine], leaving: Set<Int> = []
+    ) -> Bool {
+        guard let firstIndexEnd else { return false }
+        return topology.subvolumes.contains { set in
             // The node of a replica may be down, so the other replicas decide.
             let known = lines.filter { line in
                 line.remote == volumeID && set.contains { $0.index == line.brick }
             }
-            return set.contains { $0.index < firstIndexEnd ?? 0 } && !known.isEmpty
-                && known.allSatisfy { $0.isUncrawled == true }
+            let mayHoldFiles =
+                state != .started
+                || set.contains { $0.index < firstIndexEnd || leaving.contains($0.index) }
+            return mayHoldFiles && !known.isEmpty
+                && known.allSatisfy { $0.isUncrawled ?? ($0.worker.lastSynced == 0) }
         }
     }
 

@@ -4,8 +4,8 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// Keeps a migration from starting while geo-replication crawls the bricks. The crawl would miss a
-/// file that moves to a brick that it has already passed.
+/// Keeps migrations and geo-replication's crawls apart. A crawl would miss a file that moves to a
+/// brick that it has already passed.
 enum GeoCrawls {
     static func requireNoResync(of volume: Volume) throws(GD2Error) {
         if let session = GeoSessions(of: volume).all.first(where: { $0.resyncSeconds != nil }) {
@@ -13,9 +13,9 @@ enum GeoCrawls {
         }
     }
 
-    static func requireNoFirstCrawl(of volume: Volume, _ core: any VolumeCore)
-        async throws(GD2Error)
-    {
+    static func requireNoFirstCrawl(
+        of volume: Volume, leaving: Set<Int> = [], _ core: any VolumeCore
+    ) async throws(GD2Error) {
         // A session that needs a resync begins again with all files.
         let begun = GeoSessions(of: volume).all.filter {
             $0.firstIndexEnd != nil && !$0.needsResync
@@ -33,8 +33,30 @@ enum GeoCrawls {
                     + "geo-replication has finished its first copy")
         }
         let lines = answers.values.flatMap { (try? $0.get()) ?? [] }
-        if let session = begun.first(where: { $0.isInFirstCrawl(of: volume.topology, lines) }) {
+        for session in begun
+        where session.isInFirstCrawl(of: volume.topology, lines, leaving: leaving) {
             throw refusal("first copy to", session, volume)
+        }
+    }
+
+    /// Whether `task` begins a migration or a crawl, and the other has begun since `checked`.
+    static func overlaps(
+        _ task: VolumeTask, for kind: String, checked: VolumeHead, current: VolumeHead
+    ) -> Bool {
+        let (geo, migration) = (GeoSessions.kind, MigrationCalls.task)
+        if kind == migration {
+            return !task.isStopped && beginsCrawl(current.tasks?[geo], after: checked.tasks?[geo])
+        }
+        return kind == geo && beginsCrawl(task, after: checked.tasks?[geo])
+            && current.tasks?[migration]?.id != checked.tasks?[migration]?.id
+    }
+
+    private static func beginsCrawl(_ task: VolumeTask?, after earlier: VolumeTask?) -> Bool {
+        let before = GeoSessions(earlier).all
+        return GeoSessions(task).all.contains { session in
+            let old = before.first { $0.volumeID == session.volumeID }
+            return session.firstIndexEnd != old?.firstIndexEnd
+                || (session.resyncSeconds != nil && session.resyncSeconds != old?.resyncSeconds)
         }
     }
 

@@ -148,7 +148,7 @@ enum RebalanceRoutes {
                 )
             }
         }
-        try await requireSafeMigration(of: volume, core)
+        try await requireSafeMigration(of: volume, movesFiles: command != .fixLayout, core)
         return (volume, command)
     }
 
@@ -161,10 +161,10 @@ enum RebalanceRoutes {
         }
     }
 
-    static func requireSafeMigration(of volume: Volume, _ core: any VolumeCore)
-        async throws(GD2Error)
-    {
-        try GeoCrawls.requireNoResync(of: volume)
+    static func requireSafeMigration(
+        of volume: Volume, movesFiles: Bool = true, leaving: Set<Int> = [], _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        if movesFiles { try GeoCrawls.requireNoResync(of: volume) }
         async let outage = Outage(of: volume, core)
         let peers = Set(volume.topology.bricks.map(\.peer))
         let versions = await core.query(OpVersionCalls.version, true, on: peers)
@@ -178,7 +178,9 @@ enum RebalanceRoutes {
                     + "upgrade to 11.1 or later first")
         }
         try await outage.requireAllSets(of: volume, core)
-        try await GeoCrawls.requireNoFirstCrawl(of: volume, core)
+        if movesFiles {
+            try await GeoCrawls.requireNoFirstCrawl(of: volume, leaving: leaving, core)
+        }
         try await NewBrickAdmission.requireNoNewBrick(in: volume, core)
     }
 

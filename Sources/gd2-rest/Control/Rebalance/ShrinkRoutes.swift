@@ -113,7 +113,8 @@ enum ShrinkRoutes {
                 )
             }
         }
-        try await RebalanceRoutes.requireSafeMigration(of: volume, core)
+        try await RebalanceRoutes.requireSafeMigration(
+            of: volume, leaving: Set(bricks.map(\.index)), core)
         return (volume, bricks)
     }
 

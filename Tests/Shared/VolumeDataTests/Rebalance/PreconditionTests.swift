@@ -70,7 +70,8 @@ private struct Core: QuietCore {
 @Suite struct PreconditionTests {
     @Test func filesMoveOnlyOnAStartedIdleVolume() async throws {
         let (start, shrink) = (RebalanceReq(), VolShrinkReq(bricks: []))
-        var sessions = GeoSessions()
+        var (sessions, fixLayout) = (GeoSessions(), RebalanceReq())
+        fixLayout.option = "fix-layout"
         sessions.all = [GeoSession(user: "root", volume: "copy", volumeID: "1", hosts: ["far"])]
         sessions.all[0].resyncSeconds = 1
         var resyncing = try Core()
@@ -79,6 +80,7 @@ private struct Core: QuietCore {
         let cases: [(String, any Sendable, Core, String)] = try [
             ("RebalanceStart", start, resyncing, "the resync of far::copy"),
             ("VolumeShrinkStart", shrink, resyncing, "the resync of far::copy"),
+            ("RebalanceStart", fixLayout, resyncing, "part of the volume is unavailable"),
             ("RebalanceStart", start, Core(sets: 1), "it is not distributed"),
             ("RebalanceStart", start, Core(state: .stopped), "must be started"),
             ("RebalanceStop", (), Core(state: .stopped, hasTask: true), "must be started"),
@@ -113,6 +115,27 @@ private struct Core: QuietCore {
             try await GeoCrawls.requireNoFirstCrawl(of: core.known, core)
         } catch { message = error.message }
         #expect(message.contains("finished its first copy: h1: down") == (firstIndexEnd != nil))
+    }
+
+    @Test(arguments: [false, true])
+    func aCrawlAndAMigrationCannotBothStart(beginsCrawl: Bool) throws {
+        var (checked, sessions) = (try Core().known, GeoSessions())
+        sessions.all = [GeoSession(user: "root", volume: "copy", volumeID: "1", hosts: ["far"])]
+        checked.head.tasks = [GeoSessions.kind: try sessions.task(for: checked, now: .now)]
+        sessions.all[0].active = [0, 1]
+        if beginsCrawl { sessions.all[0].firstIndexEnd = 2 }
+        let tasks = [
+            GeoSessions.kind: try sessions.task(for: checked, now: .now),
+            MigrationCalls.task: VolumeTask(
+                id: "a", command: "start", startedMs: 0, for: checked.topology),
+        ]
+        for (kind, task) in tasks {
+            var current = checked.head
+            #expect(!GeoCrawls.overlaps(task, for: kind, checked: checked.head, current: current))
+            for (other, rival) in tasks where other != kind { current.tasks?[other] = rival }
+            let found = GeoCrawls.overlaps(task, for: kind, checked: checked.head, current: current)
+            #expect(found == beginsCrawl, "\(kind)")
+        }
     }
 
     /// Status 1 is running, 2 is stopped, 3 is completed and 4 is failed.

@@ -62,15 +62,31 @@ struct SessionChange {
     }
 
     func delete(for call: RouteCall) async throws(GD2Error) {
-        guard ["", "true"].contains(call.query["reset-sync-time"]?.lowercased()) else {
+        let isRequested = ["", "true"].contains(call.query["reset-sync-time"]?.lowercased())
+        // Files can migrate once the session is gone, so a later one must not resume its crawl.
+        if !isRequested, await !isInFirstCrawl() {
             _ = try await store(nil, for: call)
             return
         }
         // A running worker would write its position again. The session is deleted last, so that
         // the request can be repeated after a failure.
-        let stopped = try await change(for: call) { $0.state = .stopped }
-        try await SyncTime.reset(of: session, on: volume, core)
+        var stopped = try await change(for: call) { $0.state = .stopped }
+        do {
+            try await SyncTime.reset(of: session, on: volume, core)
+        } catch {
+            if isRequested { throw error }
+            // A node that is down must not block the deletion.
+            stopped = try await stopped.change(for: call) { $0.isDiverged = true }
+        }
         _ = try await stopped.store(nil, for: call)
+    }
+
+    private func isInFirstCrawl() async -> Bool {
+        guard session.firstIndexEnd != nil, session.isFailback != true else { return false }
+        let answers = await core.query(
+            GeoCalls.workers, volume.id, on: Set(volume.topology.bricks.map(\.peer)))
+        let lines = answers.values.flatMap { (try? $0.get()) ?? [] }
+        return session.isInFirstCrawl(of: volume.topology, lines)
     }
 
     private func store(

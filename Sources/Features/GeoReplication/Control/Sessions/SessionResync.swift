@@ -121,7 +121,7 @@ enum SessionResync {
         async throws(GD2Error)
     {
         guard let task = volume.head.tasks?[MigrationCalls.task], !task.isStopped,
-            !core.hasFinished(task)
+            task.command != "fix-layout", !core.hasFinished(task)
         else { return }
         let running = await core.query(
             MigrationCalls.isRunning, volume.id, on: task.peers(of: volume.topology))
@@ -130,7 +130,7 @@ enum SessionResync {
         throw GD2Error(
             .conflict,
             "\(refusal): files are moving between the bricks of volume \(volume.name); "
-                + "wait for the rebalance or brick removal to finish, then try again")
+                + "wait for the rebalance or brick removal to finish, or stop it, then try again")
     }
 
     private static func plan(for change: SessionChange) -> DryRunInfo {
@@ -151,6 +151,9 @@ enum SessionResync {
         // A running worker would write its position again.
         let held = try await validated(call, core).change(for: call) { hold(&$0) }
         try await SyncTime.reset(of: held.session, on: held.volume, core)
+        // A migration is allowed until the resync is stored.
+        try await requireNoMigration(
+            in: held.volume, or: "cannot resync \(held.session.remote)", core)
         let started = try await held.change(for: call) { session in
             session.state = .started
             session.resyncSeconds = Int(Date.now.timeIntervalSince1970)

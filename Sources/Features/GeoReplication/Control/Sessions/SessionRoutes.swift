@@ -104,7 +104,8 @@ enum SessionRoutes {
     private static func requireSafeCrawl(_ change: SessionChange, _ core: any VolumeCore)
         async throws(GD2Error)
     {
-        guard change.session.state == .created else { return }
+        // A failback replays changelogs instead.
+        guard change.session.state == .created, change.session.isFailback != true else { return }
         let refusal = "cannot start geo-replication to \(change.session.remote)"
         try await SessionResync.requireNoMigration(in: change.volume, or: refusal, core)
     }

@@ -84,7 +84,8 @@ struct VolumeStates: Sendable {
         {
             head throws(GD2Error) in
             guard head.id == volume.id, head.tasks?[kind] == volume.head.tasks?[kind],
-                head.state == .started
+                head.state == .started,
+                !GeoCrawls.overlaps(task, for: kind, checked: volume.head, current: head)
             else {
                 throw GD2Error(
                     .conflict, "volume \(volume.name) was changed by another request; try again")
