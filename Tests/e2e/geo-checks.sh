@@ -123,10 +123,14 @@ test_removal_before_copy() {
 test_evacuation_before_copy() {
     device btrfs old; create_sized; start; secondary; paused_with_changes; device btrfs new
     cli device evacuate "$(cli peer list -o name)" "$B/old" --yes & local evacuation=$!
-    is_held_or_over() { ! kill -0 $evacuation || prints "have not been copied" cli device moves; }
-    eventually 90 is_held_or_over
-    equal "bricks while the changes are not copied" 2 "$(bricks | wc -l)"
+    is_held_or_over() { ! kill -0 $evacuation || prints "$1" cli device moves; }
+    eventually 90 is_held_or_over "the first copy"
+    # The files may move once the session runs, even if its workers cannot copy them.
+    must volume stop "$V-copy" --yes
     geo resume || fail "cannot resume"
+    eventually 90 is_held_or_over "have not been copied"
+    equal "bricks while the changes are not copied" 2 "$(bricks | wc -l)"
+    must volume start "$V-copy"
     eventually 90 is_copied new
     eventually 90 test ! -e /proc/$evacuation
     wait $evacuation || fail "the evacuation failed"
