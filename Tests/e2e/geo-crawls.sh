@@ -7,6 +7,9 @@ renamed_files() {
     mkdir "$M/moved" && for name in "$M"/moved/{1..40}; do echo old >"$name" && mv "$name" "$name.new" || fail "cannot write"; done
 }
 crawling_workers() { pgrep -af "gsyncd.py worker $V .*$B/$1 " | awk '!/node-id passive/ {print $1}' | grep .; } # BRICK-PATTERN
+brick_of() { tr '\0' '\n' <"/proc/${1%%$'\n'*}/cmdline" | grep -A 1 -e --local-path | tail -n 1; } # PIDS
+# A worker that starts later finds these changes only in the history.
+has_closed_changelogs() { ! grep -qa '\.new' "$B"/?/.glusterfs/changelogs/CHANGELOG; }
 # Starts the session, and suspends the active worker of the second set, as a long crawl would.
 start_with_slow_set() { # BRICK-PATTERN
     geo create && geo config log-level DEBUG || fail "cannot create the session"
@@ -50,7 +53,7 @@ takeover() { # LAYOUT...
     volumes "$@" "$H"/{a,b,c,d,e,f}; renamed_files
     start_with_slow_set '[def]'; passive_workers_have_run '[def]'
     local brick
-    brick=$(tr '\0' '\n' <"/proc/${WORKER%%$'\n'*}/cmdline" | grep -A 1 -e --local-path | tail -n 1)
+    brick=$(brick_of "$WORKER")
     must volume reset-brick "$V" "localhost:$brick" start force --yes --discard-data
     kill -KILL $WORKER
     eventually 120 is_same
@@ -79,6 +82,36 @@ test_set_added_during_a_pause() {
     must volume remove-brick "$V" "$H/b" start
     eventually 90 has_state remove-brick completed
     eventually 90 is_same
+}
+
+test_set_added_while_the_workers_fail() {
+    volumes "$H/a"; write old; session
+    eventually 90 is_copied old; eventually 90 has_crawled
+    must volume stop "$V-copy" --yes
+    must volume add-brick "$V" "$H/b" force --yes
+    eventually 30 connected_to_all "$M"
+    renamed_files; rebalanced start force
+    eventually 30 has_closed_changelogs
+    must volume start "$V-copy"
+    eventually 120 is_same
+}
+
+# The sync time that the passive workers get from the idle first set is older than their changelogs.
+test_takeover_in_an_added_set() {
+    volumes replica 3 "$H"/{a,b,c}; write old; session
+    eventually 90 is_copied old; eventually 90 has_crawled
+    geo config log-level DEBUG || fail "cannot set the log level"
+    must volume add-brick "$V" "$H"/{d,e,f} force --yes
+    eventually 30 connected_to_all "$M"
+    eventually 90 has_crawled; passive_workers_have_run '[def]'
+    local brick
+    brick=$(brick_of "$(crawling_workers '[def]')")
+    geo pause || fail "cannot pause"
+    renamed_files; rebalanced start force
+    eventually 30 has_closed_changelogs
+    must volume reset-brick "$V" "localhost:$brick" start force --yes --discard-data
+    geo resume || fail "cannot resume"
+    eventually 120 is_same
 }
 
 run_cases

@@ -168,6 +168,40 @@ class FailureTests(unittest.TestCase):
             self.assertEqual(WORKAROUNDS["lasting_failures"](failures), failures[1:])
 
 
+class ReplayTests(unittest.TestCase):
+    def replays(self, position, is_added, has_changelog=True, changed=(150, 7)):
+        """The changelogs begin at 100, the brick last changed at `changed`, and the worker started at 200."""
+        crawler = mock.Mock(live_changelog_start_time=(200, 0))
+        crawler.get_data_stime.return_value = position
+
+        def crawl(_):
+            crawler.get_data_stime.return_value = min(crawler.live_changelog_start_time, changed)
+
+        with tempfile.TemporaryDirectory() as brick:
+            for name in ["htime/HTIME.20", "htime/HTIME.100"] + ["1970/01/01/CHANGELOG.160"] * has_changelog:
+                path = Path(brick, ".glusterfs/changelogs", name)
+                path.parent.mkdir(parents=True, exist_ok=True)
+                path.touch()
+            try:
+                WORKAROUNDS["crawl_and_replay"](crawler, crawl, Path(brick), is_added)
+            except SystemExit:
+                self.assertEqual(crawler.get_data_stime(), (100, 0))
+                return True
+        self.assertEqual(crawler.get_data_stime(), changed)
+        return False
+
+    def test_only_changelogs_that_all_come_after_the_position_are_replayed(self):
+        self.assertTrue(self.replays(None, is_added=True))
+        self.assertTrue(self.replays((99, 5), is_added=False))
+        self.assertFalse(self.replays(None, is_added=False))
+        self.assertFalse(self.replays((0, 0), is_added=True))
+        self.assertFalse(self.replays((100, 0), is_added=True))
+
+    def test_a_worker_with_nothing_to_replay_keeps_running(self):
+        self.assertFalse(self.replays(None, is_added=True, has_changelog=False))
+        self.assertFalse(self.replays((99, 5), is_added=True, changed=(99, 5)))
+
+
 class SyncTimeTests(unittest.TestCase):
     def test_a_passive_worker_gets_only_a_time_that_covers_every_set(self):
         readings = [((0, 1), True), ((5, 0), True), ((5, 0), False), ((9, 0), False), ((9, 0), True)]

@@ -38,6 +38,17 @@ struct GeoWorkerTests {
         #expect(worker.variant == "sync-jobs=7")
     }
 
+    @Test(arguments: [(nil, false), (1, true), (2, false)] as [(Int?, Bool)])
+    func onlyABrickThatCameAfterTheFirstStartIsAdded(firstIndexEnd: Int?, isAdded: Bool) throws {
+        var session = GeoVolumes.session()
+        session.firstIndexEnd = firstIndexEnd
+        let volume = try GeoVolumes.volume([session])
+        let worker = GeoWorker(session: session, brick: volume.topology.bricks[1], set: 1)
+        let start = DaemonStart(file: "/run/x", attempt: 1, directories: directories("/state"))
+        let settings = try #require(worker.program(for: volume, on: peer, start)).arguments[3]
+        #expect(settings.contains("gd2-added = true\n") == isAdded)
+    }
+
     @Test(arguments: [("root", false), ("geo", true)])
     func onlyRootCopiesTrustedAttributes(user: String, isFiltered: Bool) throws {
         var session = GeoVolumes.session()

@@ -241,6 +241,20 @@ import Testing
         #expect(session.isInFirstCrawl(of: try GeoVolumes.volume().topology, ofOneNode) == expected)
     }
 
+    @Test(
+        arguments: [(.started, nil, 4), (.paused, nil, 4), (.started, 2, 2), (.created, nil, nil)]
+            as [(GeorepSession.State, Int?, Int?)])
+    func aSessionFromAnOlderVersionCountsItsCurrentBricksAsOriginal(
+        state: GeorepSession.State, stored: Int?, expected: Int?
+    ) async throws {
+        var session = GeoVolumes.session(state)
+        session.firstIndexEnd = stored
+        let core = try GeoVolumes([session])
+        let volume = core.current.volume
+        let next = try await ActiveWorkers.assigned(GeoSessions(of: volume), of: volume, core)
+        #expect(next.all.map(\.firstIndexEnd) == [expected])
+    }
+
     /// Bricks 2 and 3 have no sync time.
     private func lines(isFromOlderNode: Bool = false) -> [GeoCalls.WorkerLine] {
         (0..<4).map { index in
@@ -266,15 +280,15 @@ import Testing
         #expect(session.isInFirstCrawl(of: topology, lines))
     }
 
-    @Test(arguments: [2, 4])
-    func deletingASessionResetsOnlyAnUnfinishedCrawl(firstIndexEnd: Int) async throws {
+    @Test(arguments: [2, 4], [2, 4])
+    func deletingASessionResetsOnlyAnUnfinishedCrawl(firstIndexEnd: Int, count: Int) async throws {
         var session = GeoVolumes.session()
         session.firstIndexEnd = firstIndexEnd
-        let (core, lines) = (try GeoVolumes([session]), lines())
+        let (core, lines) = (try GeoVolumes([session]), Array(lines().prefix(count)))
         core.state.withLock { $0.workers = lines }
         let call = RouteCall(caller: "test", parameters: ["volume": "gv0", "remote": "copy"])
         try await SessionChange(call, core).delete(for: call)
         #expect(GeoSessions(of: core.current.volume).all.isEmpty)
-        #expect(core.current.queries.contains(Self.reset) == (firstIndexEnd == 4))
+        #expect(core.current.queries.contains(Self.reset) == (count == 4))
     }
 }

@@ -80,8 +80,12 @@ final class ActiveWorkers: Sendable {
         _ sessions: GeoSessions, of volume: Volume, _ plan: [VolumeID: [RoleChoice]],
         _ core: any VolumeCore
     ) async -> GeoSessions {
+        var next = sessions
+        for place in next.all.indices where next.all[place].state != .created {
+            next.all[place].firstIndexEnd = next.all[place].firstIndexEnd ?? volume.nextIndex
+        }
         guard volume.topology.layout.bricksCount > 1, var choices = plan[volume.id]?[...] else {
-            return sessions
+            return next
         }
         let peers = Set(volume.topology.bricks.map(\.peer))
         let answers = await core.query(GeoCalls.online, volume.id, on: peers)
@@ -104,7 +108,6 @@ final class ActiveWorkers: Sendable {
             let complete = Set(choice.demand.bricks.filter(isComplete).map(\.index))
             return order.first(where: complete.contains) ?? order.first ?? holder
         }
-        var next = sessions
         let sets = volume.topology.subvolumes.count
         for place in next.all.indices where next.all[place].state == .started {
             let remote = next.all[place].volumeID

@@ -20,7 +20,8 @@ package struct GeoSession: Hashable, Sendable, Codable {
     package var isDiverged: Bool?
     /// When the unfinished resync was requested, in seconds since 1970.
     package var resyncSeconds: Int?
-    /// The bricks with a lower index existed at the first start. Older versions do not record this.
+    /// The bricks with a lower index existed at the first start. Older versions do not record this,
+    /// so their sessions get it after the upgrade.
     package var firstIndexEnd: Int?
 
     package init(user: String, volume: String, volumeID: String, hosts: [String]) {
@@ -47,7 +48,8 @@ package struct GeoSession: Hashable, Sendable, Codable {
     }
 
     /// Whether a set's first crawl is known to be unfinished. A set that was added to a running
-    /// session begins empty, and must not delay the rebalance that fills it.
+    /// session must not delay the rebalance that fills it. Its worker replays all its changelogs
+    /// instead (`crawl_and_replay` in sitecustomize.py).
     package func isInFirstCrawl(
         of topology: Topology, _ lines: [GeoCalls.WorkerLine], leaving: Set<Int> = []
     ) -> Bool {

@@ -86,7 +86,9 @@ struct SessionChange {
         let answers = await core.query(
             GeoCalls.workers, volume.id, on: Set(volume.topology.bricks.map(\.peer)))
         let lines = answers.values.flatMap { (try? $0.get()) ?? [] }
-        return session.isInFirstCrawl(of: volume.topology, lines)
+        // A later session would not replay the changelogs of an added set, so all sets count.
+        let all = Set(volume.topology.bricks.map(\.index))
+        return session.isInFirstCrawl(of: volume.topology, lines, leaving: all)
     }
 
     private func store(

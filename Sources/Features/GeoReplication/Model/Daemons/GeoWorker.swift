@@ -122,8 +122,9 @@ struct GeoWorker: ManagedDaemon {
             settings["meta-volume-mnt"] = "/run"
         }
         for (name, value) in session.options { settings[name] = value }
+        // sitecustomize.py reads the settings that start with `gd2-`.
+        if brick.index >= session.firstIndexEnd ?? .max { settings["gd2-added"] = "true" }
         if let seconds = session.resyncSeconds {
-            // sitecustomize.py reads this setting.
             settings["gd2-resync"] = "\(seconds)"
             // A file can differ from its newer version in neither size nor time.
             settings["rsync-options"] = "--ignore-times " + (settings["rsync-options"] ?? "")

@@ -400,6 +400,25 @@ def resync(crawler: Any, crawl: Callable[[Any], None], requested: int, is_first_
         sys.exit(0)
 
 
+def crawl_and_replay(crawler: Any, crawl: Callable[[Any], None], brick: Path, is_added: bool) -> None:
+    """Crawls a brick, and then replays its changelogs if they all come after the session's position.
+
+    gsyncd would skip them (resource.py, service_loop), but only they show the files that have migrated off the brick.
+    They cannot replace the crawl, because they omit the files that a heal creates (afr-self-heal-entry.c).
+    """
+    changelogs, position = brick / ".glusterfs/changelogs", crawler.get_data_stime()
+    began = max(((int(path.suffix[1:]), 0) for path in changelogs.glob("htime/HTIME.*")), default=UNSYNCED)
+    is_later = is_added if position is None else UNSYNCED < position < began
+    # The worker gets the changelog that is still open without a replay.
+    needs_replay = is_later and any(changelogs.glob("*/*/*/CHANGELOG.*"))
+    if needs_replay:
+        crawler.live_changelog_start_time = began
+    crawl(crawler)
+    if needs_replay and crawler.get_data_stime() == began:
+        logging.info("restarting to replay the changes made before the crawl")
+        sys.exit(0)
+
+
 def patch_crawl(module: Any) -> None:
     xsync = sys.modules["primary"].GPrimaryXsyncMixin
     crawl = xsync.crawl
@@ -410,7 +429,7 @@ def patch_crawl(module: Any) -> None:
             is_first_set = module.rconf.args.subvol_num == 1
             resync(crawler, crawl, int(requested), is_first_set, module.gconf.get("ignore-deletes"))
         else:
-            crawl(crawler)
+            crawl_and_replay(crawler, crawl, Path(module.rconf.args.local_path), bool(module.gconf.get("gd2-added")))
 
     xsync.crawl = crawl_or_resync
 
