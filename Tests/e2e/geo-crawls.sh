@@ -96,17 +96,21 @@ test_set_added_while_the_workers_fail() {
     eventually 120 is_same
 }
 
-# The sync time that the passive workers get from the idle first set is older than their changelogs.
+# If the first set lags, the passive workers of an added set get a sync time that is older than their changelogs.
 test_takeover_in_an_added_set() {
     volumes replica 3 "$H"/{a,b,c}; write old; session
     eventually 90 is_copied old; eventually 90 has_crawled
-    geo config log-level DEBUG || fail "cannot set the log level"
+    local brick other position
+    position=$(getfattr --absolute-names -d -e hex -m '\.stime$' "$B"/{a,b,c} | grep = | sort | tail -n 1)
     must volume add-brick "$V" "$H"/{d,e,f} force --yes
     eventually 30 connected_to_all "$M"
-    eventually 90 has_crawled; passive_workers_have_run '[def]'
-    local brick
+    eventually 90 crawling_workers '[def]'; eventually 90 has_crawled
     brick=$(brick_of "$(crawling_workers '[def]')")
     geo pause || fail "cannot pause"
+    eventually 30 has_no_worker
+    for other in "$B"/{d,e,f}; do
+        [ "$other" = "$brick" ] || setfattr -n "${position%=*}" -v "${position#*=}" "$other" || fail "cannot set the sync time"
+    done
     renamed_files; rebalanced start force
     eventually 30 has_closed_changelogs
     must volume reset-brick "$V" "localhost:$brick" start force --yes --discard-data
