@@ -118,4 +118,53 @@ test_takeover_in_an_added_set() {
     eventually 120 is_same
 }
 
+# Each file gets its first name back after it has migrated, so the two renames are in the changelogs of different sets.
+moved_back() {
+    local i
+    mkdir -p "$M/moved/work" || fail "cannot create the directory"
+    for i in {1..20}; do echo old >"$M/moved/$i" && mv "$M/moved/$i" "$M/moved/work/$i.new" || fail "cannot write"; done
+    rebalanced start force
+    for i in {1..20}; do mv "$M/moved/work/$i.new" "$M/moved/$i" || fail "cannot rename"; done
+    rmdir "$M/moved/work" || fail "cannot delete the directory"
+}
+published_three_times() {
+    local i
+    for i in 1 2 3; do
+        mkdir -p "$M/moved/"{next/sub,current} && echo $i >"$M/moved/next/sub/file.new" && rm -rf "$M/moved/previous" &&
+            mv "$M/moved/"{current,previous} && mv "$M/moved/"{next,current} || fail "cannot publish"
+        eventually 30 has_closed_changelogs
+    done
+}
+# The second set's worker finds the secondary in the state that the first set's worker has left.
+lagging_set() { # COMMAND
+    volumes "$H"/{a,b}; write old; session
+    eventually 90 is_copied old; eventually 90 has_crawled
+    WORKER=$(crawling_workers b) && kill -STOP $WORKER || fail "cannot suspend the worker"
+    "$1"
+    mkdir "$M/marker" && touch "$M/marker/"{1..20} || fail "cannot write"
+    eventually 90 compgen -G "$B/copy/brick/marker/*"
+    kill -KILL $WORKER
+    write later; eventually 120 is_copied later
+    eventually 90 is_same
+}
+test_lagging_set_with_files_moved_back() { lagging_set moved_back; }
+test_lagging_set_with_reused_directory_names() { lagging_set published_three_times; }
+
+between_sessions() { # COMMAND
+    write old; session
+    eventually 90 is_copied old; eventually 90 has_crawled
+    geo delete --yes || fail "cannot delete the session"
+    "$1"
+    geo create --force && geo start || fail "cannot create the second session"
+    eventually 90 is_same
+}
+test_growth_between_sessions() {
+    grow() { must volume add-brick "$V" "$H/b" force --yes; eventually 30 connected_to_all "$M"; renamed_files; rebalanced start force; }
+    volumes "$H/a"; between_sessions grow
+}
+test_shrinking_between_sessions() {
+    shrink() { renamed_files; drain "$H/b"; must volume remove-brick "$V" "$H/b" commit --yes; }
+    volumes "$H"/{a,b}; between_sessions shrink
+}
+
 run_cases

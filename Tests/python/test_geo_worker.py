@@ -1,12 +1,14 @@
 """The guards of a geo-replication worker against a stuck crawl, false deletions and skipped files."""
 import errno
 import os
+import random
 import runpy
 import subprocess
 import sys
 import tempfile
 import threading
 import unittest
+import uuid
 from pathlib import Path
 from unittest import mock
 
@@ -168,38 +170,58 @@ class FailureTests(unittest.TestCase):
             self.assertEqual(WORKAROUNDS["lasting_failures"](failures), failures[1:])
 
 
-class ReplayTests(unittest.TestCase):
-    def replays(self, position, is_added, has_changelog=True, changed=(150, 7)):
-        """The changelogs begin at 100, the brick last changed at `changed`, and the worker started at 200."""
-        crawler = mock.Mock(live_changelog_start_time=(200, 0))
+class LoggedFileTests(unittest.TestCase):
+    def test_each_name_belongs_to_the_gfid_of_its_record(self):
+        generator = random.Random(1)
+        gfids = [str(uuid.UUID(int=generator.getrandbits(128))) for _ in range(20)]
+        for _ in range(200):
+            changelog, expected = b"GlusterFS Changelog | version: v1.2 | encoding : 2\n", {}
+            for _ in range(generator.randrange(10)):
+                gfid, parent, kind = generator.choice(gfids), generator.choice(gfids), generator.choice("DME")
+                names = [
+                    parent.encode() + b"/" + (generator.randbytes(9).translate(None, b"/\0") or b"x")
+                    for _ in range(generator.randint(1, 2) if kind == "E" else 0)]
+                changelog += b"\0".join([(kind + gfid).encode(), *([] if kind == "D" else [b"23"]), *names, b""])
+                expected.setdefault(gfid, set()).update(names)
+            self.assertEqual(WORKAROUNDS["logged_files"](changelog), expected)
+            cut = changelog[:generator.randrange(len(changelog))] + generator.randbytes(20)
+            self.assertLessEqual(WORKAROUNDS["logged_files"](cut).keys(), expected.keys())
+
+    def copied(self, position, first_start):
+        """Returns what happens, in order, in a crawl by a worker that started at 200,000."""
+        steps = []
+        crawler = mock.Mock(live_changelog_start_time=(200_000, 0), upd_stime=lambda _, path: steps.append(path))
         crawler.get_data_stime.return_value = position
+        crawl = WORKAROUNDS["crawl_with_changelogs"]
 
-        def crawl(_):
-            crawler.get_data_stime.return_value = min(crawler.live_changelog_start_time, changed)
+        def copy(_, changelogs):
+            steps.extend(int(path.suffix[1:]) for path in changelogs)
 
-        with tempfile.TemporaryDirectory() as brick:
-            for name in ["htime/HTIME.20", "htime/HTIME.100"] + ["1970/01/01/CHANGELOG.160"] * has_changelog:
-                path = Path(brick, ".glusterfs/changelogs", name)
+        with tempfile.TemporaryDirectory() as brick, mock.patch.dict(crawl.__globals__, copy_logged_files=copy):
+            for day, closed in (("01", 50), ("02", 100_000), ("02", 110_000), ("03", 200_000), ("03", 200_001)):
+                path = Path(brick, f".glusterfs/changelogs/1970/01/{day}/CHANGELOG.{closed}")
                 path.parent.mkdir(parents=True, exist_ok=True)
                 path.touch()
-            try:
-                WORKAROUNDS["crawl_and_replay"](crawler, crawl, Path(brick), is_added)
-            except SystemExit:
-                self.assertEqual(crawler.get_data_stime(), (100, 0))
-                return True
-        self.assertEqual(crawler.get_data_stime(), changed)
-        return False
+            crawl(crawler, lambda _: [crawler.upd_stime((1, 1), path) for path in ("./a", ".")], Path(brick), first_start)
+        return steps
 
-    def test_only_changelogs_that_all_come_after_the_position_are_replayed(self):
-        self.assertTrue(self.replays(None, is_added=True))
-        self.assertTrue(self.replays((99, 5), is_added=False))
-        self.assertFalse(self.replays(None, is_added=False))
-        self.assertFalse(self.replays((0, 0), is_added=True))
-        self.assertFalse(self.replays((100, 0), is_added=True))
+    def test_the_changelogs_that_a_crawl_replaces_are_read_before_it_stores_its_time(self):
+        self.assertEqual(self.copied(None, 0), ["./a", 50, 100_000, 110_000, 200_000, "."])
+        self.assertEqual(self.copied((0, 0), 100_001), ["./a", 110_000, 200_000, "."])
+        self.assertEqual(self.copied((110_001, 5), 0), ["./a", 200_000, "."])
 
-    def test_a_worker_with_nothing_to_replay_keeps_running(self):
-        self.assertFalse(self.replays(None, is_added=True, has_changelog=False))
-        self.assertFalse(self.replays((99, 5), is_added=True, changed=(99, 5)))
+
+class RepairTests(unittest.TestCase):
+    def test_a_directory_is_removed_only_if_the_primary_has_deleted_it(self):
+        def server(_, path):
+            return {"file": os.lstat(SOURCE), "missing": errno.ENOENT}.get(path, os.lstat("/"))
+
+        repairs = [{"op": "UNLINK", "entry": name, "gfid": name} for name in ("file", "missing", "deleted", "moved")]
+        primary = mock.Mock(lstat=lambda path: errno.ENOENT if path == ".gfid/deleted" else os.lstat("/"))
+        with mock.patch.dict(sys.modules, primary=primary):
+            repair = WORKAROUNDS["with_directory_removals"]
+            self.assertEqual(repair(server, repairs, False), [*repairs[:2], {**repairs[2], "op": "RMDIR"}])
+            self.assertEqual(repair(server, repairs, True), repairs[:2])
 
 
 class SyncTimeTests(unittest.TestCase):

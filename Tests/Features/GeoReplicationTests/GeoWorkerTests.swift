@@ -28,25 +28,16 @@ struct GeoWorkerTests {
     @Test func aWorkerIsRecognisedAndGetsItsSettings() throws {
         var session = GeoVolumes.session()
         session.options["sync-jobs"] = "7"
+        session.firstStartSeconds = 100
         let volume = try GeoVolumes.volume([session])
         let worker = GeoWorker(session: session, brick: volume.topology.bricks[0], set: 1)
         let start = DaemonStart(file: "/run/x", attempt: 1, directories: directories("/state"))
         let argv = try #require(worker.program(for: volume, on: peer, start)).arguments
         #expect(argv.suffix(2) == ["-c", "/run/x"] && argv.contains("\(peer)"))
         #expect(argv[3].contains("sync-jobs = 7\n") && argv[3].hasPrefix("[vars]\n"))
+        #expect(argv[3].contains("gd2-first-start = 100\n"))
         #expect(argv.contains("far2"), "another host at each attempt")
         #expect(worker.variant == "sync-jobs=7")
-    }
-
-    @Test(arguments: [(nil, false), (1, true), (2, false)] as [(Int?, Bool)])
-    func onlyABrickThatCameAfterTheFirstStartIsAdded(firstIndexEnd: Int?, isAdded: Bool) throws {
-        var session = GeoVolumes.session()
-        session.firstIndexEnd = firstIndexEnd
-        let volume = try GeoVolumes.volume([session])
-        let worker = GeoWorker(session: session, brick: volume.topology.bricks[1], set: 1)
-        let start = DaemonStart(file: "/run/x", attempt: 1, directories: directories("/state"))
-        let settings = try #require(worker.program(for: volume, on: peer, start)).arguments[3]
-        #expect(settings.contains("gd2-added = true\n") == isAdded)
     }
 
     @Test(arguments: [("root", false), ("geo", true)])

@@ -280,15 +280,21 @@ import Testing
         #expect(session.isInFirstCrawl(of: topology, lines))
     }
 
-    @Test(arguments: [2, 4], [2, 4])
-    func deletingASessionResetsOnlyAnUnfinishedCrawl(firstIndexEnd: Int, count: Int) async throws {
-        var session = GeoVolumes.session()
-        session.firstIndexEnd = firstIndexEnd
-        let (core, lines) = (try GeoVolumes([session]), Array(lines().prefix(count)))
-        core.state.withLock { $0.workers = lines }
+    /// `answers` has the first bricks, of which `crawled` have a sync time.
+    @Test(arguments: [
+        (4, 4, 0, false), (3, 3, 0, false), (4, 2, 0, true), (2, 2, 0, true), (4, 4, 2, true),
+    ])
+    func aSecondSessionContinuesOnlyFromACompletePosition(
+        answers: Int, crawled: Int, removed: Int, isReset: Bool
+    ) async throws {
+        let core = try GeoVolumes([GeoVolumes.session()])
         let call = RouteCall(caller: "test", parameters: ["volume": "gv0", "remote": "copy"])
         try await SessionChange(call, core).delete(for: call)
-        #expect(GeoSessions(of: core.current.volume).all.isEmpty)
-        #expect(core.current.queries.contains(Self.reset) == (count == 4))
+        var (volume, lines) = (core.current.volume, Array(lines().prefix(answers)))
+        volume.head.nextIndex = 4 + removed
+        for index in lines.indices { lines[index].isUncrawled = index >= crawled }
+        core.state.withLock { [lines] in $0.workers = lines }
+        try await SyncTime.resetIfIncomplete(of: GeoVolumes.session(.created), on: volume, core)
+        #expect(core.current.queries.contains(Self.reset) == isReset)
     }
 }

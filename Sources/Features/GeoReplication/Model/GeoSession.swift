@@ -23,6 +23,8 @@ package struct GeoSession: Hashable, Sendable, Codable {
     /// The bricks with a lower index existed at the first start. Older versions do not record this,
     /// so their sessions get it after the upgrade.
     package var firstIndexEnd: Int?
+    /// The time of the first start, in seconds since 1970. Older versions do not record this.
+    package var firstStartSeconds: Int?
 
     package init(user: String, volume: String, volumeID: String, hosts: [String]) {
         (self.user, self.volume, self.volumeID, self.hosts) = (user, volume, volumeID, hosts)
@@ -48,8 +50,8 @@ package struct GeoSession: Hashable, Sendable, Codable {
     }
 
     /// Whether a set's first crawl is known to be unfinished. A set that was added to a running
-    /// session must not delay the rebalance that fills it. Its worker replays all its changelogs
-    /// instead (`crawl_and_replay` in sitecustomize.py).
+    /// session must not delay the rebalance that fills it. Its crawl finds the migrated files in
+    /// its changelogs (`crawl_with_changelogs` in sitecustomize.py).
     package func isInFirstCrawl(
         of topology: Topology, _ lines: [GeoCalls.WorkerLine], leaving: Set<Int> = []
     ) -> Bool {
@@ -91,6 +93,8 @@ package struct GeoSessions: Hashable, Sendable, Codable {
     package var isSecondary: Bool?
     /// The IDs of the secondary volumes that deleted sessions have written to.
     package var formerSecondaries: [String]?
+    /// For each former secondary, how many bricks had left the volume when its session ended.
+    private var formerRemovals: [String: Int]?
     /// The IDs of the secondary volumes that have diverged and have no session.
     package var diverged: [String]?
     /// Whether a failover has promoted this secondary to primary.
@@ -116,13 +120,27 @@ package struct GeoSessions: Hashable, Sendable, Codable {
     }
 
     /// Removes a session, and keeps what a later session to the same secondary must know.
-    package mutating func remove(secondary id: String) {
+    package mutating func remove(secondary id: String, of volume: Volume) {
         guard let session = all.first(where: { $0.volumeID == id }) else { return }
         all.removeAll { $0.volumeID == id }
         if session.isDiverged == true { markDiverged(id) }
         if hasWritten(session), session.isFailback != true {
-            formerSecondaries = Self.adding(id, to: formerSecondaries)
+            let ids = Self.adding(id, to: formerSecondaries)
+            var removals = formerRemovals ?? [:]
+            if session.state != .created { removals[id] = Self.removals(from: volume) }
+            formerSecondaries = ids
+            formerRemovals = removals.filter { ids.contains($0.key) }
         }
+    }
+
+    /// Whether bricks, and their changelogs, have left since the last session to this secondary.
+    package func hasLostBricks(of volume: Volume, since session: GeoSession) -> Bool {
+        formerRemovals?[session.volumeID].map { $0 != Self.removals(from: volume) } ?? false
+    }
+
+    /// An index is never reused.
+    private static func removals(from volume: Volume) -> Int {
+        volume.nextIndex - volume.topology.bricks.count
     }
 
     package mutating func markDiverged(_ id: String) { diverged = Self.adding(id, to: diverged) }

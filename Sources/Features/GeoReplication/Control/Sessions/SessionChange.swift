@@ -62,33 +62,15 @@ struct SessionChange {
     }
 
     func delete(for call: RouteCall) async throws(GD2Error) {
-        let isRequested = ["", "true"].contains(call.query["reset-sync-time"]?.lowercased())
-        // Files can migrate once the session is gone, so a later one must not resume its crawl.
-        if !isRequested, await !isInFirstCrawl() {
+        guard ["", "true"].contains(call.query["reset-sync-time"]?.lowercased()) else {
             _ = try await store(nil, for: call)
             return
         }
         // A running worker would write its position again. The session is deleted last, so that
         // the request can be repeated after a failure.
-        var stopped = try await change(for: call) { $0.state = .stopped }
-        do {
-            try await SyncTime.reset(of: session, on: volume, core)
-        } catch {
-            if isRequested { throw error }
-            // A node that is down must not block the deletion.
-            stopped = try await stopped.change(for: call) { $0.isDiverged = true }
-        }
+        let stopped = try await change(for: call) { $0.state = .stopped }
+        try await SyncTime.reset(of: session, on: volume, core)
         _ = try await stopped.store(nil, for: call)
-    }
-
-    private func isInFirstCrawl() async -> Bool {
-        guard session.firstIndexEnd != nil, session.isFailback != true else { return false }
-        let answers = await core.query(
-            GeoCalls.workers, volume.id, on: Set(volume.topology.bricks.map(\.peer)))
-        let lines = answers.values.flatMap { (try? $0.get()) ?? [] }
-        // A later session would not replay the changelogs of an added set, so all sets count.
-        let all = Set(volume.topology.bricks.map(\.index))
-        return session.isInFirstCrawl(of: volume.topology, lines, leaving: all)
     }
 
     private func store(
@@ -98,7 +80,7 @@ struct SessionChange {
         if let changed {
             sessions.all = sessions.all.map { $0.volumeID == session.volumeID ? changed : $0 }
         } else {
-            sessions.remove(secondary: session.volumeID)
+            sessions.remove(secondary: session.volumeID, of: volume)
         }
         return try await core.setGeoSessions(sessions, of: volume, for: call)
     }

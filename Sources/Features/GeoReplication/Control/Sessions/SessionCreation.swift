@@ -63,6 +63,7 @@ struct SessionCreation {
             (session.state, session.options, session.active) = (old.state, old.options, old.active)
             (session.isDiverged, session.resyncSeconds) = (old.isDiverged, old.resyncSeconds)
             session.firstIndexEnd = old.firstIndexEnd
+            session.firstStartSeconds = old.firstStartSeconds
             // The session continues, so it must keep its sync time.
             isEmpty = false
         } else if spec.isFailback == true {
@@ -152,7 +153,7 @@ struct SessionCreation {
         if session.isFailback == true { try await Promotion.seed(session, of: volume, core) }
         let current = try await core.volume("\(volume.id)")
         var sessions = GeoSessions(of: current)
-        if let replacedID { sessions.remove(secondary: replacedID) }
+        if let replacedID { sessions.remove(secondary: replacedID, of: current) }
         if isEmpty { sessions.formerSecondaries?.removeAll { $0 == session.volumeID } }
         sessions.diverged?.removeAll { $0 == session.volumeID }
         sessions.all.append(session)

@@ -1,6 +1,7 @@
 import Feature
 import FeatureAPI
 import FeatureModel
+import FoundationEssentials
 import GD2Error
 import GlusterModel
 import RESTAPI
@@ -92,10 +93,14 @@ enum SessionRoutes {
                 let change = try await SessionChange(call, core)
                 try check(change.session, call.volume)
                 try await requireSafeCrawl(change, core)
+                try await SyncTime.resetIfIncomplete(of: change.session, on: change.volume, core)
                 let indexEnd = (change.volume.topology.bricks.map(\.index).max() ?? -1) + 1
                 return try await change.change(for: call) { session throws(GD2Error) in
                     try check(session, call.volume)
-                    if session.state == .created { session.firstIndexEnd = indexEnd }
+                    if session.state == .created {
+                        session.firstIndexEnd = indexEnd
+                        session.firstStartSeconds = Int(Date.now.timeIntervalSince1970)
+                    }
                     session.state = state
                 }.report()
             })

@@ -123,7 +123,7 @@ struct GeoWorker: ManagedDaemon {
         }
         for (name, value) in session.options { settings[name] = value }
         // sitecustomize.py reads the settings that start with `gd2-`.
-        if brick.index >= session.firstIndexEnd ?? .max { settings["gd2-added"] = "true" }
+        settings["gd2-first-start"] = session.firstStartSeconds.map { "\($0)" }
         if let seconds = session.resyncSeconds {
             settings["gd2-resync"] = "\(seconds)"
             // A file can differ from its newer version in neither size nor time.

@@ -14,9 +14,10 @@ import threading
 import time
 from importlib import import_module
 from importlib.machinery import PathFinder, SourceFileLoader
+from itertools import islice
 from pathlib import Path
-from typing import Any, Callable
-from urllib.parse import unquote_to_bytes
+from typing import Any, Callable, Iterator
+from urllib.parse import quote, unquote_to_bytes
 
 # gsyncdconfig.py calls readfp, which Python 3.12 removed.
 if not hasattr(configparser.RawConfigParser, "readfp"):
@@ -132,6 +133,33 @@ def with_healed_links(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return kept
 
 
+def with_restored_names(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Ends a batch with a LINK for each former name that a renamed file has again at the primary.
+
+    If the file migrated in between, another set's worker may already have applied the later rename. The file would keep
+    the wrong name, and be deleted with that name's directory (resource.py, recursive_rmdir).
+    """
+    links = {}
+    for entry in entries:
+        mode = entry["stat"]["mode"] if entry["op"] == "RENAME" and entry["stat"] else stat.S_IFDIR
+        if not stat.S_ISDIR(mode) and has_name(entry):
+            target = os.readlink(entry["entry"]) if stat.S_ISLNK(mode) else None
+            links[entry["entry"]] = {**entry, "op": "LINK", "link": target, "stat": {**entry["stat"]}, "skip_entry": False}
+    return [*entries, *links.values()]
+
+
+def with_directory_removals(server: Any, repairs: list[dict[str, Any]], keeps_deleted: bool) -> list[dict[str, Any]]:
+    """gsyncd's repair of a conflict can unlink a directory, which ends the worker each time (resource.py, entry_purge)."""
+    kept = []
+    for entry in repairs:
+        remote = server("lstat", entry["entry"]) if entry["op"] == "UNLINK" else errno.ENOENT
+        if isinstance(remote, int) or not stat.S_ISDIR(remote.st_mode):
+            kept.append(entry)
+        elif not keeps_deleted and isinstance(sys.modules["primary"].lstat(f".gfid/{entry['gfid']}"), int):
+            kept.append({**entry, "op": "RMDIR"})
+    return kept
+
+
 def has_all_sets() -> bool:
     """Whether every set of the volume that is the working directory is online.
 
@@ -227,16 +255,23 @@ def process_batch(crawler: Any, process: Callable[[], None], position: int, lsta
 def patch_batches(module: Any) -> None:
     primary: Any = sys.modules["primary"]
     crawlers, lstat = primary.GPrimaryChangelogMixin, primary.lstat
-    process, log_failures = crawlers.process, crawlers.log_failures
+    process, log_failures, repair = crawlers.process, crawlers.log_failures, crawlers.handle_entry_failures
 
     def process_with_checks(crawler: Any, *arguments: Any) -> None:
         process_batch(crawler, lambda: process(crawler, *arguments), module.rconf.args.subvol_num, lstat)
+
+    def repair_directories_too(crawler: Any, *arguments: Any) -> None:
+        server = crawler.secondary.server
+        apply, keeps_deleted = server.entry_ops, module.gconf.get("ignore-deletes")
+        server.entry_ops = lambda repairs: apply(with_directory_removals(server, repairs, keeps_deleted))
+        repair(crawler, *arguments)
+        server.entry_ops = apply
 
     def patch_engine(engine: Any) -> None:
         copy = engine.a_syncdata
         engine.a_syncdata = lambda crawler, paths: copy(crawler, without_heal_directory(set(paths), crawler.uuid))
 
-    crawlers.process = process_with_checks
+    crawlers.process, crawlers.handle_entry_failures = process_with_checks, repair_directories_too
     crawlers.log_failures = lambda crawler, failures, *rest: log_failures(crawler, lasting_failures(failures), *rest)
     primary.lstat = lambda path: checked_lstat(lstat, path)
     patch_engine(primary.RsyncEngine)
@@ -248,7 +283,8 @@ def patch_resource(module: Any) -> None:
 
     def connect_with_attributes(ssh: Any) -> None:
         connect(ssh)
-        ssh.server.entry_ops = lambda entries: ssh.server("entry_ops", without_migrations(with_healed_links(entries)))
+        ssh.server.entry_ops = lambda entries: ssh.server(
+            "entry_ops", with_restored_names(without_migrations(with_healed_links(entries))))
         ssh.prefixes, ssh.count_reconnections = (), list
         try:
             ssh.server.accepts_attributes()
@@ -400,23 +436,72 @@ def resync(crawler: Any, crawl: Callable[[Any], None], requested: int, is_first_
         sys.exit(0)
 
 
-def crawl_and_replay(crawler: Any, crawl: Callable[[Any], None], brick: Path, is_added: bool) -> None:
-    """Crawls a brick, and then replays its changelogs if they all come after the session's position.
+GFID = rb"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 
-    gsyncd would skip them (resource.py, service_loop), but only they show the files that have migrated off the brick.
-    They cannot replace the crawl, because they omit the files that a heal creates (afr-self-heal-entry.c).
+
+def logged_files(changelog: bytes) -> dict[str, set[bytes]]:
+    """Returns the GFIDs in a brick's changelog, each with the names that its records have, as PARENT-GFID/NAME.
+
+    A record starts with its type and GFID, and each field ends with a NUL (changelog-encoders.c, changelog_encode_ascii).
     """
-    changelogs, position = brick / ".glusterfs/changelogs", crawler.get_data_stime()
-    began = max(((int(path.suffix[1:]), 0) for path in changelogs.glob("htime/HTIME.*")), default=UNSYNCED)
-    is_later = is_added if position is None else UNSYNCED < position < began
-    # The worker gets the changelog that is still open without a replay.
-    needs_replay = is_later and any(changelogs.glob("*/*/*/CHANGELOG.*"))
-    if needs_replay:
-        crawler.live_changelog_start_time = began
+    files: dict[str, set[bytes]] = {}
+    names: set[bytes] = set()
+    for field in changelog.partition(b"\n")[2].split(b"\0"):
+        if re.fullmatch(rb"[DME]" + GFID, field):
+            names = files.setdefault(field[1:].decode(), set())
+        elif re.fullmatch(GFID + rb"/[^/]+", field):
+            names.add(field)
+    return files
+
+
+def closed_changelogs(brick: Path, start: int, end: int) -> Iterator[Path]:
+    """GlusterFS keeps them in a directory for each day (changelog-helpers.c, changelog_rollover_changelog)."""
+    root = brick / ".glusterfs/changelogs"
+    first_day = root / time.strftime("%Y/%m/%d", time.gmtime(start))
+    for day in sorted(day for day in root.glob("[0-9]*/*/*") if day >= first_day):
+        yield from sorted(path for path in day.glob("CHANGELOG.*") if start <= int(path.suffix[1:]) <= end)
+
+
+def copy_records(changelogs: Iterator[Path]) -> Iterator[tuple[str, list[str]]]:
+    """Returns records that copy the current state of each file. gsyncd ignores a LINK of a name that is gone."""
+    for changelog in changelogs:
+        for gfid, names in logged_files(changelog.read_bytes()).items():
+            status = sys.modules["primary"].lstat(f".gfid/{gfid}")
+            if isinstance(status, int) or stat.S_ISDIR(status.st_mode):
+                continue
+            yield from (("E", [gfid, "LINK", quote(name)]) for name in names)
+            if stat.S_ISREG(status.st_mode):
+                yield from (("M", [gfid, "SETATTR"]), ("D", [gfid]))
+
+
+def copy_logged_files(crawler: Any, changelogs: Iterator[Path]) -> None:
+    records = copy_records(changelogs)
+    while batch := list(islice(records, crawler.XSYNC_MAX_ENTRIES)):
+        for record in batch:
+            crawler.write_entry_change(*record)
+        crawler.close()
+        crawler.process([crawler.fname()], 0)
+        os.remove(crawler.fname())
+
+
+def crawl_with_changelogs(crawler: Any, crawl: Callable[[Any], None], brick: Path, first_start: int) -> None:
+    """Adds the files that have migrated off the brick to a crawl, before the crawl stores its sync time.
+
+    Only the changelogs that the crawl replaces show those files (resource.py, service_loop). Replaying their renames and
+    deletions would undo later changes that another set has already copied.
+    """
+    position, store = crawler.get_data_stime(), crawler.upd_stime
+    start = first_start if position in (None, UNSYNCED) else position[0]
+
+    def copy_and_store(synced: tuple[int, int], path: Any = None) -> None:
+        # The worker receives the changelogs that close after its start.
+        if path == "." and crawler.live_changelog_start_time:
+            copy_logged_files(crawler, closed_changelogs(brick, start, crawler.live_changelog_start_time[0]))
+        store(synced, path)
+
+    crawler.upd_stime = copy_and_store
     crawl(crawler)
-    if needs_replay and crawler.get_data_stime() == began:
-        logging.info("restarting to replay the changes made before the crawl")
-        sys.exit(0)
+    crawler.upd_stime = store
 
 
 def patch_crawl(module: Any) -> None:
@@ -429,7 +514,8 @@ def patch_crawl(module: Any) -> None:
             is_first_set = module.rconf.args.subvol_num == 1
             resync(crawler, crawl, int(requested), is_first_set, module.gconf.get("ignore-deletes"))
         else:
-            crawl_and_replay(crawler, crawl, Path(module.rconf.args.local_path), bool(module.gconf.get("gd2-added")))
+            brick, first_start = Path(module.rconf.args.local_path), int(module.gconf.get("gd2-first-start") or 0)
+            crawl_with_changelogs(crawler, crawl, brick, first_start)
 
     xsync.crawl = crawl_or_resync
 
