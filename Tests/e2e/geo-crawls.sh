@@ -101,7 +101,7 @@ test_takeover_in_an_added_set() {
     volumes replica 3 "$H"/{a,b,c}; write old; session
     eventually 90 is_copied old; eventually 90 has_crawled
     local brick other position
-    position=$(getfattr --absolute-names -d -e hex -m '\.stime$' "$B"/{a,b,c} | grep = | sort | tail -n 1)
+    position=$(getfattr --absolute-names -d -e hex -m '\.stime$' "$B"/{a,b,c} | grep '=' | sort | tail -n 1)
     must volume add-brick "$V" "$H"/{d,e,f} force --yes
     eventually 30 connected_to_all "$M"
     eventually 90 crawling_workers '[def]'; eventually 90 has_crawled
