@@ -150,6 +150,40 @@ lagging_set() { # COMMAND
 test_lagging_set_with_files_moved_back() { lagging_set moved_back; }
 test_lagging_set_with_reused_directory_names() { lagging_set published_three_times; }
 
+# rsync skips a file whose size and mtime match, so the secondary must not get the mtime before the data.
+overwrite() { local name; for name in "$M"/moved/*; do echo new 1<>"$name" || fail "cannot write"; done; }
+old_files_in_a_pause() {
+    renamed_files; session
+    eventually 90 is_same; eventually 90 has_crawled
+    geo pause || fail "cannot pause"
+    eventually 30 has_no_worker
+}
+test_overwrite_with_new_attributes() {
+    volumes "$H/a"; old_files_in_a_pause
+    overwrite
+    chmod 640 "$M"/moved/* && chown 12:34 "$M"/moved/* || fail "cannot change the attributes"
+    geo resume || fail "cannot resume"
+    eventually 90 is_same
+    eventually 90 prints "640 12:34" stat -c '%a %u:%g' "$M-copy/moved/1.new"
+
+    say "a change of only the attributes is copied too"
+    chown 56:78 "$M/moved/1.new" && chmod 4750 "$M/moved/1.new" && touch -d @1000000000 "$M/moved/1.new" || fail "cannot change the file"
+    eventually 90 prints "4750 56:78 1000000000" stat -c '%a %u:%g %Y' "$M-copy/moved/1.new"
+}
+test_overwrite_on_an_added_set() {
+    volumes "$H/a"; old_files_in_a_pause
+    must volume stop "$V-copy" --yes
+    geo resume || fail "cannot resume"
+    must volume add-brick "$V" "$H/b" force --yes
+    eventually 30 connected_to_all "$M"
+    rebalanced start force; overwrite
+    for name in "$M"/moved/*; do mv "$name" "$name.new" || fail "cannot rename"; done
+    rebalanced start force; eventually 30 has_closed_changelogs
+    must volume start "$V-copy"
+    has_new_contents() { equal "files with the new contents" 40 "$(cat "$M-copy"/moved/*.new.new | grep -c new)"; }
+    eventually 120 has_new_contents
+}
+
 between_sessions() { # COMMAND
     write old; session
     eventually 90 is_copied old; eventually 90 has_crawled

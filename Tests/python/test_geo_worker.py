@@ -212,6 +212,22 @@ class LoggedFileTests(unittest.TestCase):
 
 
 class RepairTests(unittest.TestCase):
+    def test_a_name_is_restored_unless_another_file_has_taken_it(self):
+        def rename(gfid, old, new):
+            return {"op": "RENAME", "gfid": gfid, "entry": old, "entry1": new, "stat": {"mode": 0o100644}}
+
+        sent = []
+
+        def server(_, entries):
+            sent.extend(entries)
+            return [(entry, errno.EEXIST) for entry in entries]
+
+        entries = [rename("1", "conf", "old"), rename("2", "new", "conf"), rename("3", "gone", "other")]
+        apply = WORKAROUNDS["apply_entries"]
+        with mock.patch.dict(apply.__globals__, has_name=lambda entry: entry["entry"] != "gone"):
+            self.assertEqual([failure[0] for failure in apply(server, entries)], entries)
+        self.assertEqual([(entry["op"], entry["gfid"], entry["entry"]) for entry in sent[3:]], [("LINK", "2", "new")])
+
     def test_a_directory_is_removed_only_if_the_primary_has_deleted_it(self):
         def server(_, path):
             return {"file": os.lstat(SOURCE), "missing": errno.ENOENT}.get(path, os.lstat("/"))

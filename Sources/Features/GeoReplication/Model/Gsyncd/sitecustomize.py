@@ -139,13 +139,21 @@ def with_restored_names(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
     If the file migrated in between, another set's worker may already have applied the later rename. The file would keep
     the wrong name, and be deleted with that name's directory (resource.py, recursive_rmdir).
     """
-    links = {}
+    links: dict[str, dict[str, Any]] = {}
     for entry in entries:
+        # The name is in use again.
+        links.pop(entry.get("entry1", entry["entry"]), None)
         mode = entry["stat"]["mode"] if entry["op"] == "RENAME" and entry["stat"] else stat.S_IFDIR
         if not stat.S_ISDIR(mode) and has_name(entry):
             target = os.readlink(entry["entry"]) if stat.S_ISLNK(mode) else None
-            links[entry["entry"]] = {**entry, "op": "LINK", "link": target, "stat": {**entry["stat"]}, "skip_entry": False}
-    return [*entries, *links.values()]
+            links[entry["entry"]] = {**entry, "op": "LINK", "link": target, "stat": {**entry["stat"]}}
+    return [*entries, *({**link, "skip_entry": False, "is_restored": True} for link in links.values())]
+
+
+def apply_entries(server: Any, entries: list[dict[str, Any]]) -> list[Any]:
+    """Returns the failures. A name that cannot be restored yet is none."""
+    failures = server("entry_ops", with_restored_names(without_migrations(with_healed_links(entries))))
+    return [failure for failure in failures if "is_restored" not in failure[0]]
 
 
 def with_directory_removals(server: Any, repairs: list[dict[str, Any]], keeps_deleted: bool) -> list[dict[str, Any]]:
@@ -252,13 +260,30 @@ def process_batch(crawler: Any, process: Callable[[], None], position: int, lsta
         crawler.status.inc_value("failures", 1)
 
 
+def copy_files_instead(crawler: Any, changes: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Leaves the owner, mode and times of regular files to rsync, and returns the other changes.
+
+    gsyncd sets a file's current mtime before it copies the data (resource.py, meta_ops). rsync would then skip a file
+    that was overwritten without a change of size.
+    """
+    files = {change["go"] for change in changes if stat.S_ISREG(change["stat"]["mode"])}
+    crawler.a_syncdata(files)
+    crawler.datas_in_batch.update(files)
+    return [change for change in changes if change["go"] not in files]
+
+
 def patch_batches(module: Any) -> None:
     primary: Any = sys.modules["primary"]
     crawlers, lstat = primary.GPrimaryChangelogMixin, primary.lstat
     process, log_failures, repair = crawlers.process, crawlers.log_failures, crawlers.handle_entry_failures
 
     def process_with_checks(crawler: Any, *arguments: Any) -> None:
+        server = crawler.secondary.server
+        apply = server.meta_ops
+        if module.gconf.get("sync-method") != "tarssh":
+            server.meta_ops = lambda changes: apply(copy_files_instead(crawler, changes))
         process_batch(crawler, lambda: process(crawler, *arguments), module.rconf.args.subvol_num, lstat)
+        server.meta_ops = apply
 
     def repair_directories_too(crawler: Any, *arguments: Any) -> None:
         server = crawler.secondary.server
@@ -283,8 +308,7 @@ def patch_resource(module: Any) -> None:
 
     def connect_with_attributes(ssh: Any) -> None:
         connect(ssh)
-        ssh.server.entry_ops = lambda entries: ssh.server(
-            "entry_ops", with_restored_names(without_migrations(with_healed_links(entries))))
+        ssh.server.entry_ops = lambda entries: apply_entries(ssh.server, entries)
         ssh.prefixes, ssh.count_reconnections = (), list
         try:
             ssh.server.accepts_attributes()
@@ -459,7 +483,8 @@ def closed_changelogs(brick: Path, start: int, end: int) -> Iterator[Path]:
     root = brick / ".glusterfs/changelogs"
     first_day = root / time.strftime("%Y/%m/%d", time.gmtime(start))
     for day in sorted(day for day in root.glob("[0-9]*/*/*") if day >= first_day):
-        yield from sorted(path for path in day.glob("CHANGELOG.*") if start <= int(path.suffix[1:]) <= end)
+        closed = (path for path in day.glob("CHANGELOG.*") if path.suffix[1:].isdecimal())
+        yield from sorted(path for path in closed if start <= int(path.suffix[1:]) <= end)
 
 
 def copy_records(changelogs: Iterator[Path]) -> Iterator[tuple[str, list[str]]]:
@@ -471,7 +496,7 @@ def copy_records(changelogs: Iterator[Path]) -> Iterator[tuple[str, list[str]]]:
                 continue
             yield from (("E", [gfid, "LINK", quote(name)]) for name in names)
             if stat.S_ISREG(status.st_mode):
-                yield from (("M", [gfid, "SETATTR"]), ("D", [gfid]))
+                yield "D", [gfid]
 
 
 def copy_logged_files(crawler: Any, changelogs: Iterator[Path]) -> None:
