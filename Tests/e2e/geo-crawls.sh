@@ -169,6 +169,13 @@ test_overwrite_with_new_attributes() {
     say "a change of only the attributes is copied too"
     chown 56:78 "$M/moved/1.new" && chmod 4750 "$M/moved/1.new" && touch -d @1000000000 "$M/moved/1.new" || fail "cannot change the file"
     eventually 90 prints "4750 56:78 1000000000" stat -c '%a %u:%g %Y' "$M-copy/moved/1.new"
+
+    say "an overwrite within the second of the copied write is copied too"
+    geo pause || fail "cannot pause"
+    eventually 30 has_no_worker
+    echo end 1<>"$M/moved/1.new" && touch -d @1000000000.5 "$M/moved/1.new" || fail "cannot write"
+    geo resume || fail "cannot resume"
+    eventually 90 is_same
 }
 test_overwrite_on_an_added_set() {
     volumes "$H/a"; old_files_in_a_pause

@@ -124,16 +124,19 @@ struct GeoWorker: ManagedDaemon {
         for (name, value) in session.options { settings[name] = value }
         // sitecustomize.py reads the settings that start with `gd2-`.
         settings["gd2-first-start"] = session.firstStartSeconds.map { "\($0)" }
-        if let seconds = session.resyncSeconds {
-            settings["gd2-resync"] = "\(seconds)"
-            // A file can differ from its newer version in neither size nor time.
-            settings["rsync-options"] = "--ignore-times " + (settings["rsync-options"] ?? "")
-        }
-        if session.user != "root" {
-            let options = Self.userAttributesOnly + [settings["rsync-options"]].compactMap(\.self)
-            settings["rsync-options"] = options.joined(separator: " ")
-        }
+        settings["gd2-resync"] = session.resyncSeconds.map { "\($0)" }
+        settings["rsync-options"] = rsyncOptions.joined(separator: " ")
         return settings
+    }
+
+    private var rsyncOptions: [String] {
+        // By default, rsync compares times in whole seconds, and so skips an overwrite that comes
+        // just after a copy (rsync(1), since 3.1.3).
+        var options = ["--modify-window=-1"]
+        // After a restore, a file can differ from its newer version in neither size nor time.
+        if session.resyncSeconds != nil { options.append("--ignore-times") }
+        if session.user != "root" { options += Self.userAttributesOnly }
+        return options + [session.options["rsync-options"]].compactMap(\.self)
     }
 
     /// Options that limit rsync to `user.*` attributes. Only root may set `trusted.*` (xattr(7)),
