@@ -297,4 +297,19 @@ import Testing
         try await SyncTime.resetIfIncomplete(of: GeoVolumes.session(.created), on: volume, core)
         #expect(core.current.queries.contains(Self.reset) == isReset)
     }
+
+    /// An older version recorded nothing when it deleted a session.
+    @Test(arguments: [(0, 2, false), (4, 0, false), (2, 0, true), (4, 2, true)])
+    func aPositionFromAnUnrecordedSessionIsCheckedToo(crawled: Int, removed: Int, isReset: Bool)
+        async throws
+    {
+        let session = GeoVolumes.session(.created)
+        let core = try GeoVolumes([session])
+        var (volume, lines) = (core.current.volume, lines())
+        volume.head.nextIndex = 4 + removed
+        for index in lines.indices { lines[index].isUncrawled = index >= crawled }
+        core.state.withLock { [lines] in $0.workers = lines }
+        try await SyncTime.resetIfIncomplete(of: session, on: volume, core)
+        #expect(core.current.queries.contains(Self.reset) == isReset)
+    }
 }

@@ -134,8 +134,9 @@ package struct GeoSessions: Hashable, Sendable, Codable {
     }
 
     /// Whether bricks, and their changelogs, have left since the last session to this secondary.
+    /// Older versions recorded no count, so any brick that has ever left counts.
     package func hasLostBricks(of volume: Volume, since session: GeoSession) -> Bool {
-        formerRemovals?[session.volumeID].map { $0 != Self.removals(from: volume) } ?? false
+        (formerRemovals?[session.volumeID] ?? 0) != Self.removals(from: volume)
     }
 
     /// An index is never reused.

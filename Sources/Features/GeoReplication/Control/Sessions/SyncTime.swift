@@ -13,12 +13,13 @@ enum SyncTime {
         of session: GeoSession, on volume: Volume, _ core: any VolumeCore
     ) async throws(GD2Error) {
         let sessions = GeoSessions(of: volume)
-        guard session.state == .created, session.isFailback != true, sessions.hasWritten(session)
-        else { return }
+        guard session.state == .created, session.isFailback != true else { return }
         let answers = await core.query(
             GeoCalls.workers, volume.id, on: Set(volume.topology.bricks.map(\.peer)))
         let lines = answers.values.flatMap { (try? $0.get()) ?? [] }
         let crawled = lines.filter { $0.remote == session.volumeID && $0.isUncrawled != true }
+        // Only the bricks know of a session that glusterd or an older version deleted.
+        guard sessions.hasWritten(session) || !crawled.isEmpty else { return }
         let isComplete = volume.topology.subvolumes.allSatisfy { set in
             crawled.contains { line in set.contains { $0.index == line.brick } }
         }
