@@ -135,10 +135,37 @@ published_three_times() {
         eventually 30 has_closed_changelogs
     done
 }
+# As above, but another file has the name in between, and the rename replaces it.
+rolled_back() {
+    local i
+    mkdir -p "$M/moved/work" || fail "cannot create the directory"
+    for i in {1..40}; do
+        echo old >"$M/moved/$i" && mv "$M/moved/$i" "$M/moved/work/$i.new" && echo trial >"$M/moved/$i" || fail "cannot write"
+    done
+    rebalanced start force
+    for i in {1..40}; do mv "$M/moved/work/$i.new" "$M/moved/$i" || fail "cannot rename"; done
+    rmdir "$M/moved/work" || fail "cannot delete the directory"
+}
+copied_versions() {
+    local name
+    mkdir -p "$M/moved/work" || fail "cannot create the directory"
+    for name in "$M"/moved/{1..20}{,.current,.previous}; do echo "$name" >"$name" || fail "cannot write"; done
+    eventually 90 is_same
+}
+# The other worker removes the old name of each rename first: it deletes its directory, or gives the name to a new file.
+replaced_by_renames() {
+    local i
+    for i in {1..20}; do
+        echo new >"$M/moved/work/$i.new" && mv "$M/moved/work/$i.new" "$M/moved/$i" && mv "$M/moved/$i".{current,previous} &&
+            echo new >"$M/moved/$i.new" && mv "$M/moved/$i".{new,current} || fail "cannot replace the files"
+    done
+    rmdir "$M/moved/work" || fail "cannot delete the directory"
+}
 # The second set's worker finds the secondary in the state that the first set's worker has left.
-lagging_set() { # COMMAND
+lagging_set() { # COMMAND [PREPARATION]
     volumes "$H"/{a,b}; write old; session
     eventually 90 is_copied old; eventually 90 has_crawled
+    "${2:-true}"
     WORKER=$(crawling_workers b) && kill -STOP $WORKER || fail "cannot suspend the worker"
     "$1"
     mkdir "$M/marker" && touch "$M/marker/"{1..20} || fail "cannot write"
@@ -148,6 +175,8 @@ lagging_set() { # COMMAND
     eventually 90 is_same
 }
 test_lagging_set_with_files_moved_back() { lagging_set moved_back; }
+test_lagging_set_with_files_rolled_back() { lagging_set rolled_back; }
+test_lagging_set_with_replaced_files() { lagging_set replaced_by_renames copied_versions; }
 test_lagging_set_with_reused_directory_names() { lagging_set published_three_times; }
 
 # rsync skips a file whose size and mtime match, so the secondary must not get the mtime before the data.

@@ -141,6 +141,20 @@ class BatchTests(unittest.TestCase):
         self.lstat.return_value = os.stat(".")
         self.assertEqual(self.transfer(lambda: True), 1)
 
+    def test_a_file_with_new_attributes_is_queued_once(self):
+        modes = {"written": 0o100644, "touched": 0o100644, "directory": 0o40755}
+        changes = [{"go": name, "stat": {"mode": mode}} for name, mode in modes.items()]
+        server = self.crawler.secondary.server
+
+        def process():
+            server.meta_ops(changes)
+            self.crawler.datas_in_batch.add("written")
+
+        WORKAROUNDS["process_changelog"](self.crawler, process)
+        server.meta_ops.assert_called_once_with(changes[2:])
+        self.crawler.a_syncdata.assert_called_once_with({"touched"})
+        self.assertEqual(self.crawler.datas_in_batch, {"written", "touched"})
+
     def test_a_file_is_deleted_only_if_all_sets_agree(self):
         self.status.return_value = b"1"
         self.assertEqual(WORKAROUNDS["checked_lstat"](self.lstat, "deleted"), errno.ENOENT)
@@ -212,21 +226,29 @@ class LoggedFileTests(unittest.TestCase):
 
 
 class RepairTests(unittest.TestCase):
-    def test_a_name_is_restored_unless_another_file_has_taken_it(self):
-        def rename(gfid, old, new):
-            return {"op": "RENAME", "gfid": gfid, "entry": old, "entry1": new, "stat": {"mode": 0o100644}}
+    def test_a_batch_ends_with_the_names_that_its_renamed_files_have_now(self):
+        def rename(gfid, old, new, mode=0o100644):
+            return {"op": "RENAME", "gfid": gfid, "entry": old, "entry1": new, "stat": {"mode": mode} if mode else {}}
 
-        sent = []
+        entries = [
+            rename("1", "back", "away"), rename("2", "temporary", "back"), rename("3", "staged", "target"),
+            rename("4", "old", "directory", 0o40755), rename("5", "a", "deleted", None)]
+        owners = {"back": "1", "target": "3", "directory": "4"}
+        restore = WORKAROUNDS["with_restored_names"]
+        with mock.patch.dict(restore.__globals__, has_name=lambda entry: owners.get(entry["entry"]) == entry["gfid"]):
+            sent = restore(entries)
+        self.assertEqual(sent[:5], entries)
+        links = [(entry["op"], entry["gfid"], entry["entry"]) for entry in sent[5:]]
+        self.assertEqual(links, [("LINK", "1", "back"), ("LINK", "3", "target")])
 
-        def server(_, entries):
-            sent.extend(entries)
-            return [(entry, errno.EEXIST) for entry in entries]
-
-        entries = [rename("1", "conf", "old"), rename("2", "new", "conf"), rename("3", "gone", "other")]
-        apply = WORKAROUNDS["apply_entries"]
-        with mock.patch.dict(apply.__globals__, has_name=lambda entry: entry["entry"] != "gone"):
-            self.assertEqual([failure[0] for failure in apply(server, entries)], entries)
-        self.assertEqual([(entry["op"], entry["gfid"], entry["entry"]) for entry in sent[3:]], [("LINK", "2", "new")])
+    def test_a_new_name_is_repeated_alone_after_its_repair(self):
+        rename, create, link = [({"op": op}, errno.EEXIST) for op in ("RENAME", "CREATE", "LINK")]
+        crawler = mock.Mock()
+        crawler.secondary.server.entry_ops.return_value = [link]
+        self.assertEqual(WORKAROUNDS["retry_new_names"](crawler, [rename, create, link]), [rename, link])
+        entries = [create[0], link[0]]
+        self.assertEqual(
+            crawler.mock_calls, [mock.call.handle_entry_failures([create, link], entries), mock.call.secondary.server.entry_ops(entries)])
 
     def test_a_directory_is_removed_only_if_the_primary_has_deleted_it(self):
         def server(_, path):

@@ -134,26 +134,20 @@ def with_healed_links(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
 
 
 def with_restored_names(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Ends a batch with a LINK for each former name that a renamed file has again at the primary.
+    """Ends a batch with a LINK for each name in a RENAME that the file now has at the primary.
 
-    If the file migrated in between, another set's worker may already have applied the later rename. The file would keep
-    the wrong name, and be deleted with that name's directory (resource.py, recursive_rmdir).
+    The workers of different sets keep no common order. If another worker has removed the old name, gsyncd silently
+    skips a rename onto an existing file (resource.py, entry_ops). If the file has migrated, another worker may already
+    have renamed it back. A LINK that finds a different file makes gsyncd replace that file.
     """
-    links: dict[str, dict[str, Any]] = {}
+    links = {}
     for entry in entries:
-        # The name is in use again.
-        links.pop(entry.get("entry1", entry["entry"]), None)
         mode = entry["stat"]["mode"] if entry["op"] == "RENAME" and entry["stat"] else stat.S_IFDIR
-        if not stat.S_ISDIR(mode) and has_name(entry):
-            target = os.readlink(entry["entry"]) if stat.S_ISLNK(mode) else None
-            links[entry["entry"]] = {**entry, "op": "LINK", "link": target, "stat": {**entry["stat"]}}
-    return [*entries, *({**link, "skip_entry": False, "is_restored": True} for link in links.values())]
-
-
-def apply_entries(server: Any, entries: list[dict[str, Any]]) -> list[Any]:
-    """Returns the failures. A name that cannot be restored yet is none."""
-    failures = server("entry_ops", with_restored_names(without_migrations(with_healed_links(entries))))
-    return [failure for failure in failures if "is_restored" not in failure[0]]
+        for name in () if stat.S_ISDIR(mode) else (entry["entry"], entry["entry1"]):
+            link = {**entry, "op": "LINK", "entry": name, "stat": {**entry["stat"]}, "skip_entry": False}
+            if has_name(link):
+                links[name] = {**link, "link": os.readlink(name) if stat.S_ISLNK(mode) else None}
+    return [*entries, *links.values()]
 
 
 def with_directory_removals(server: Any, repairs: list[dict[str, Any]], keeps_deleted: bool) -> list[dict[str, Any]]:
@@ -214,6 +208,9 @@ def without_heal_directory(paths: set[str], volume_id: str) -> set[str]:
     return paths - {f".gfid/{int(volume_id[:2], 16) ^ 1:02x}{volume_id[2:]}"}
 
 
+NEW_NAMES = ("CREATE", "MKNOD", "LINK")
+
+
 def lasting_failures(failures: list[Any]) -> list[Any]:
     """Drops the failures that only show that another set's worker was faster (resource.py, entry_ops).
 
@@ -224,9 +221,24 @@ def lasting_failures(failures: list[Any]) -> list[Any]:
         entry = failure[0]
         if entry["op"] == "UNLINK" and failure[2]["gfid_mismatch"]:
             return not has_name({**entry, "gfid": failure[2]["secondary_gfid"]})
-        return entry["op"] not in ("CREATE", "MKNOD", "LINK") or has_name(entry)
+        return entry["op"] not in NEW_NAMES or has_name(entry)
 
     return list(filter(is_lasting, failures))
+
+
+def retry_new_names(crawler: Any, failures: list[Any]) -> list[Any]:
+    """Repairs and repeats only the failed entries that add a name, and returns the remaining failures.
+
+    gsyncd repeats the whole changelog after a repair, which can give the name to the wrong file again (primary.py,
+    process_change).
+    """
+    retried = [failure for failure in failures if failure[0]["op"] in NEW_NAMES]
+    if not retried:
+        return failures
+    entries = [failure[0] for failure in retried]
+    crawler.handle_entry_failures(retried, entries)
+    others = [failure for failure in failures if failure[0]["op"] not in NEW_NAMES]
+    return [*others, *crawler.secondary.server.entry_ops(entries)]
 
 
 def process_batch(crawler: Any, process: Callable[[], None], position: int, lstat: Callable[[str], Any]) -> None:
@@ -260,30 +272,42 @@ def process_batch(crawler: Any, process: Callable[[], None], position: int, lsta
         crawler.status.inc_value("failures", 1)
 
 
-def copy_files_instead(crawler: Any, changes: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Leaves the owner, mode and times of regular files to rsync, and returns the other changes.
+def process_changelog(crawler: Any, process: Callable[[], None]) -> None:
+    """Leaves the owner, mode and times of regular files to rsync.
 
     gsyncd sets a file's current mtime before it copies the data (resource.py, meta_ops). rsync would then skip a file
     that was overwritten without a change of size.
     """
-    files = {change["go"] for change in changes if stat.S_ISREG(change["stat"]["mode"])}
-    crawler.a_syncdata(files)
+    server = crawler.secondary.server
+    apply = server.meta_ops
+    files: set[str] = set()
+
+    def apply_except_to_files(changes: list[dict[str, Any]]) -> Any:
+        files.update(change["go"] for change in changes if stat.S_ISREG(change["stat"]["mode"]))
+        return apply([change for change in changes if change["go"] not in files])
+
+    server.meta_ops = apply_except_to_files
+    process()
+    server.meta_ops = apply
+    # A file that is queued twice could be sent by two rsync processes at once.
+    crawler.a_syncdata(files - crawler.datas_in_batch)
     crawler.datas_in_batch.update(files)
-    return [change for change in changes if change["go"] not in files]
 
 
 def patch_batches(module: Any) -> None:
     primary: Any = sys.modules["primary"]
     crawlers, lstat = primary.GPrimaryChangelogMixin, primary.lstat
     process, log_failures, repair = crawlers.process, crawlers.log_failures, crawlers.handle_entry_failures
+    process_change = crawlers.process_change
 
     def process_with_checks(crawler: Any, *arguments: Any) -> None:
-        server = crawler.secondary.server
-        apply = server.meta_ops
-        if module.gconf.get("sync-method") != "tarssh":
-            server.meta_ops = lambda changes: apply(copy_files_instead(crawler, changes))
         process_batch(crawler, lambda: process(crawler, *arguments), module.rconf.args.subvol_num, lstat)
-        server.meta_ops = apply
+
+    def process_change_with_rsync(crawler: Any, *arguments: Any) -> None:
+        if module.gconf.get("sync-method") == "tarssh":
+            process_change(crawler, *arguments)
+        else:
+            process_changelog(crawler, lambda: process_change(crawler, *arguments))
 
     def repair_directories_too(crawler: Any, *arguments: Any) -> None:
         server = crawler.secondary.server
@@ -292,12 +316,18 @@ def patch_batches(module: Any) -> None:
         repair(crawler, *arguments)
         server.entry_ops = apply
 
+    def log_lasting_failures(crawler: Any, failures: list[Any], *rest: Any) -> None:
+        failures = lasting_failures(failures)
+        if module.gconf.get("gfid-conflict-resolution"):
+            failures = retry_new_names(crawler, failures)
+        log_failures(crawler, failures, *rest)
+
     def patch_engine(engine: Any) -> None:
         copy = engine.a_syncdata
         engine.a_syncdata = lambda crawler, paths: copy(crawler, without_heal_directory(set(paths), crawler.uuid))
 
     crawlers.process, crawlers.handle_entry_failures = process_with_checks, repair_directories_too
-    crawlers.log_failures = lambda crawler, failures, *rest: log_failures(crawler, lasting_failures(failures), *rest)
+    crawlers.process_change, crawlers.log_failures = process_change_with_rsync, log_lasting_failures
     primary.lstat = lambda path: checked_lstat(lstat, path)
     patch_engine(primary.RsyncEngine)
     patch_engine(primary.TarSSHEngine)
@@ -308,7 +338,8 @@ def patch_resource(module: Any) -> None:
 
     def connect_with_attributes(ssh: Any) -> None:
         connect(ssh)
-        ssh.server.entry_ops = lambda entries: apply_entries(ssh.server, entries)
+        ssh.server.entry_ops = lambda entries: ssh.server(
+            "entry_ops", with_restored_names(without_migrations(with_healed_links(entries))))
         ssh.prefixes, ssh.count_reconnections = (), list
         try:
             ssh.server.accepts_attributes()
