@@ -23,7 +23,7 @@ start_with_slow_set() { # BRICK-PATTERN
 readings() { cat /var/log/glusterfs/geo-replication/"$V"_*/gsyncd.log | grep -ac "$B/$1.*Crawl info"; } # BRICK-PATTERN
 has_readings() { [ "$(readings "$1")" -ge "$2" ]; }
 passive_workers_have_run() { eventually 90 has_readings "$1" $(($(readings "$1") + 3)); }
-is_same() { diff -r "$M/moved" "$M-copy/moved"; }
+is_same() { diff -r --no-dereference "$M/moved" "$M-copy/moved"; }
 rebalanced() { must volume rebalance "$V" "$@"; eventually 90 has_state rebalance completed; }
 
 test_migration_during_first_crawl() {
@@ -178,6 +178,23 @@ test_lagging_set_with_files_moved_back() { lagging_set moved_back; }
 test_lagging_set_with_files_rolled_back() { lagging_set rolled_back; }
 test_lagging_set_with_replaced_files() { lagging_set replaced_by_renames copied_versions; }
 test_lagging_set_with_reused_directory_names() { lagging_set published_three_times; }
+
+# A worker that is behind finds other files under the names in its changelogs.
+test_reused_names_in_a_pause() {
+    in_one_changelog() { (cd "$M/moved" && bash -ec "$1; touch marker.new") || fail "cannot run $1"; eventually 30 has_closed_changelogs; }
+    volumes "$H/a"
+    mkdir -p "$M"/moved/{d,e}/sub && touch "$M"/moved/{f,g,{d,e}/sub/file} && ln -s v0 "$M/moved/link" && ln -s v1 "$M/moved/current" ||
+        fail "cannot write"
+    session; eventually 90 is_same; eventually 90 has_crawled
+    geo pause || fail "cannot pause"
+    eventually 30 has_no_worker
+    local deploy='mv current previous; mv next current'
+    in_one_changelog "mv f f.old; mv d f; mv g g.old; mv link reused; ln -s v2 next; $deploy"
+    in_one_changelog "mv f/sub kept; rmdir f; mv f.old f; mv e g; mv reused link.old; mkdir reused; ln -s v3 next; $deploy"
+    in_one_changelog "mv g e.old; mv g.old g"
+    geo resume || fail "cannot resume"
+    eventually 90 is_same
+}
 
 # rsync skips a file whose size and mtime match, so the secondary must not get the mtime before the data.
 overwrite() { local name; for name in "$M"/moved/*; do echo new 1<>"$name" || fail "cannot write"; done; }

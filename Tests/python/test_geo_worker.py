@@ -230,16 +230,26 @@ class RepairTests(unittest.TestCase):
         def rename(gfid, old, new, mode=0o100644):
             return {"op": "RENAME", "gfid": gfid, "entry": old, "entry1": new, "stat": {"mode": mode} if mode else {}}
 
+        def fail_all(sent):
+            return [(entry, errno.EEXIST, {"secondary_isdir": entry["gfid"] == "7"}) for entry in sent]
+
         entries = [
             rename("1", "back", "away"), rename("2", "temporary", "back"), rename("3", "staged", "target"),
-            rename("4", "old", "directory", 0o40755), rename("5", "a", "deleted", None)]
-        owners = {"back": "1", "target": "3", "directory": "4"}
-        restore = WORKAROUNDS["with_restored_names"]
-        with mock.patch.dict(restore.__globals__, has_name=lambda entry: owners.get(entry["entry"]) == entry["gfid"]):
-            sent = restore(entries)
-        self.assertEqual(sent[:5], entries)
-        links = [(entry["op"], entry["gfid"], entry["entry"]) for entry in sent[5:]]
+            rename("4", "old", "directory", 0o40755), rename("5", "a", "deleted", None), rename("6", "unmigrated", "b"),
+            rename("7", "c", "occupied")]
+        owners = {"back": "1", "target": "3", "directory": "4", "unmigrated": "6", "occupied": "7"}
+        apply = WORKAROUNDS["apply_with_names"]
+        with mock.patch.dict(apply.__globals__, has_name=lambda entry: owners.get(entry["entry"]) == entry["gfid"]):
+            failed = [failure[0] for failure in apply(fail_all, entries, lambda gfid: gfid == "1")]
+        self.assertEqual(failed[:7], entries)
+        links = [(entry["op"], entry["gfid"], entry["entry"]) for entry in failed[7:]]
         self.assertEqual(links, [("LINK", "1", "back"), ("LINK", "3", "target")])
+
+    def test_only_an_old_data_file_has_surely_not_migrated(self):
+        migrated = WORKAROUNDS["may_have_migrated"]
+        for output, expected in ("", True), ("0 644", True), ("101 644", True), ("100 1000", True), ("100 644", False):
+            with mock.patch("subprocess.run", return_value=mock.Mock(stdout=output)):
+                self.assertEqual(migrated("/brick", "abcd", 100), expected, output)
 
     def test_a_new_name_is_repeated_alone_after_its_repair(self):
         rename, create, link = [({"op": op}, errno.EEXIST) for op in ("RENAME", "CREATE", "LINK")]

@@ -133,21 +133,41 @@ def with_healed_links(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return kept
 
 
-def with_restored_names(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Ends a batch with a LINK for each name in a RENAME that the file now has at the primary.
+def with_own_targets(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """gsyncd reads a renamed symbolic link by its new name, which another link may have by now (primary.py, process_change)."""
+    for entry in entries:
+        if entry["op"] == "RENAME" and entry.get("link"):
+            with contextlib.suppress(FileNotFoundError):
+                entry["link"] = os.readlink(f".gfid/{entry['gfid']}")
+    return entries
+
+
+def may_have_migrated(brick: str, gfid: str, since: int) -> bool:
+    """False only if the brick has had the file since that time. A migration creates a new inode (dht-rebalance.c)."""
+    command = ["stat", "--format=%W %a", f"{brick}/.glusterfs/{gfid[:2]}/{gfid[2:4]}/{gfid}"]
+    fields = subprocess.run(command, capture_output=True, text=True).stdout.split()
+    # An unknown birth time is 0, and DHT's link files have mode 1000.
+    return not fields or not 0 < int(fields[0]) <= since or fields[1] == "1000"
+
+
+def apply_with_names(apply: Callable[[Any], Any], entries: list[dict[str, Any]], has_migrated: Callable[[str], bool]) -> list[Any]:
+    """Ends a batch with a LINK for each name in a RENAME that the file now has at the primary. Returns the failures.
 
     The workers of different sets keep no common order. If another worker has removed the old name, gsyncd silently
     skips a rename onto an existing file (resource.py, entry_ops). If the file has migrated, another worker may already
     have renamed it back. A LINK that finds a different file makes gsyncd replace that file.
     """
     links = {}
-    for entry in entries:
-        mode = entry["stat"]["mode"] if entry["op"] == "RENAME" and entry["stat"] else stat.S_IFDIR
-        for name in () if stat.S_ISDIR(mode) else (entry["entry"], entry["entry1"]):
-            link = {**entry, "op": "LINK", "entry": name, "stat": {**entry["stat"]}, "skip_entry": False}
-            if has_name(link):
-                links[name] = {**link, "link": os.readlink(name) if stat.S_ISLNK(mode) else None}
-    return [*entries, *links.values()]
+    for entry in with_own_targets(entries):
+        if entry["op"] != "RENAME" or not entry["stat"] or stat.S_ISDIR(entry["stat"]["mode"]):
+            continue
+        for name in entry["entry"], entry["entry1"]:
+            link = {**entry, "op": "LINK", "entry": name, "stat": {**entry["stat"]}, "skip_entry": False, "is_added": True}
+            if has_name(link) and (name == entry["entry1"] or has_migrated(entry["gfid"])):
+                links[name] = {**link, "link": os.readlink(name) if stat.S_ISLNK(entry["stat"]["mode"]) else None}
+    failures = apply([*entries, *links.values()])
+    # A later changelog moves that directory or its contents away, but gsyncd's repair would delete them.
+    return [failure for failure in failures if not ("is_added" in failure[0] and failure[2]["secondary_isdir"])]
 
 
 def with_directory_removals(server: Any, repairs: list[dict[str, Any]], keeps_deleted: bool) -> list[dict[str, Any]]:
@@ -273,7 +293,7 @@ def process_batch(crawler: Any, process: Callable[[], None], position: int, lsta
 
 
 def process_changelog(crawler: Any, process: Callable[[], None]) -> None:
-    """Leaves the owner, mode and times of regular files to rsync.
+    """Leaves the owner, mode and mtime of regular files to rsync.
 
     gsyncd sets a file's current mtime before it copies the data (resource.py, meta_ops). rsync would then skip a file
     that was overwritten without a change of size.
@@ -298,16 +318,27 @@ def patch_batches(module: Any) -> None:
     primary: Any = sys.modules["primary"]
     crawlers, lstat = primary.GPrimaryChangelogMixin, primary.lstat
     process, log_failures, repair = crawlers.process, crawlers.log_failures, crawlers.handle_entry_failures
-    process_change = crawlers.process_change
+    process_change, errno_wrap = crawlers.process_change, primary.errno_wrap
 
     def process_with_checks(crawler: Any, *arguments: Any) -> None:
         process_batch(crawler, lambda: process(crawler, *arguments), module.rconf.args.subvol_num, lstat)
 
-    def process_change_with_rsync(crawler: Any, *arguments: Any) -> None:
+    def process_change_with_names(crawler: Any, path: str, *arguments: Any) -> None:
+        def has_migrated(gfid: str) -> bool:
+            return may_have_migrated(module.rconf.args.local_path, gfid, int(path.rpartition(".")[2]))
+
+        server = crawler.secondary.server
+        apply = server.entry_ops
+        server.entry_ops = lambda entries: apply_with_names(apply, entries, has_migrated)
         if module.gconf.get("sync-method") == "tarssh":
-            process_change(crawler, *arguments)
+            process_change(crawler, path, *arguments)
         else:
-            process_changelog(crawler, lambda: process_change(crawler, *arguments))
+            process_changelog(crawler, lambda: process_change(crawler, path, *arguments))
+        server.entry_ops = apply
+
+    def allow_replaced_links(call: Any, arguments: Any = (), errnos: Any = (), *rest: Any) -> Any:
+        """A renamed symbolic link's new name may belong to another type of file by now, which would end the worker."""
+        return errno_wrap(call, arguments, [*errnos, errno.EINVAL] if call is os.readlink else errnos, *rest)
 
     def repair_directories_too(crawler: Any, *arguments: Any) -> None:
         server = crawler.secondary.server
@@ -327,8 +358,9 @@ def patch_batches(module: Any) -> None:
         engine.a_syncdata = lambda crawler, paths: copy(crawler, without_heal_directory(set(paths), crawler.uuid))
 
     crawlers.process, crawlers.handle_entry_failures = process_with_checks, repair_directories_too
-    crawlers.process_change, crawlers.log_failures = process_change_with_rsync, log_lasting_failures
+    crawlers.process_change, crawlers.log_failures = process_change_with_names, log_lasting_failures
     primary.lstat = lambda path: checked_lstat(lstat, path)
+    primary.errno_wrap = allow_replaced_links
     patch_engine(primary.RsyncEngine)
     patch_engine(primary.TarSSHEngine)
 
@@ -338,8 +370,7 @@ def patch_resource(module: Any) -> None:
 
     def connect_with_attributes(ssh: Any) -> None:
         connect(ssh)
-        ssh.server.entry_ops = lambda entries: ssh.server(
-            "entry_ops", with_restored_names(without_migrations(with_healed_links(entries))))
+        ssh.server.entry_ops = lambda entries: ssh.server("entry_ops", without_migrations(with_healed_links(entries)))
         ssh.prefixes, ssh.count_reconnections = (), list
         try:
             ssh.server.accepts_attributes()
