@@ -222,7 +222,6 @@ test_skipped_batch() {
 # A changelog has the writes to a file, but not its migration.
 test_migration_to_offline_set() {
     stored() { find "$B/a/moved" -type f -size +0 | sort; }
-    is_same() { diff -r "$M/moved" "$M-copy/moved"; }
     volumes "$H"/{a,b}
     mkdir "$M/moved" && for name in "$M"/moved/{1..40}; do echo old >"$name" && mv "$name" "$name.new" || fail "cannot write"; done
     paused_with_changes
