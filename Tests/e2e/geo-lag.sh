@@ -72,7 +72,7 @@ test_reused_names_in_a_pause() {
     geo pause || fail "cannot pause"
     eventually 30 has_no_worker
     local deploy='mv current previous; mv next current'
-    in_one_changelog "mv f f.old; mv d f; mv g g.old; mv link reused; ln -s v2 next; $deploy"
+    in_one_changelog "mv f f.old; mv d f; touch g.new; mv g.new g; mv g g.old; mv link reused; ln -s v2 next; $deploy"
     in_one_changelog "mv f/sub kept; rmdir f; mv f.old f; mv e g; mv reused link.old; mkdir reused; ln -s v3 next; $deploy"
     in_one_changelog "mv g e.old; mv g.old g"
     geo resume || fail "cannot resume"
