@@ -164,12 +164,7 @@ class BatchTests(unittest.TestCase):
 
 class FailureTests(unittest.TestCase):
     def test_the_directory_of_the_heal_is_not_copied(self):
-        primary = mock.Mock()
-        copy, crawler = primary.RsyncEngine.a_syncdata, mock.Mock(uuid="0f4c")
-        with mock.patch.dict(sys.modules, primary=primary):
-            WORKAROUNDS["patch_batches"](mock.Mock())
-        primary.RsyncEngine.a_syncdata(crawler, {".gfid/0e4c", ".gfid/0f4c"})
-        copy.assert_called_once_with(crawler, {".gfid/0f4c"})
+        self.assertEqual(WORKAROUNDS["without_heal_directory"]({".gfid/0e4c", ".gfid/0f4c"}, "0f4c"), {".gfid/0f4c"})
 
     def test_a_name_that_is_gone_is_no_failure(self):
         def getxattr(path, *_, **__):
@@ -241,11 +236,11 @@ class RepairTests(unittest.TestCase):
         entries = [
             rename("1", "back", "away"), rename("2", "temporary", "back"), rename("3", "staged", "target"),
             rename("4", "old", "directory", 0o40755), rename("5", "a", "deleted", None), rename("6", "unmigrated", "b"),
-            rename("7", "c", "occupied"), rename("8", "d", "early"), rename("8", "early", "e"), rename("9", "f", ".gfid/0e4c/9")]
-        owners = {"back": "1", "target": "3", "directory": "4", "unmigrated": "6", "occupied": "7", "early": "8", ".gfid/0e4c/9": "9"}
+            rename("7", "c", "occupied"), rename("8", "d", "early"), rename("8", "early", "e")]
+        owners = {"back": "1", "target": "3", "directory": "4", "unmigrated": "6", "occupied": "7", "early": "8"}
         apply = WORKAROUNDS["apply_with_names"]
         with mock.patch.dict(apply.__globals__, has_name=lambda entry: owners.get(entry["entry"]) == entry["gfid"]):
-            failed = [failure[0] for failure in apply(fail_all, entries, "0f4c", lambda gfid: gfid == "1")]
+            failed = [failure[0] for failure in apply(fail_all, entries, lambda gfid: gfid == "1")]
         self.assertEqual(failed[:len(entries)], entries)
         links = [(entry["op"], entry["gfid"], entry["entry"]) for entry in failed[len(entries):]]
         self.assertEqual(links, [("LINK", "1", "back"), ("LINK", "3", "target")])

@@ -150,9 +150,7 @@ def may_have_migrated(brick: str, gfid: str, since: int) -> bool:
     return not fields or not 0 < int(fields[0]) <= since or fields[1] == "1000"
 
 
-def apply_with_names(
-    apply: Callable[[Any], Any], entries: list[dict[str, Any]], volume_id: str, has_migrated: Callable[[str], bool],
-) -> list[Any]:
+def apply_with_names(apply: Callable[[Any], Any], entries: list[dict[str, Any]], has_migrated: Callable[[str], bool]) -> list[Any]:
     """Ends a batch with a LINK for each name that a RENAME leaves a file with, if the primary agrees. Returns the failures.
 
     The workers of different sets keep no common order. If another worker has removed the old name, gsyncd silently
@@ -165,9 +163,6 @@ def apply_with_names(
         if entry["op"] != "RENAME" or not entry["stat"] or stat.S_ISDIR(entry["stat"]["mode"]):
             continue
         for name in entry["entry"], entry["entry1"]:
-            # A lookup would heal that name to the other replicas (afr-self-heal-name.c).
-            if os.path.dirname(name) == heal_directory(volume_id):
-                continue
             link = {**entry, "op": "LINK", "entry": name, "stat": {**entry["stat"]}, "skip_entry": False, "is_added": True}
             if has_name(link) and (last_uses[name] == (entry, "entry1") or has_migrated(entry["gfid"])):
                 links[name] = {**link, "link": os.readlink(name) if stat.S_ISLNK(entry["stat"]["mode"]) else None}
@@ -229,9 +224,9 @@ def checked_lstat(lstat: Callable[[str], Any], path: str) -> Any:
     return result
 
 
-def heal_directory(volume_id: str) -> str:
+def without_heal_directory(paths: set[str], volume_id: str) -> set[str]:
     """A heal creates this hidden directory on some sets only, so rsync fails on it (afr.c, afr_handle_anon_inode_options)."""
-    return f".gfid/{int(volume_id[:2], 16) ^ 1:02x}{volume_id[2:]}"
+    return paths - {f".gfid/{int(volume_id[:2], 16) ^ 1:02x}{volume_id[2:]}"}
 
 
 NEW_NAMES = ("CREATE", "MKNOD", "LINK")
@@ -335,7 +330,7 @@ def patch_batches(module: Any) -> None:
 
         server = crawler.secondary.server
         apply = server.entry_ops
-        server.entry_ops = lambda entries: apply_with_names(apply, entries, crawler.uuid, has_migrated)
+        server.entry_ops = lambda entries: apply_with_names(apply, entries, has_migrated)
         if module.gconf.get("sync-method") == "tarssh":
             process_change(crawler, path, *arguments)
         else:
@@ -361,7 +356,7 @@ def patch_batches(module: Any) -> None:
 
     def patch_engine(engine: Any) -> None:
         copy = engine.a_syncdata
-        engine.a_syncdata = lambda crawler, paths: copy(crawler, set(paths) - {heal_directory(crawler.uuid)})
+        engine.a_syncdata = lambda crawler, paths: copy(crawler, without_heal_directory(set(paths), crawler.uuid))
 
     crawlers.process, crawlers.handle_entry_failures = process_with_checks, repair_directories_too
     crawlers.process_change, crawlers.log_failures = process_change_with_names, log_lasting_failures
