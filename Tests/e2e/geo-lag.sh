@@ -62,9 +62,9 @@ test_lagging_set_with_files_rolled_back() { lagging_set rolled_back; }
 test_lagging_set_with_replaced_files() { lagging_set replaced_by_renames copied_versions; }
 test_lagging_set_with_reused_directory_names() { lagging_set published_three_times; }
 
+in_one_changelog() { (cd "$M/moved" && bash -ec "$1; touch marker.new") || fail "cannot run $1"; eventually 30 has_closed_changelogs; }
 # A worker that is behind finds other files under the names in its changelogs.
 test_reused_names_in_a_pause() {
-    in_one_changelog() { (cd "$M/moved" && bash -ec "$1; touch marker.new") || fail "cannot run $1"; eventually 30 has_closed_changelogs; }
     volumes "$H/a"
     mkdir -p "$M"/moved/{d,e}/sub && touch "$M"/moved/{f,g,{d,e}/sub/file} && ln -s v0 "$M/moved/link" && ln -s v1 "$M/moved/current" ||
         fail "cannot write"
@@ -78,6 +78,29 @@ test_reused_names_in_a_pause() {
     geo resume || fail "cannot resume"
     eventually 90 is_same
 }
+
+# The changelog has no new directory for a rename onto a sharded file.
+sharded_renames() { # LAYOUT...
+    local name
+    volumes "$@"
+    for name in "$V" "$V-copy"; do must volume set "$name" features.shard on features.shard-block-size 4MB; done
+    eventually 30 is_sharding
+    mkdir -p "$M"/moved/{work,other:} || fail "cannot create the directories"
+    for name in "$M"/moved/{log,log.1,log.2,conf,image,link,work/image,work/conf}; do echo "$name" >"$name" || fail "cannot write"; done
+    for name in "$M"/moved/{log,work/image}; do dd if=/dev/urandom of="$name" bs=1M count=5 conv=fsync || fail "cannot write"; done
+    session; eventually 90 is_same; eventually 90 has_crawled
+    geo pause || fail "cannot pause"
+    eventually 30 has_no_worker
+    local rotate='mv log.1 log.2; echo new >log.1; mv log log.1; echo new >log'
+    in_one_changelog "$rotate; mv work/image image; echo 1 >next; mv next conf; echo 2 >next; mv next conf"
+    in_one_changelog "$rotate; ln work/conf next; mv next conf; ln -s target next; mv next link; echo 3 >other:/a; mv log other:/a"
+    geo resume || fail "cannot resume"
+    eventually 90 is_same
+    workers 'all(.failures == "0")' || fail "the workers counted failures"
+}
+is_sharding() { compgen -G "$M/.meta/graphs/active/*-shard" && compgen -G "$M-copy/.meta/graphs/active/*-shard"; }
+test_sharded_renames_in_one_set() { sharded_renames "$H/a"; }
+test_sharded_renames_in_dispersed_sets() { sharded_renames disperse 3 redundancy 1 "$H"/{a,b,c,d,e,f}; }
 
 # rsync skips a file whose size and mtime match, so the secondary must not get the mtime before the data.
 overwrite() { local name; for name in "$M"/moved/*; do echo new 1<>"$name" || fail "cannot write"; done; }

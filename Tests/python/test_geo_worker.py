@@ -183,6 +183,38 @@ class FailureTests(unittest.TestCase):
         with mock.patch("os.getxattr", return_value=b"2\0"):
             self.assertEqual(WORKAROUNDS["lasting_failures"](failures), failures[1:])
 
+    def test_a_later_file_under_the_old_name_is_no_failure_of_a_rename(self):
+        failures = [
+            ({"op": "RENAME", "stat": {"mode": mode}}, errno.EEXIST, {"gfid_mismatch": True, "dst": is_new_name})
+            for mode, is_new_name in ((0o100644, False), (0o100644, True), (0o40755, False))]
+        self.assertEqual(WORKAROUNDS["lasting_failures"](failures), failures[1:])
+
+
+class ShardedRenameTests(unittest.TestCase):
+    RENAME = {"op": "RENAME", "gfid": "1", "entry": "old", "entry1": WORKAROUNDS["NO_PARENT"] + "x", "stat": {"mode": 0o100644}}
+
+    def completed(self, paths, keeps_deleted=False):
+        def getxattr(path, name, follow_symlinks=True):
+            gfids = {"./a": b"A", "./b:": b"B", "./a/x": b"1", "./b:/x": b"1"}
+            if name != "glusterfs.gfidtopath" and path not in gfids:
+                raise FileNotFoundError(errno.ENOENT, path)
+            return gfids.get(path, paths) + b"\0"
+
+        with mock.patch("os.getxattr", getxattr):
+            entries = WORKAROUNDS["with_known_parents"]([self.RENAME], keeps_deleted)
+        return [(entry["op"], entry.get("entry1", entry["entry"])) for entry in entries]
+
+    def test_each_link_with_the_new_name_gets_its_directory(self):
+        self.assertEqual(self.completed(b"/a/x:/a/y:/b:/x"), [("RENAME", ".gfid/A/x"), ("RENAME", ".gfid/B/x")])
+
+    def test_a_file_that_has_lost_the_new_name_only_loses_its_old_one(self):
+        self.assertEqual(self.completed(b"/a/y"), [("UNLINK", "old")])
+        self.assertEqual(self.completed(b"/a/y", keeps_deleted=True), [])
+
+    def test_a_directory_that_has_just_moved_ends_the_worker(self):
+        with self.assertRaisesRegex(OSError, "cannot find the directory"):
+            self.completed(b"/moved/x")
+
 
 class LoggedFileTests(unittest.TestCase):
     def test_each_name_belongs_to_the_gfid_of_its_record(self):

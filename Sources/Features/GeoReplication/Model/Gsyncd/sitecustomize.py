@@ -133,6 +133,42 @@ def with_healed_links(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return kept
 
 
+NO_PARENT = ".gfid/00000000-0000-0000-0000-000000000000/"
+
+
+def places_of(gfid: str, name: str) -> list[str]:
+    """Returns each directory entry of a file that has this name at the primary, as .gfid/PARENT-GFID/NAME."""
+    # A colon separates the paths of hard links (posix-gfid-path.c, posix_get_gfid2path), but can also end a directory's name.
+    paths = os.getxattr(f".gfid/{gfid}", "glusterfs.gfidtopath", follow_symlinks=False)
+    pieces = re.split(":(?=/)", os.fsdecode(paths.rstrip(b"\0")))
+    places = []
+    for last in (index for index, piece in enumerate(pieces) if os.path.basename(piece) == name):
+        candidates = ("." + ":".join(pieces[first:last + 1]) for first in range(last, -1, -1))
+        path = next((path for path in candidates if has_name({"entry": path, "gfid": gfid})), None)
+        if not path:
+            raise OSError(errno.EIO, f"cannot find the directory of the renamed file {name}; if this repeats, resync the session")
+        parent = os.getxattr(os.path.dirname(path), "glusterfs.gfid.string").rstrip(b"\0").decode()
+        places.append(f".gfid/{parent}/{name}")
+    return places
+
+
+def with_known_parents(entries: list[dict[str, Any]], keeps_deleted: bool) -> list[dict[str, Any]]:
+    """Completes the record of a rename onto a sharded file, which would end the worker at each start.
+
+    That record has no new directory (shard.c, shard_rename_src_base_file). If the file has lost the new name since,
+    only its old name is removed, and a later rename creates it again.
+    """
+    kept = []
+    for entry in entries:
+        if not entry.get("entry1", "").startswith(NO_PARENT):
+            kept.append(entry)
+        elif entry["stat"] and (places := places_of(entry["gfid"], os.path.basename(entry["entry1"]))):
+            kept += [{**entry, "entry1": place} for place in places]
+        elif not keeps_deleted:
+            kept.append({"op": "UNLINK", "gfid": entry["gfid"], "entry": entry["entry"], "skip_entry": False})
+    return kept
+
+
 def with_own_targets(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """gsyncd reads a renamed symbolic link by its new name, which another link may have by now (primary.py, process_change)."""
     for entry in entries:
@@ -242,6 +278,9 @@ def lasting_failures(failures: list[Any]) -> list[Any]:
         entry = failure[0]
         if entry["op"] == "UNLINK" and failure[2]["gfid_mismatch"]:
             return not has_name({**entry, "gfid": failure[2]["secondary_gfid"]})
+        # A later file has the old name. The LINK from apply_with_names fails if the new name is wrong.
+        if entry["op"] == "RENAME" and failure[2]["gfid_mismatch"] and not failure[2]["dst"]:
+            return bool(entry["stat"] and stat.S_ISDIR(entry["stat"]["mode"]))
         return entry["op"] not in NEW_NAMES or has_name(entry)
 
     return list(filter(is_lasting, failures))
@@ -329,8 +368,8 @@ def patch_batches(module: Any) -> None:
             return may_have_migrated(module.rconf.args.local_path, gfid, int(path.rpartition(".")[2]))
 
         server = crawler.secondary.server
-        apply = server.entry_ops
-        server.entry_ops = lambda entries: apply_with_names(apply, entries, has_migrated)
+        apply, keeps_deleted = server.entry_ops, module.gconf.get("ignore-deletes")
+        server.entry_ops = lambda entries: apply_with_names(apply, with_known_parents(entries, keeps_deleted), has_migrated)
         if module.gconf.get("sync-method") == "tarssh":
             process_change(crawler, path, *arguments)
         else:
