@@ -1,7 +1,6 @@
 # A session's first crawl copies every file, whatever happens while one set has finished and another has not.
 . Tests/e2e/geo-site
 
-brick_of() { tr '\0' '\n' <"/proc/${1%%$'\n'*}/cmdline" | grep -A 1 -e --local-path | tail -n 1; } # PIDS
 # Starts the session, and suspends the active worker of the second set, as a long crawl would.
 start_with_slow_set() { # BRICK-PATTERN
     geo create && geo config log-level DEBUG || fail "cannot create the session"

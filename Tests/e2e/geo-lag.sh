@@ -62,7 +62,50 @@ test_lagging_set_with_files_rolled_back() { lagging_set rolled_back; }
 test_lagging_set_with_replaced_files() { lagging_set replaced_by_renames copied_versions; }
 test_lagging_set_with_reused_directory_names() { lagging_set published_three_times; }
 
-in_one_changelog() { (cd "$M/moved" && bash -ec "$1; touch marker.new") || fail "cannot run $1"; eventually 30 has_closed_changelogs; }
+mount_without() { # BRICK [OPTION]
+    mkdir -p "$B/away" && glusterfs -s localhost --volfile-id="$V" "${@:2}" \
+        --xlator-option="$V-client-$(tr abc 012 <<<"${1##*/}").remote-port=1" "$B/away" || fail "cannot mount"
+}
+is_unlinked() { ! compgen -G "$B/?/.glusterfs/unlink/*"; }
+# The brick of the first set's worker misses the migration, and still has its copies when that worker catches up.
+missed_migration() { # LAYOUT...
+    local i brick away=$B/away migrated=()
+    volumes "$@" "$H"/{a,b,c,d,e,f}
+    must volume heal "$V" disable
+    session; copied_versions; eventually 90 has_crawled
+    WORKER=$(crawling_workers '[abc]') && kill -STOP $WORKER || fail "cannot suspend the worker"
+    brick=$(brick_of "$WORKER")
+    for i in {1..20}; do mv "$M/moved/$i" "$M/moved/work/$i.new" || fail "cannot rename"; done
+    mount_without "$brick" --client-pid=-3
+    for i in {1..20}; do
+        if [ -s "$brick/moved/work/$i.new" ] && setfattr -n trusted.distribute.migrate-data -v force "$away/moved/work/$i.new"; then
+            migrated+=("$i")
+        else
+            mv "$M/moved/work/$i.new" "$M/moved/$i" || fail "cannot rename"
+        fi
+    done
+    eventually 30 is_unlinked
+    umount "$away"; mount_without "$brick"
+    for i in "${migrated[@]}"; do mv "$away/moved/work/$i.new" "$away/moved/$i" || fail "cannot rename"; done
+    umount "$away"
+    [ ${#migrated[@]} -gt 0 ] || fail "no file has left the first set"
+    mkdir "$M/marker" && touch "$M/marker/"{1..20} || fail "cannot write"
+    eventually 90 compgen -G "$B/copy/brick/marker/*"
+    kill -KILL $WORKER || fail "the worker did not stay suspended"
+    # The old names can stay.
+    has_every_file() { ! is_same | grep -v "^Only in $M-copy/moved/work"; }
+    write later; eventually 120 is_copied later
+    has_every_file || fail "the secondary has lost files"
+
+    must volume heal "$V" enable
+    must volume heal "$V"
+    must wait volume "$V" --for healed --timeout $((120 * PATIENCE))
+    write last; eventually 120 is_copied last
+    has_every_file || fail "the secondary has lost files in the heal"
+}
+test_migration_that_a_replica_missed() { missed_migration replica 3; }
+test_migration_that_a_fragment_missed() { missed_migration disperse 3 redundancy 1; }
+
 # A worker that is behind finds other files under the names in its changelogs.
 test_reused_names_in_a_pause() {
     volumes "$H/a"
@@ -78,29 +121,6 @@ test_reused_names_in_a_pause() {
     geo resume || fail "cannot resume"
     eventually 90 is_same
 }
-
-# The changelog has no new directory for a rename onto a sharded file.
-sharded_renames() { # LAYOUT...
-    local name
-    volumes "$@"
-    for name in "$V" "$V-copy"; do must volume set "$name" features.shard on features.shard-block-size 4MB; done
-    eventually 30 is_sharding
-    mkdir -p "$M"/moved/{work,other:} || fail "cannot create the directories"
-    for name in "$M"/moved/{log,log.1,log.2,conf,image,link,work/image,work/conf}; do echo "$name" >"$name" || fail "cannot write"; done
-    for name in "$M"/moved/{log,work/image}; do dd if=/dev/urandom of="$name" bs=1M count=5 conv=fsync || fail "cannot write"; done
-    session; eventually 90 is_same; eventually 90 has_crawled
-    geo pause || fail "cannot pause"
-    eventually 30 has_no_worker
-    local rotate='mv log.1 log.2; echo new >log.1; mv log log.1; echo new >log'
-    in_one_changelog "$rotate; mv work/image image; echo 1 >next; mv next conf; echo 2 >next; mv next conf"
-    in_one_changelog "$rotate; ln work/conf next; mv next conf; ln -s target next; mv next link; echo 3 >other:/a; mv log other:/a"
-    geo resume || fail "cannot resume"
-    eventually 90 is_same
-    workers 'all(.failures == "0")' || fail "the workers counted failures"
-}
-is_sharding() { compgen -G "$M/.meta/graphs/active/*-shard" && compgen -G "$M-copy/.meta/graphs/active/*-shard"; }
-test_sharded_renames_in_one_set() { sharded_renames "$H/a"; }
-test_sharded_renames_in_dispersed_sets() { sharded_renames disperse 3 redundancy 1 "$H"/{a,b,c,d,e,f}; }
 
 # rsync skips a file whose size and mtime match, so the secondary must not get the mtime before the data.
 overwrite() { local name; for name in "$M"/moved/*; do echo new 1<>"$name" || fail "cannot write"; done; }

@@ -62,6 +62,14 @@ class MigrationTests(unittest.TestCase):
         with mock.patch("os.getxattr", side_effect=OSError(errno.ENOTCONN, "offline")), self.assertRaises(OSError):
             without_migrations([{"op": "UNLINK", "gfid": "1", "entry": "migrated"}])
 
+    def test_a_deletion_is_checked_again_only_during_an_outage(self):
+        check, entries = WORKAROUNDS["with_checked_deletions"], [{"op": "LINK", "gfid": "1"}, {"op": "UNLINK", "gfid": "2"}]
+        primary = mock.Mock(lstat=mock.Mock(side_effect=OSError(errno.EIO, "offline")))
+        with mock.patch.dict(sys.modules, primary=primary), mock.patch.dict(check.__globals__, has_all_sets=[False, True].pop):
+            self.assertEqual(check(entries), entries)
+            self.assertRaises(OSError, check, entries)
+        primary.lstat.assert_called_once_with(".gfid/2")
+
 
 class HealedLinkTests(unittest.TestCase):
     def test_the_mknod_of_a_symbolic_link_gets_a_target_unless_the_link_is_gone(self):
@@ -191,29 +199,41 @@ class FailureTests(unittest.TestCase):
 
 
 class ShardedRenameTests(unittest.TestCase):
-    RENAME = {"op": "RENAME", "gfid": "1", "entry": "old", "entry1": WORKAROUNDS["NO_PARENT"] + "x", "stat": {"mode": 0o100644}}
+    RENAME = {"op": "RENAME", "gfid": "1", "entry": "T/old", "entry1": WORKAROUNDS["NO_PARENT"] + "x", "stat": {"mode": 0o100644}}
 
-    def completed(self, paths, keeps_deleted=False):
-        def getxattr(path, name, follow_symlinks=True):
-            gfids = {"./a": b"A", "./b:": b"B", "./a/x": b"1", "./b:/x": b"1"}
-            if name != "glusterfs.gfidtopath" and path not in gfids:
-                raise FileNotFoundError(errno.ENOENT, path)
-            return gfids.get(path, paths) + b"\0"
+    def completed(self, recorded, names, links=1, keeps_deleted=False):
+        complete, skipped = WORKAROUNDS["with_known_parents"], set()
+        primary = mock.Mock(lstat=lambda _: errno.ENOENT if links is None else mock.Mock(st_nlink=links))
+        fakes = {"recorded_places": lambda *_: {*recorded.split()}, "has_name": lambda entry: entry["entry"] in names.split()}
+        with mock.patch.dict(complete.__globals__, fakes), mock.patch.dict(sys.modules, primary=primary):
+            entries = complete([self.RENAME], "/brick", keeps_deleted, skipped)
+        return [(entry["op"], entry.get("entry1", entry["entry"])) for entry in entries] + [("skipped", name) for name in skipped]
 
-        with mock.patch("os.getxattr", getxattr):
-            entries = WORKAROUNDS["with_known_parents"]([self.RENAME], keeps_deleted)
-        return [(entry["op"], entry.get("entry1", entry["entry"])) for entry in entries]
+    def test_each_link_that_still_has_the_new_name_gets_its_directory(self):
+        self.assertEqual(self.completed("A/x A/y B/x stale/x", "A/x A/y B/x"), [("RENAME", "A/x"), ("RENAME", "B/x")])
 
-    def test_each_link_with_the_new_name_gets_its_directory(self):
-        self.assertEqual(self.completed(b"/a/x:/a/y:/b:/x"), [("RENAME", ".gfid/A/x"), ("RENAME", ".gfid/B/x")])
+    def test_a_rename_within_a_directory_needs_no_record(self):
+        self.assertEqual(self.completed("", "T/x"), [("RENAME", "T/x")])
 
     def test_a_file_that_has_lost_the_new_name_only_loses_its_old_one(self):
-        self.assertEqual(self.completed(b"/a/y"), [("UNLINK", "old")])
-        self.assertEqual(self.completed(b"/a/y", keeps_deleted=True), [])
+        for state in ("A/y stale/x", "A/y"), ("T/old", "T/old"), ("", "", None), ("", "", 0):
+            self.assertEqual(self.completed(*state), [("UNLINK", "T/old")], state)
+        self.assertEqual(self.completed("A/y", "A/y", keeps_deleted=True), [])
 
-    def test_a_directory_that_has_just_moved_ends_the_worker(self):
-        with self.assertRaisesRegex(OSError, "cannot find the directory"):
-            self.completed(b"/moved/x")
+    def test_an_unknown_directory_is_reported(self):
+        for recorded in "", "T/old":
+            self.assertEqual(self.completed(recorded, "A/x"), [("skipped", "T/old")])
+
+    def test_only_a_data_file_has_a_record(self):
+        read = WORKAROUNDS["recorded_places"]
+        with tempfile.TemporaryDirectory() as brick, mock.patch.dict(read.__globals__, read_attributes=lambda *_: {"": b"A/\xff"}):
+            self.assertEqual(read(brick, "abcd"), set())
+            handle = Path(brick, ".glusterfs/ab/cd/abcd")
+            handle.parent.mkdir(parents=True)
+            handle.touch()
+            self.assertEqual(read(brick, "abcd"), {os.fsdecode(b".gfid/A/\xff")})
+            handle.chmod(0o1000)
+            self.assertEqual(read(brick, "abcd"), set())
 
 
 class LoggedFileTests(unittest.TestCase):
@@ -272,7 +292,7 @@ class RepairTests(unittest.TestCase):
         owners = {"back": "1", "target": "3", "directory": "4", "unmigrated": "6", "occupied": "7", "early": "8"}
         apply = WORKAROUNDS["apply_with_names"]
         with mock.patch.dict(apply.__globals__, has_name=lambda entry: owners.get(entry["entry"]) == entry["gfid"]):
-            failed = [failure[0] for failure in apply(fail_all, entries, lambda gfid: gfid == "1")]
+            failed = [failure[0] for failure in apply(fail_all, entries, lambda link: link["gfid"] == "1")]
         self.assertEqual(failed[:len(entries)], entries)
         links = [(entry["op"], entry["gfid"], entry["entry"]) for entry in failed[len(entries):]]
         self.assertEqual(links, [("LINK", "1", "back"), ("LINK", "3", "target")])
@@ -283,6 +303,17 @@ class RepairTests(unittest.TestCase):
             with mock.patch("subprocess.run", return_value=mock.Mock(stdout=output)):
                 self.assertEqual(migrated("/brick", "abcd", 100), expected, output)
 
+    def test_a_brick_has_missed_a_name_that_is_absent_or_belongs_to_another_file(self):
+        with tempfile.TemporaryDirectory() as brick:
+            handles = Path(brick, ".glusterfs/ab/cd")
+            handles.mkdir(parents=True)
+            (handles / "abcd-parent").symlink_to(brick)
+            for name in "own", "other":
+                Path(brick, name).touch()
+            os.link(Path(brick, "own"), handles / "abcd-file")
+            entries = [{"gfid": "abcd-file", "entry": f".gfid/abcd-parent/{name}"} for name in ("own", "other", "absent")]
+            self.assertEqual([WORKAROUNDS["has_missed_name"](brick, entry) for entry in entries], [False, True, True])
+
     def test_a_new_name_is_repeated_alone_after_its_repair(self):
         rename, create, link = [({"op": op}, errno.EEXIST) for op in ("RENAME", "CREATE", "LINK")]
         crawler = mock.Mock()
@@ -291,6 +322,15 @@ class RepairTests(unittest.TestCase):
         entries = [create[0], link[0]]
         self.assertEqual(
             crawler.mock_calls, [mock.call.handle_entry_failures([create, link], entries), mock.call.secondary.server.entry_ops(entries)])
+
+    def test_a_rename_is_repeated_only_if_the_primary_has_just_its_new_name(self):
+        renames = ("old", "new", 0o100644), ("old", "gone", 0o100644), ("new", "new", 0o100644), ("old", "new", 0o40755)
+        failures = [({"op": "RENAME", "entry": old, "entry1": new, "stat": {"mode": mode}},) for old, new, mode in renames]
+        retry, server = WORKAROUNDS["retry_last_renames"], mock.Mock()
+        server.entry_ops.return_value = ["again"]
+        with mock.patch.dict(retry.__globals__, has_name=lambda entry: entry["entry"] == "new"):
+            self.assertEqual(retry(server, failures), [*failures[1:], "again"])
+        server.entry_ops.assert_called_once_with([failures[0][0]])
 
     def test_a_directory_is_removed_only_if_the_primary_has_deleted_it(self):
         def server(_, path):

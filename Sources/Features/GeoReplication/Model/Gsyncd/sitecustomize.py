@@ -16,7 +16,7 @@ from importlib import import_module
 from importlib.machinery import PathFinder, SourceFileLoader
 from itertools import islice
 from pathlib import Path
-from typing import Any, Callable, Iterator
+from typing import Any, Callable, Iterator, Optional
 from urllib.parse import quote, unquote_to_bytes
 
 # gsyncdconfig.py calls readfp, which Python 3.12 removed.
@@ -114,6 +114,14 @@ def without_migrations(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return kept[::-1]
 
 
+def with_checked_deletions(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Fails if a name may only seem deleted, because its set has gone offline since gsyncd looked the file up."""
+    deleted = [entry["gfid"] for entry in entries if entry["op"] == "UNLINK"]
+    for gfid in deleted if deleted and not has_all_sets() else ():
+        sys.modules["primary"].lstat(f".gfid/{gfid}")
+    return entries
+
+
 def with_healed_links(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """Turns each MKNOD of a symbolic link into a LINK, or drops it if the link has been deleted.
 
@@ -136,33 +144,54 @@ def with_healed_links(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
 NO_PARENT = ".gfid/00000000-0000-0000-0000-000000000000/"
 
 
-def places_of(gfid: str, name: str) -> list[str]:
-    """Returns each directory entry of a file that has this name at the primary, as .gfid/PARENT-GFID/NAME."""
-    # A colon separates the paths of hard links (posix-gfid-path.c, posix_get_gfid2path), but can also end a directory's name.
-    paths = os.getxattr(f".gfid/{gfid}", "glusterfs.gfidtopath", follow_symlinks=False)
-    pieces = re.split(":(?=/)", os.fsdecode(paths.rstrip(b"\0")))
-    places = []
-    for last in (index for index, piece in enumerate(pieces) if os.path.basename(piece) == name):
-        candidates = ("." + ":".join(pieces[first:last + 1]) for first in range(last, -1, -1))
-        path = next((path for path in candidates if has_name({"entry": path, "gfid": gfid})), None)
-        if not path:
-            raise OSError(errno.EIO, f"cannot find the directory of the renamed file {name}; if this repeats, resync the session")
-        parent = os.getxattr(os.path.dirname(path), "glusterfs.gfid.string").rstrip(b"\0").decode()
-        places.append(f".gfid/{parent}/{name}")
-    return places
+def handle_of(brick: str, gfid: str) -> str:
+    return f"{brick}/.glusterfs/{gfid[:2]}/{gfid[2:4]}/{gfid}"
 
 
-def with_known_parents(entries: list[dict[str, Any]], keeps_deleted: bool) -> list[dict[str, Any]]:
+def recorded_places(brick: str, gfid: str) -> set[str]:
+    """Returns the names that a brick has recorded for a file, as .gfid/PARENT-GFID/NAME, or none if the file has left it.
+
+    A name that a rename has replaced stays on record (posix-entry-ops.c, posix_rename). If its directory is gone, a
+    query for glusterfs.gfidtopath crashes the bricks of GlusterFS 10.3 (posix-gfid-path.c), so this reads the disk.
+    """
+    handle = handle_of(brick, gfid)
+    try:
+        if stat.S_IMODE(os.lstat(handle).st_mode) == stat.S_ISVTX:
+            return set()
+        return {".gfid/" + os.fsdecode(value) for value in read_attributes(handle, ("trusted.gfid2path.",)).values()}
+    except FileNotFoundError:
+        return set()
+
+
+def new_places(entry: dict[str, Any], brick: str) -> Optional[list[str]]:
+    """Returns the entries that a renamed file has under its new name at the primary, or None if they cannot be found."""
+    gfid, old, name = entry["gfid"], entry["entry"], os.path.basename(entry["entry1"])
+    recorded = recorded_places(brick, gfid)
+    candidates = sorted(place for place in {*recorded, f"{os.path.dirname(old)}/{name}"} if os.path.basename(place) == name)
+    places = [place for place in candidates if has_name({"entry": place, "gfid": gfid})]
+    # With storage.gfid2path off, a rename leaves the record unchanged.
+    if places or recorded - {old} or (recorded and has_name(entry)):
+        return places
+    status = sys.modules["primary"].lstat(f".gfid/{gfid}")
+    return [] if isinstance(status, int) or not status.st_nlink else None
+
+
+def with_known_parents(entries: list[dict[str, Any]], brick: str, keeps_deleted: bool, skipped: set[str]) -> list[dict[str, Any]]:
     """Completes the record of a rename onto a sharded file, which would end the worker at each start.
 
-    That record has no new directory (shard.c, shard_rename_src_base_file). If the file has lost the new name since,
-    only its old name is removed, and a later rename creates it again.
+    If the new name belongs to another set, that record has no new directory (shard.c, shard_rename_src_base_file, and
+    dht-rename.c). If the file has lost the new name since, only its old name is removed, and a later rename creates it
+    again. If the directory stays unknown, the rename is left out, and its old name is added to skipped.
     """
     kept = []
     for entry in entries:
         if not entry.get("entry1", "").startswith(NO_PARENT):
             kept.append(entry)
-        elif entry["stat"] and (places := places_of(entry["gfid"], os.path.basename(entry["entry1"]))):
+            continue
+        places = new_places(entry, brick) if entry["stat"] else []
+        if places is None:
+            skipped.add(entry["entry"])
+        elif places:
             kept += [{**entry, "entry1": place} for place in places]
         elif not keeps_deleted:
             kept.append({"op": "UNLINK", "gfid": entry["gfid"], "entry": entry["entry"], "skip_entry": False})
@@ -180,13 +209,22 @@ def with_own_targets(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
 
 def may_have_migrated(brick: str, gfid: str, since: int) -> bool:
     """False only if the brick has had the file since that time. A migration creates a new inode (dht-rebalance.c)."""
-    command = ["stat", "--format=%W %a", f"{brick}/.glusterfs/{gfid[:2]}/{gfid[2:4]}/{gfid}"]
+    command = ["stat", "--format=%W %a", handle_of(brick, gfid)]
     fields = subprocess.run(command, capture_output=True, text=True).stdout.split()
     # An unknown birth time is 0, and DHT's link files have mode 1000.
     return not fields or not 0 < int(fields[0]) <= since or fields[1] == "1000"
 
 
-def apply_with_names(apply: Callable[[Any], Any], entries: list[dict[str, Any]], has_migrated: Callable[[str], bool]) -> list[Any]:
+def has_missed_name(brick: str, entry: dict[str, Any]) -> bool:
+    """A brick that was down during a migration keeps its copy until it heals, but without the file's later names."""
+    _, parent, name = entry["entry"].split("/")
+    try:
+        return not os.path.samestat(os.lstat(handle_of(brick, entry["gfid"])), os.lstat(f"{handle_of(brick, parent)}/{name}"))
+    except OSError:
+        return True
+
+
+def apply_with_names(apply: Callable[[Any], Any], entries: list[dict[str, Any]], has_migrated: Callable[[Any], bool]) -> list[Any]:
     """Ends a batch with a LINK for each name that a RENAME leaves a file with, if the primary agrees. Returns the failures.
 
     The workers of different sets keep no common order. If another worker has removed the old name, gsyncd silently
@@ -200,7 +238,7 @@ def apply_with_names(apply: Callable[[Any], Any], entries: list[dict[str, Any]],
             continue
         for name in entry["entry"], entry["entry1"]:
             link = {**entry, "op": "LINK", "entry": name, "stat": {**entry["stat"]}, "skip_entry": False, "is_added": True}
-            if has_name(link) and (last_uses[name] == (entry, "entry1") or has_migrated(entry["gfid"])):
+            if has_name(link) and (last_uses[name] == (entry, "entry1") or has_migrated(link)):
                 links[name] = {**link, "link": os.readlink(name) if stat.S_ISLNK(entry["stat"]["mode"]) else None}
     failures = apply([*entries, *links.values()])
     # A later changelog moves that directory or its contents away, but gsyncd's repair would delete them.
@@ -301,6 +339,17 @@ def retry_new_names(crawler: Any, failures: list[Any]) -> list[Any]:
     return [*others, *crawler.secondary.server.entry_ops(entries)]
 
 
+def retry_last_renames(server: Any, failures: list[Any]) -> list[Any]:
+    """Repeats the failed renames that agree with the primary, once their new names are right. That removes the old names."""
+    def is_last(entry: dict[str, Any]) -> bool:
+        is_file = entry["op"] == "RENAME" and entry["stat"] and not stat.S_ISDIR(entry["stat"]["mode"])
+        return bool(is_file and has_name({**entry, "entry": entry["entry1"]}) and not has_name(entry))
+
+    retried = {id(failure): failure[0] for failure in failures if is_last(failure[0])}
+    others = [failure for failure in failures if id(failure) not in retried]
+    return [*others, *server.entry_ops([*retried.values()])] if retried else failures
+
+
 def process_batch(crawler: Any, process: Callable[[], None], position: int, lstat: Callable[[str], Any]) -> None:
     """The files of an offline set seem to be deleted, so rsync skips them and succeeds (resource.py, --existing).
 
@@ -364,17 +413,21 @@ def patch_batches(module: Any) -> None:
         process_batch(crawler, lambda: process(crawler, *arguments), module.rconf.args.subvol_num, lstat)
 
     def process_change_with_names(crawler: Any, path: str, *arguments: Any) -> None:
-        def has_migrated(gfid: str) -> bool:
-            return may_have_migrated(module.rconf.args.local_path, gfid, int(path.rpartition(".")[2]))
+        def has_migrated(link: dict[str, Any]) -> bool:
+            return has_missed_name(brick, link) or may_have_migrated(brick, link["gfid"], int(path.rpartition(".")[2]))
 
-        server = crawler.secondary.server
+        server, brick = crawler.secondary.server, module.rconf.args.local_path
         apply, keeps_deleted = server.entry_ops, module.gconf.get("ignore-deletes")
-        server.entry_ops = lambda entries: apply_with_names(apply, with_known_parents(entries, keeps_deleted), has_migrated)
+        skipped: set[str] = set()
+        server.entry_ops = lambda entries: apply_with_names(apply, with_known_parents(entries, brick, keeps_deleted, skipped), has_migrated)
         if module.gconf.get("sync-method") == "tarssh":
             process_change(crawler, path, *arguments)
         else:
             process_changelog(crawler, lambda: process_change(crawler, path, *arguments))
         server.entry_ops = apply
+        for name in skipped:
+            logging.error("cannot copy the rename of %r, because its new directory is unknown; resync the session", name)
+            crawler.status.inc_value("failures", 1)
 
     def allow_replaced_links(call: Any, arguments: Any = (), errnos: Any = (), *rest: Any) -> Any:
         """A renamed symbolic link's new name may belong to another type of file by now, which would end the worker."""
@@ -390,7 +443,7 @@ def patch_batches(module: Any) -> None:
     def log_lasting_failures(crawler: Any, failures: list[Any], *rest: Any) -> None:
         failures = lasting_failures(failures)
         if module.gconf.get("gfid-conflict-resolution"):
-            failures = retry_new_names(crawler, failures)
+            failures = retry_last_renames(crawler.secondary.server, retry_new_names(crawler, failures))
         log_failures(crawler, failures, *rest)
 
     def patch_engine(engine: Any) -> None:
@@ -410,7 +463,8 @@ def patch_resource(module: Any) -> None:
 
     def connect_with_attributes(ssh: Any) -> None:
         connect(ssh)
-        ssh.server.entry_ops = lambda entries: ssh.server("entry_ops", without_migrations(with_healed_links(entries)))
+        ssh.server.entry_ops = lambda entries: ssh.server(
+            "entry_ops", with_checked_deletions(without_migrations(with_healed_links(entries))))
         ssh.prefixes, ssh.count_reconnections = (), list
         try:
             ssh.server.accepts_attributes()
