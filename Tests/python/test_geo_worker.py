@@ -201,10 +201,14 @@ class FailureTests(unittest.TestCase):
 class ShardedRenameTests(unittest.TestCase):
     RENAME = {"op": "RENAME", "gfid": "1", "entry": "T/old", "entry1": WORKAROUNDS["NO_PARENT"] + "x", "stat": {"mode": 0o100644}}
 
-    def completed(self, recorded, names, links=1, keeps_deleted=False):
-        complete, skipped = WORKAROUNDS["with_known_parents"], set()
-        primary = mock.Mock(lstat=lambda _: errno.ENOENT if links is None else mock.Mock(st_nlink=links))
-        fakes = {"recorded_places": lambda *_: {*recorded.split()}, "has_name": lambda entry: entry["entry"] in names.split()}
+    def completed(self, recorded, names, links=1, is_cached=False, keeps_deleted=False):
+        def lstat(_):
+            if is_cached and not clock.sleep.called:
+                return mock.Mock(st_nlink=1)
+            return errno.ENOENT if links is None else mock.Mock(st_nlink=links)
+
+        complete, skipped, clock, primary = WORKAROUNDS["with_known_parents"], set(), mock.Mock(), mock.Mock(lstat=lstat)
+        fakes = {"recorded_places": lambda *_: {*recorded.split()}, "has_name": lambda entry: entry["entry"] in names.split(), "time": clock}
         with mock.patch.dict(complete.__globals__, fakes), mock.patch.dict(sys.modules, primary=primary):
             entries = complete([self.RENAME], "/brick", keeps_deleted, skipped)
         return [(entry["op"], entry.get("entry1", entry["entry"])) for entry in entries] + [("skipped", name) for name in skipped]
@@ -219,6 +223,9 @@ class ShardedRenameTests(unittest.TestCase):
         for state in ("A/y stale/x", "A/y"), ("T/old", "T/old"), ("", "", None), ("", "", 0):
             self.assertEqual(self.completed(*state), [("UNLINK", "T/old")], state)
         self.assertEqual(self.completed("A/y", "A/y", keeps_deleted=True), [])
+
+    def test_a_file_that_has_just_been_deleted_is_not_reported(self):
+        self.assertEqual(self.completed("", "", None, is_cached=True), [("UNLINK", "T/old")])
 
     def test_an_unknown_directory_is_reported(self):
         for recorded in "", "T/old":

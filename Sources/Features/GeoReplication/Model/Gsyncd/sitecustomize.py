@@ -183,12 +183,18 @@ def with_known_parents(entries: list[dict[str, Any]], brick: str, keeps_deleted:
     dht-rename.c). If the file has lost the new name since, only its old name is removed, and a later rename creates it
     again. If the directory stays unknown, the rename is left out, and its old name is added to skipped.
     """
+    renames = {index: entry for index, entry in enumerate(entries) if entry.get("entry1", "").startswith(NO_PARENT)}
+    found = {index: new_places(entry, brick) if entry["stat"] else [] for index, entry in renames.items()}
+    if unknown := [index for index, places in found.items() if places is None]:
+        # A file that has just been deleted looks like one that has migrated, because FUSE caches attributes for a second.
+        time.sleep(2)
+        found.update({index: new_places(renames[index], brick) for index in unknown})
     kept = []
-    for entry in entries:
-        if not entry.get("entry1", "").startswith(NO_PARENT):
+    for index, entry in enumerate(entries):
+        if index not in found:
             kept.append(entry)
             continue
-        places = new_places(entry, brick) if entry["stat"] else []
+        places = found[index]
         if places is None:
             skipped.add(entry["entry"])
         elif places:
