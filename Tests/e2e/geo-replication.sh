@@ -140,8 +140,8 @@ healed
 # The heal of a rename can leave a hidden link until the next crawl (afr-self-heald.c, afr_cleanup_anon_inode_dir).
 must volume heal gv0
 copied "a returned node"
-active() { geo status gv0 -o json | jq -e '[.[0].workers[:2][].worker_status] | index("Active") | values + 1'; }
-wait_for 60 "an active worker" active && node=$(active) || fail "$(geo status)"
+find_active() { node=$(geo status gv0 -o json | jq -e '[.[0].workers[:2][].worker_status] | index("Active") | values + 1'); }
+wait_for 60 "an active worker" find_active || fail "$(geo status)"
 geo pause gv0 h3::copy || fail pause
 on 1 bash -c 'cd /run/mnt; rm old/1?; for f in new/2?; do mv $f $f.moved; done' || fail write
 must volume reset-brick gv0 "h$node:$B/a" start force
