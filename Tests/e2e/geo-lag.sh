@@ -93,7 +93,7 @@ missed_migration() { # LAYOUT...
     eventually 90 compgen -G "$B/copy/brick/marker/*"
     kill -KILL $WORKER || fail "the worker did not stay suspended"
     # The old names can stay.
-    has_every_file() { ! is_same | grep -v "^Only in $M-copy/moved/work"; }
+    has_every_file() { ! is_same 2>&1 | grep -vx "Only in $M-copy/moved/work: [0-9]*\.new"; }
     write later; eventually 120 is_copied later
     has_every_file || fail "the secondary has lost files"
 
